@@ -97,7 +97,11 @@ public enum Reason {
     CUTOVER_FAILED("CutoverFailed", Severity.WARNING, "The cut-over was aborted; no write was lost."),
     NODE_RESIZED("NodeResized", Severity.NORMAL, "A pod's resources are changed without a restart."),
     DATA_LOSS_RISK("DataLossRisk", Severity.WARNING, "Continuing could lose data, and needs approval."),
-    DATA_LOST("DataLost", Severity.WARNING, "The set continued after losing data."),
+    DATA_LOST("DataLost", Severity.WARNING, "The set continued although acknowledged writes may be missing."),
+    REPLICATED_DATA_LOST(
+            "ReplicatedDataLost",
+            Severity.WARNING,
+            "Follows DataLost if more may be missing than the last writes of an Async master."),
     STALE_MASTER_DEMOTED(
             "StaleMasterDemoted", Severity.WARNING, "A node that still thought it was master was demoted."),
     MASTER_UPDATE_WAITING(

@@ -45,6 +45,8 @@ public record ShardedRestore(RedisShardedSet set, List<RedisReplicaSet> shards, 
             return Optional.of(name + " has the PVCs of an earlier set, while other shards were restored");
         }
         return Optional.ofNullable(shard.getStatus().lastDataLoss())
+                // No client has written yet, so an ordinary Async failover loses nothing.
+                .filter(loss -> !Objects.equals(loss.replicatedLossEpoch(), 0L))
                 .map(_ -> name + " lost data before all shards were restored");
     }
 

@@ -3,7 +3,6 @@ package io.redisreplicaset.operator.failover;
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.api.NodeRole;
-import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Attempt;
@@ -66,7 +65,11 @@ final class Adoption {
                 ? new FailoverReport(view, closed.get(), memory).save(next)
                 : new Action.SaveRecord(
                         record.version(), next, List.of(Action.emit(Reason.MASTER_ELECTED, words, node.name())));
-        return new FailoverStep(List.of(save), memory, Phase.RUNNING, words);
+        return new FailoverStep(
+                List.of(save),
+                memory,
+                SetPhase.of(view.with(next), List.of(), memory).phase(),
+                words);
     }
 
     /// Returns the election that promoted `master` despite being aborted, so that it can be reported.

@@ -66,7 +66,7 @@ record AttemptDraft(
         return new FailoverStep(
                 List.of(new Action.SaveRecord(record.version(), record.withAttempt(Optional.of(attempt)), all)),
                 memory,
-                OpenAttempt.phase(attempt),
+                OpenAttempt.phase(view, attempt),
                 reason);
     }
 }

@@ -69,7 +69,7 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
                         winner.rootEpoch(view.record()),
                         ElectionResult.VotersBefore.ARE_DISMISSED,
                         winner.status().hasHistory() ? "holds data" : "seeds an empty set",
-                        dataLoss()))
+                        dataLoss().map(PossibleLoss::ofReplicatedData)))
                 .orElseGet(() -> new ElectionResult.Lacking("no data node answers", false));
     }
 

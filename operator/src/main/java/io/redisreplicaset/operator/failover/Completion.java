@@ -46,9 +46,8 @@ final class Completion {
             actions.addAll(labels(node));
         }
         actions.add(new FailoverReport(view, attempt, memory).save(next));
-        // Report Degraded after a failover: the old master is still down, so scripts waiting for `Running` must not
-        // proceed.
-        Phase phase = attempt.kind() == FailoverKind.FAILOVER ? Phase.DEGRADED : Phase.RUNNING;
+        // Not `Running` yet: the master takes writes only once its replicas have followed it.
+        Phase phase = attempt.kind() == FailoverKind.FAILOVER ? Phase.DEGRADED : OpenAttempt.phase(view, attempt);
         return new FailoverStep(actions, memory, phase, target.name() + " is master of epoch " + attempt.epoch());
     }
 

@@ -133,7 +133,7 @@ public record CoordinatorState(
                 failures,
                 backOffUntil,
                 missed,
-                outage,
+                outage.observingMaster(view),
                 Map.copyOf(seen));
     }
 

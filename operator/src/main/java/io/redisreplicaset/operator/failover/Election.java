@@ -81,10 +81,7 @@ final class Election {
                     .toList();
         }
         boolean asksAll = kind == FailoverKind.BOOTSTRAP || dataLossIsAllowed(view);
-        Set<String> names = view.record().groups().stream()
-                .flatMap(group -> group.voters().stream())
-                .map(Voter::name)
-                .collect(Collectors.toSet());
+        Set<String> names = view.record().voters().stream().map(Voter::name).collect(Collectors.toSet());
         return nodes.stream()
                 .filter(node ->
                         names.contains(node.name()) || (asksAll && view.intent().wants(node.name())))
@@ -222,7 +219,7 @@ final class Election {
     /// Picks the new master. If the only node with the latest writes is stuck in a long command, the election waits
     /// for it. After `busyTimeoutMillis`, the user can give up those writes with the `allow-data-loss` annotation.
     private ElectionResult chooseOrAskPermission(Map<String, Candidate> voters, Map<String, Candidate> promisers) {
-        ElectionResult result = choose(voters);
+        ElectionResult result = choose(voters, voters);
         boolean isHeldUp = result instanceof ElectionResult.Lacking(String _, boolean isRisk)
                 && isRisk
                 && voters.values().stream().anyMatch(Candidate::isBusy);
@@ -240,7 +237,9 @@ final class Election {
                 && eligible.size() < voters.size()
                 && !allAreEmpty(eligible)
                 && lacking(rule(eligible)).isEmpty();
-        return isEnough && choose(eligible) instanceof ElectionResult.Won won ? Optional.of(won) : Optional.empty();
+        return isEnough && choose(eligible, voters) instanceof ElectionResult.Won won
+                ? Optional.of(won)
+                : Optional.empty();
     }
 
     /// Returns why there are too few votes to elect a master, or empty if there are enough. More votes are needed
@@ -296,20 +295,11 @@ final class Election {
                 .filter(entry -> entry.getValue().status().intact())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
-        Set<String> gone = view.record().groups().stream()
-                .flatMap(group -> group.voters().stream())
+        Set<String> gone = view.record().voters().stream()
                 .filter(view::isGone)
                 .map(Voter::nodeId)
                 .collect(Collectors.toSet());
-        // The most recent master holds every committed write, so its vote alone is enough. First check that it really
-        // is the most recent: no node may have data from a later epoch (election term).
-        long latest = view.record().targetedEpoch();
-        boolean latestMaster = !view.recordIsBehind()
-                && voters.values().stream()
-                        .anyMatch(candidate -> candidate.status().isUnbrokenMasterOf(latest))
-                && view.observed().nodes().stream()
-                        .flatMap(node -> node.status().known().stream())
-                        .noneMatch(status -> status.historyEpoch() > latest);
+        boolean latestMaster = new LastWriters(view, voters).latestMasterPromised();
         return new ElectionRule(view.durability(), intact, voters.keySet(), gone, latestMaster);
     }
 
@@ -357,9 +347,9 @@ final class Election {
                                 view.fresh(name).filter(NodeStatus::canPromise).isPresent());
     }
 
-    private ElectionResult choose(Map<String, Candidate> voters) {
+    private ElectionResult choose(Map<String, Candidate> eligible, Map<String, Candidate> voters) {
         List<Candidate> own =
-                voters.values().stream().filter(this::isOwnLineage).toList();
+                eligible.values().stream().filter(this::isOwnLineage).toList();
         Optional<HistoryPosition> max = own.stream().map(Candidate::position).max(Comparator.naturalOrder());
         if (max.isEmpty()) {
             return new ElectionResult.Lacking(
@@ -386,27 +376,42 @@ final class Election {
                     "waiting for " + first.voter().name() + ", which alone holds the latest writes and " + what,
                     isOverdue && own.size() > 1);
         }
-        VoterGroup votersToBe = votersToBe(best.get(), voters.keySet());
+        VoterGroup votersToBe = votersToBe(best.get(), eligible.keySet());
         return new ElectionResult.Won(
                 best.get().voter(),
                 votersToBe,
                 best.get().rootEpoch(view.record()),
                 votersBefore(),
-                "is the best of " + voters.size() + " that voted, with "
+                "is the best of " + eligible.size() + " that voted, with "
                         + best.get().position().inWords(),
-                slotRecordRisk(best.get(), voters));
+                possibleLoss(best.get(), voters));
     }
 
-    /// In Async mode, a node may win without proof that it holds all that a majority had. A shard records that as
-    /// a data loss, because the winner could claim slots that the shard has given away.
-    private Optional<String> slotRecordRisk(Candidate winner, Map<String, Candidate> voters) {
-        if (winner.status().shard().isEmpty() || view.durability() != Durability.ASYNC) {
+    /// In the quorum modes, winning proves that no acknowledged write is lost. In `Async` only the last master can.
+    private Optional<PossibleLoss> possibleLoss(Candidate winner, Map<String, Candidate> voters) {
+        List<Voter> uncovered = new LastWriters(view, voters).notCoveredBy(winner);
+        if (view.durability() != Durability.ASYNC || uncovered.isEmpty()) {
             return Optional.empty();
         }
+        List<Voter> absent = uncovered.stream()
+                .filter(voter -> !voters.containsKey(voter.nodeId()) && !view.isGone(voter))
+                .toList();
         Map<String, Candidate> notAhead = new LinkedHashMap<>(voters);
         notAhead.values().removeIf(voter -> voter.position().compareTo(winner.position()) > 0);
-        return lacking(rule(notAhead).asInQuorumMode())
-                .map(why -> winner.voter().name() + " may lack writes that a majority had; to rule that out, " + why);
+        String name = winner.voter().name();
+        Optional<String> lacking = lacking(rule(notAhead).asInQuorumMode());
+        if (lacking.isPresent()) {
+            String how = winner.status().hasHistory()
+                    ? name + " may lack writes that a majority had; to rule that out, " + lacking.get()
+                    : "no voter has kept any data, so " + name + " starts empty";
+            return Optional.of(new PossibleLoss(how, true, absent));
+        }
+        return view.intent().followsSource()
+                ? Optional.empty()
+                : Optional.of(new PossibleLoss(
+                        name + " may lack the last writes of the previous master, which replicated asynchronously",
+                        false,
+                        absent));
     }
 
     private VotersBefore votersBefore() {
@@ -461,8 +466,8 @@ final class Election {
                         VotersBefore.ARE_DISMISSED,
                         "holds " + winner.position().inWords()
                                 + ", the most recent among the reachable nodes; by allow-data-loss",
-                        Optional.of("allow-data-loss: "
-                                + view.intent().allowDataLoss().orElseThrow())))
+                        Optional.of(PossibleLoss.ofReplicatedData("allow-data-loss: "
+                                + view.intent().allowDataLoss().orElseThrow()))))
                 .orElseGet(() -> new ElectionResult.Lacking("no reachable node can be promoted", false));
     }
 

@@ -17,7 +17,7 @@ sealed interface ElectionResult {
             long rootEpoch,
             VotersBefore votersBefore,
             String how,
-            Optional<String> dataLoss)
+            Optional<PossibleLoss> dataLoss)
             implements ElectionResult {}
 
     /// An election can change which nodes have voting rights. This says whether later elections still need votes

@@ -15,7 +15,7 @@ import java.util.Set;
 ///   of those that voted holds it.
 /// - In Async mode, votes from a majority, all intact, or from one intact node if `N` is 1 or 2. It is also enough that
 ///   every node has voted or lost its disk, since no other node can then hold more.
-/// - Alternatively, in any mode, the vote of the latest master, if it has not restarted or lost data. It holds every
+/// - Alternatively, in any mode, the vote of the latest master, if it is intact: see [LastWriters]. It holds every
 ///   committed write, and accepts no more after voting.
 ///
 /// @param promisedIntact the ids of the intact nodes that voted

@@ -4,7 +4,6 @@ import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Attempt;
-import io.redisreplicaset.operator.topology.model.BusyNodes;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.SetRecord;
@@ -37,16 +36,8 @@ public final class FailoverMachine {
                 .orElseGet(() -> view.intent().maintenance().hibernated()
                         ? Hibernation.step(view, memory)
                         : new IdleState(view, memory).step());
-        return SafetyRules.checked(view, watchingBusyNodes(view, step));
-    }
-
-    /// Reports the phase `Degraded` instead of `Running` while the master is stuck in a long command. Also
-    /// schedules the next check of any node that is in such a command.
-    private static FailoverStep watchingBusyNodes(ClusterView view, FailoverStep step) {
-        BusyNodes busy = view.busyNodes();
-        Phase phase = step.phase() == Phase.RUNNING && busy.masterIsBusy() ? Phase.DEGRADED : step.phase();
-        return new FailoverStep(step.actions(), step.memory(), phase, step.phaseReason())
-                .with(busy.nextCheck().stream().toList());
+        return SafetyRules.checked(
+                view, step.with(view.busyNodes().nextCheck().stream().toList()));
     }
 
     private static FailoverStep duringAttempt(ClusterView view, Attempt open, CoordinatorState memory) {
@@ -74,7 +65,7 @@ public final class FailoverMachine {
         String doing = "an election started by " + open.coordinator() + " is unfinished in epoch " + open.epoch();
         if (waitEnds.isAfter(view.now())) {
             return new FailoverStep(
-                    List.of(new Action.WaitUntil(waitEnds, doing)), memory, OpenAttempt.phase(open), doing);
+                    List.of(new Action.WaitUntil(waitEnds, doing)), memory, OpenAttempt.phase(view, open), doing);
         }
         SetRecord record = view.record();
         List<Action> actions = new ArrayList<>();

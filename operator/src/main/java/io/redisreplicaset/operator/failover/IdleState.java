@@ -1,8 +1,6 @@
 package io.redisreplicaset.operator.failover;
 
-import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.failover.MasterHealth.Verdict;
-import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.LastFailover;
 import io.redisreplicaset.operator.topology.model.SetRecord;
@@ -31,8 +29,7 @@ final class IdleState {
         }
         return switch (MasterHealth.judge(view, memory)) {
             case Verdict.Healthy _ -> new ServingState(view, memory).step(Optional.empty());
-            case Verdict.Suspected(String why) ->
-                new ServingState(view, memory).step(Optional.of(Action.emit(Reason.MASTER_SUSPECTED, why)));
+            case Verdict.Suspected suspected -> new ServingState(view, memory).step(Optional.of(suspected));
             case Verdict.Dead(String why, long silentMillis) ->
                 new MasterlessState(view, memory)
                         .failOver(

@@ -44,6 +44,6 @@ final class LostDisks {
     }
 
     private static Stream<Voter> voters(ClusterView view) {
-        return view.record().groups().stream().flatMap(group -> group.voters().stream());
+        return view.record().voters().stream();
     }
 }

@@ -47,7 +47,9 @@ final class MasterHealth {
     sealed interface Verdict {
         record Healthy() implements Verdict {}
 
-        record Suspected(String why) implements Verdict {}
+        /// @param isOnlyUnready whether the master answers and no voter reports it down. Its pod is then not ready for
+        ///     a reason that a repair may fix, such as lost voters or a failing sidecar
+        record Suspected(String why, boolean isOnlyUnready) implements Verdict {}
 
         /// The master is confirmed to be down.
         ///
@@ -59,6 +61,8 @@ final class MasterHealth {
         /// longer has that role.
         record Vacant(String why) implements Verdict {}
     }
+
+    private static final String NOT_READY = "it is not ready";
 
     private final ClusterView view;
     private final MasterRecord master;
@@ -153,7 +157,9 @@ final class MasterHealth {
         if (isDead) {
             return new Verdict.Dead(why, silentMillis);
         }
-        return witnesses.isEmpty() ? new Verdict.Healthy() : new Verdict.Suspected(why);
+        return witnesses.isEmpty()
+                ? new Verdict.Healthy()
+                : new Verdict.Suspected(why, witnesses.equals(List.of(NOT_READY)));
     }
 
     private Optional<String> deniesMastership(NodeStatus status) {
@@ -182,7 +188,7 @@ final class MasterHealth {
         if (seen.restarted()) {
             return Optional.of("its process has restarted");
         }
-        return seen.isReady() || (masterWasBusy() && !probeFails) ? Optional.empty() : Optional.of("it is not ready");
+        return seen.isReady() || (masterWasBusy() && !probeFails) ? Optional.empty() : Optional.of(NOT_READY);
     }
 
     /// Returns how long the node `voter` has been unable to reach the master. Empty if it reaches the master, or

@@ -38,10 +38,14 @@ final class MasterlessState {
                     Phase.CREATING, Attempt.WAKING, view.now().plus(Deadlines.COMMAND_RETRY), List.of());
         }
         if (!mayFailOver()) {
-            return blocked(why + "; failover is disabled", false);
+            String disabled = why + "; failover is disabled. Restore the master, or set spec.failover.enabled to true";
+            return waitWithoutMaster(
+                    Phase.BLOCKED,
+                    disabled,
+                    view.now().plus(Deadlines.COMMAND_RETRY),
+                    List.of(Action.emit(Reason.FAILOVER_BLOCKED, disabled)));
         }
-        ElectionResult forecast =
-                new Election(view, FailoverKind.FAILOVER, Optional.empty(), Optional.empty(), true).forecast();
+        ElectionResult forecast = forecast(FailoverKind.FAILOVER, true);
         return switch (forecast) {
             case ElectionResult.Lacking(String lacking, boolean isRisk) ->
                 blocked(why + "; " + lacking, isRisk).with(unfenceMaster());
@@ -59,10 +63,7 @@ final class MasterlessState {
                                 && !node.deleting()
                                 && node.failure().isEmpty()
                                 && node.seenSince().plus(Deadlines.WAKING).isAfter(view.now()))
-                && (!mayFailOver()
-                        || new Election(view, FailoverKind.FAILOVER, Optional.empty(), Optional.empty(), true)
-                                        .forecast()
-                                instanceof ElectionResult.Lacking);
+                && (!mayFailOver() || forecast(FailoverKind.FAILOVER, true) instanceof ElectionResult.Lacking);
     }
 
     /// Lets the master accept writes again after an aborted election. It had stopped writes in order to vote, but
@@ -109,9 +110,7 @@ final class MasterlessState {
     FailoverStep bootstrap() {
         boolean bootstrapWaitOver =
                 !lastArrival().plus(Deadlines.BOOTSTRAP_TIMEOUT).isAfter(view.now());
-        ElectionResult forecast = new Election(
-                        view, FailoverKind.BOOTSTRAP, Optional.empty(), Optional.empty(), bootstrapWaitOver)
-                .forecast();
+        ElectionResult forecast = forecast(FailoverKind.BOOTSTRAP, bootstrapWaitOver);
         return switch (forecast) {
             case ElectionResult.Lacking(String lacking, boolean isRisk) ->
                 isRisk || (bootstrapWaitOver && LatestMarker.unknownTo(view).isPresent())
@@ -148,15 +147,12 @@ final class MasterlessState {
     }
 
     private FailoverStep blocked(String why, boolean isRisk) {
-        List<Action> events = new ArrayList<>();
-        events.add(Action.emit(Reason.FAILOVER_BLOCKED, why));
-        if (isRisk) {
-            events.add(Action.emit(
-                    Reason.DATA_LOSS_RISK,
-                    why + ". To accept data loss and continue with the reachable nodes, set the annotation "
-                            + "redisreplicaset.io/allow-data-loss=" + record.epoch()));
-        }
-        return waitWithoutMaster(Phase.BLOCKED, why, view.now().plus(Deadlines.COMMAND_RETRY), events);
+        return BlockedElection.step(view, memory, why, isRisk, TopologyPlanner.alwaysSafeActions(view));
+    }
+
+    private ElectionResult forecast(FailoverKind kind, boolean bootstrapWaitOver) {
+        Election election = new Election(view, kind, Optional.empty(), Optional.empty(), bootstrapWaitOver);
+        return StoppedMaster.awaitedIn(election.forecast(), view, memory);
     }
 
     private FailoverStep backingOff(String why) {

@@ -9,7 +9,6 @@ import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Action.Emit;
 import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.ClusterView;
-import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Observation;
@@ -73,7 +72,8 @@ final class OpenAttempt {
 
     FailoverStep fence() {
         Election election = election();
-        ElectionResult result = election.result(attempt.epoch(), memory.coordinator());
+        ElectionResult result =
+                StoppedMaster.awaitedIn(election.result(attempt.epoch(), memory.coordinator()), view, memory);
         if (result instanceof ElectionResult.Superseded(long epoch)) {
             return abort("epoch " + epoch + " was started by another election", memory);
         }
@@ -200,14 +200,8 @@ final class OpenAttempt {
         SetRecord next = targeted(won);
         List<Emit> events = new ArrayList<>();
         if (won.dataLoss().isPresent()) {
-            String how = won.dataLoss().get();
-            next = next.withLastDataLoss(new DataLoss(attempt.epoch(), how, view.now()));
-            events.add(Action.emit(Reason.DATA_LOST, "The set continues after losing data: " + how));
-        }
-        if (won.dataLoss().isEmpty() && reliesOnDiskData()) {
-            String how = "all data nodes were killed, and the set continues with the data on their disks";
-            next = next.withLastDataLoss(new DataLoss(attempt.epoch(), how, view.now()));
-            events.add(Action.emit(Reason.DATA_LOST, "Writes that were not on disk are lost: " + how));
+            next = won.dataLoss().get().recordedIn(next, attempt.epoch(), view.now());
+            events.addAll(won.dataLoss().get().events());
         }
         if (attempt.kind() != FailoverKind.VOTERS) {
             events.add(Action.emit(
@@ -236,19 +230,6 @@ final class OpenAttempt {
             case ARE_DISMISSED -> next.withVoters(VoterGroup.NONE, Optional.of(votersToBe));
             case ARE_UNKNOWN -> LatestMarker.withoutPredecessor(next, votersToBe);
         };
-    }
-
-    /// Whether this failover may lose writes because all nodes that voted were killed, and have only the data that
-    /// they reloaded from disk. Only Async durability continues without the user's approval in this case.
-    private boolean reliesOnDiskData() {
-        List<NodeStatus> promisers = view.observed().nodes().stream()
-                .flatMap(node -> node.status().known().stream())
-                .filter(this::hasPromised)
-                .filter(status -> record.isVoter(status.nodeId()))
-                .toList();
-        return attempt.kind() == FailoverKind.FAILOVER
-                && promisers.stream().noneMatch(NodeStatus::intact)
-                && promisers.stream().anyMatch(NodeStatus::hasHistory);
     }
 
     // ---- Promoting the election's winner
@@ -285,7 +266,7 @@ final class OpenAttempt {
     /// Whether the winner belongs to a shard and may lack a committed slot record. A data loss counts until the
     /// winner holds a marker of that epoch or a later one, because that election's master may have died at once.
     private boolean isUnproven(NodeStatus winner) {
-        long provenFromEpoch = record.lastDataLoss().map(DataLoss::epoch).orElse(1L);
+        long provenFromEpoch = Math.max(1, record.replicatedLossEpoch());
         return winner.shard().isPresent() && (record.master().isEmpty() || winner.historyEpoch() < provenFromEpoch);
     }
 
@@ -345,7 +326,10 @@ final class OpenAttempt {
 
     private FailoverStep save(SetRecord next, List<Emit> events, CoordinatorState nextMemory, String doing) {
         return new FailoverStep(
-                List.of(new Action.SaveRecord(record.version(), next, events)), nextMemory, phase(attempt), doing);
+                List.of(new Action.SaveRecord(record.version(), next, events)),
+                nextMemory,
+                phase(view, attempt),
+                doing);
     }
 
     FailoverStep waiting(List<Action> actions, String doing) {
@@ -353,25 +337,25 @@ final class OpenAttempt {
         Instant next = view.now().plus(Deadlines.COMMAND_RETRY);
         Instant deadline = deadline();
         all.add(new Action.WaitUntil(next.isAfter(deadline) && deadline.isAfter(view.now()) ? deadline : next, doing));
-        return new FailoverStep(all, memory, phase(attempt), doing);
+        return new FailoverStep(all, memory, phase(view, attempt), doing);
     }
 
     FailoverStep waitingShortly(List<Action> actions, String doing) {
         List<Action> all = new ArrayList<>(actions);
         all.add(new Action.WaitUntil(view.now().plus(Deadlines.SWITCHOVER_POLL), doing));
-        return new FailoverStep(all, memory, phase(attempt), doing);
+        return new FailoverStep(all, memory, phase(view, attempt), doing);
     }
 
     CoordinatorState memory() {
         return memory;
     }
 
-    static Phase phase(Attempt attempt) {
+    static Phase phase(ClusterView view, Attempt attempt) {
         return switch (attempt.kind()) {
             case BOOTSTRAP -> Phase.CREATING;
             case FAILOVER -> attempt.replacesMaster() ? Phase.FAILING_OVER : Phase.CREATING;
             case SWITCHOVER -> Phase.SWITCHING_OVER;
-            case VOTERS -> Phase.RUNNING;
+            case VOTERS -> SetPhase.whileChanging(view);
         };
     }
 }

@@ -2,32 +2,71 @@ package io.redisreplicaset.operator.failover;
 
 import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.topology.model.Attempt;
+import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.MasterSign;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.SetRecord;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
-/// What the operator remembers in order to report a failover and act after it. No election depends on this state.
+/// What the operator remembers in order to report a failover and act after it. It can delay an election, but
+/// never makes one safe.
 ///
 /// @param masterSign when a master last replied to this operator
 /// @param hibernatedEpoch the master's epoch (election term) when the replica set was last seen hibernated; 0 for never
 /// @param promoting the last election that chose a winner; that node may become master even after the election is
 ///     aborted
-public record OutageMemory(Optional<MasterSign> masterSign, long hibernatedEpoch, Optional<Attempt> promoting) {
-    static final OutageMemory NONE = new OutageMemory(Optional.empty(), 0, Optional.empty());
+/// @param masterlessSince since when no master has served; empty while one does
+/// @param noSuccessorEpoch the epoch of the last master that began to shut down without a successor; 0 for none
+public record OutageMemory(
+        Optional<MasterSign> masterSign,
+        long hibernatedEpoch,
+        Optional<Attempt> promoting,
+        Optional<Instant> masterlessSince,
+        long noSuccessorEpoch) {
+    static final OutageMemory NONE = new OutageMemory(Optional.empty(), 0, Optional.empty(), Optional.empty(), 0);
 
     static OutageMemory hibernated(SetRecord record) {
         return new OutageMemory(
-                Optional.empty(), record.master().map(MasterRecord::epoch).orElse(0L), Optional.empty());
+                Optional.empty(),
+                record.master().map(MasterRecord::epoch).orElse(0L),
+                Optional.empty(),
+                Optional.empty(),
+                0);
     }
 
     OutageMemory with(Optional<MasterSign> sign) {
-        return new OutageMemory(sign, hibernatedEpoch, promoting);
+        return new OutageMemory(sign, hibernatedEpoch, promoting, masterlessSince, noSuccessorEpoch);
     }
 
     OutageMemory observing(SetRecord record) {
         Optional<Attempt> open = record.attempt().filter(attempt -> attempt.stage() == FailoverStage.PROMOTING);
-        return new OutageMemory(masterSign, hibernatedEpoch, open.or(() -> promoting));
+        return new OutageMemory(
+                masterSign, hibernatedEpoch, open.or(() -> promoting), masterlessSince, noSuccessorEpoch);
+    }
+
+    OutageMemory observingMaster(ClusterView view) {
+        Optional<NodeStatus> master = view.servingMaster();
+        return new OutageMemory(
+                masterSign,
+                hibernatedEpoch,
+                promoting,
+                master.isPresent() ? Optional.empty() : Optional.of(masterlessSince.orElse(view.now())),
+                StoppedMaster.lacksSuccessor(view) ? master.orElseThrow().epoch() : noSuccessorEpoch);
+    }
+
+    boolean hasLasted(Duration duration, Instant now) {
+        return masterlessSince
+                .filter(since -> !since.plus(duration).isAfter(now))
+                .isPresent();
+    }
+
+    boolean stoppedWithoutSuccessor(SetRecord record) {
+        return record.master()
+                .filter(master -> master.epoch() == noSuccessorEpoch)
+                .isPresent();
     }
 
     /// Whether the set is resuming from hibernation: its last master was shut down on purpose and did not fail.

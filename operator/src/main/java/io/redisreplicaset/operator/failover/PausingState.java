@@ -162,7 +162,7 @@ final class PausingState {
             actions.addAll(expecting(target));
         }
         actions.add(new Action.WaitUntil(until, doing));
-        return new FailoverStep(actions, open.memory(), OpenAttempt.phase(attempt), doing);
+        return new FailoverStep(actions, open.memory(), OpenAttempt.phase(view, attempt), doing);
     }
 
     /// Tells the other nodes to open a connection to the future master ahead of the switchover. This uses the time

@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.plan.BrokenNodes;
 import java.util.List;
 import java.util.Optional;
 
@@ -76,8 +77,12 @@ final class SafetyRules {
         boolean isHibernating =
                 view.intent().maintenance().hibernated() && view.intent().persistent();
         boolean isOnlyNode = view.intent().replicas() == 1 && view.intent().persistent();
+        boolean isDown = view.observed()
+                .node(delete.node())
+                .filter(node -> BrokenNodes.isDown(view, node))
+                .isPresent();
         require(
-                !view.record().isMaster(delete.node()) || isOnlyNode || isHibernating,
+                !view.record().isMaster(delete.node()) || isDown || isOnlyNode || isHibernating,
                 "the current master is not deleted",
                 step);
         require(view.record().attempt().isEmpty(), "nothing is deleted while an attempt is open", step);

@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.failover.MasterHealth.Verdict;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Action.Emit;
 import io.redisreplicaset.operator.topology.model.Attempt;
@@ -41,8 +42,9 @@ final class ServingState {
 
     /// Decides the next step while the master is healthy, or only suspected to be down.
     ///
-    /// @param suspicion the warning Event if the master may be down; non-essential actions are then postponed
-    FailoverStep step(Optional<Emit> suspicion) {
+    /// @param suspected present if the master may be down; non-essential actions are then postponed
+    FailoverStep step(Optional<Verdict.Suspected> suspected) {
+        Optional<Emit> suspicion = suspected.map(verdict -> Action.emit(Reason.MASTER_SUSPECTED, verdict.why()));
         if (view.servingMaster().isEmpty()) {
             boolean isWaking = memory.outage().isWaking(record);
             List<Action> actions =
@@ -61,7 +63,9 @@ final class ServingState {
         ObservedNode master = view.observed()
                 .node(record.master().orElseThrow().node().name())
                 .orElseThrow();
-        boolean isCareful = suspicion.isPresent() || view.busyNodes().masterIsBusy();
+        boolean isCareful =
+                suspected.filter(verdict -> !verdict.isOnlyUnready()).isPresent()
+                        || view.busyNodes().masterIsBusy();
         Plan plan = isCareful ? TopologyPlanner.carefulPlan(view, master) : TopologyPlanner.plan(view, master);
         List<EpochChangeRequest> requests = Stream.of(
                         stuckVoters(),
@@ -93,7 +97,25 @@ final class ServingState {
             actions.add(new Action.WaitUntil(view.now().plus(Deadlines.STABLE), "waiting for nodes to be stable"));
         }
         FailoverStep step = SetPhase.of(view, actions, memory);
-        return possible.isPresent() || requests.isEmpty() ? step : step.butWaiting(waitMessage(requests.getFirst()));
+        if (possible.isPresent() || requests.isEmpty()) {
+            return step;
+        }
+        FailoverStep waiting = step.butWaiting(waitMessage(requests.getFirst()));
+        return needsApproval(requests.getFirst())
+                ? BlockedElection.step(view, memory, waiting.phaseReason(), true, actions)
+                : waiting;
+    }
+
+    /// Whether the request needs a full election that can never get enough intact voters.
+    private boolean needsApproval(EpochChangeRequest request) {
+        return kindOf(request) == FailoverKind.FAILOVER
+                && reelection() instanceof ElectionResult.Lacking lacking
+                && lacking.isRisk();
+    }
+
+    private ElectionResult reelection() {
+        Optional<Voter> master = record.master().map(MasterRecord::node);
+        return new Election(view, FailoverKind.FAILOVER, master, Optional.empty(), true).forecast();
     }
 
     /// Returns a lower-priority change to try when no planned one can start. There are two cases:
@@ -122,8 +144,7 @@ final class ServingState {
     /// Corrects `status.durability` if it differs from the mode that the master actually runs. An older operator
     /// may have written a different value.
     private Optional<FailoverStep> recordDurability() {
-        return view.servingMaster()
-                .filter(master -> master.epoch() == record.targetedEpoch())
+        return view.latestMaster()
                 .map(master -> record.withDurability(master.durability()))
                 .filter(next -> !next.durability().equals(record.durability()))
                 .map(next ->
@@ -135,10 +156,13 @@ final class ServingState {
     }
 
     /// Completes a change of the voting nodes, once a majority has replicated the master's list of voters. From
-    /// then on, only the nodes in that list count in elections.
+    /// then on, only the nodes in that list count in elections. A master that may have a successor cannot end
+    /// the change, because the successor may have committed writes with the other list.
     private Optional<FailoverStep> finishVoterChange() {
         NodeStatus master = view.servingMaster().orElseThrow();
-        if (record.unfinished().isEmpty() || master.writes().committedEpoch() < master.epoch()) {
+        if (record.unfinished().isEmpty()
+                || !view.recordedMasterIsLatest()
+                || master.writes().committedEpoch() < master.epoch()) {
             return Optional.empty();
         }
         NodeStatus.Marker marker = master.history().marker();
@@ -202,8 +226,7 @@ final class ServingState {
                                 .backoffEnd(request, view)
                                 .map(_ -> memory.missed().message()));
             case FAILOVER, BOOTSTRAP ->
-                new Election(view, FailoverKind.FAILOVER, master, Optional.empty(), true).forecast()
-                                instanceof ElectionResult.Lacking(String lacking, boolean _)
+                reelection() instanceof ElectionResult.Lacking(String lacking, boolean _)
                         ? Optional.of(lacking)
                         : Optional.empty();
         };
@@ -215,7 +238,7 @@ final class ServingState {
     /// a winner, only the other nodes know whether it became master. A full election is then held, which the
     /// current master wins if it has the latest writes.
     private FailoverKind kindOf(EpochChangeRequest request) {
-        boolean isLatest = record.master().orElseThrow().epoch() == record.targetedEpoch() && !view.recordIsBehind();
+        boolean isLatest = view.recordedMasterIsLatest();
         return switch (request) {
             case EpochChangeRequest.Switchover _ -> FailoverKind.SWITCHOVER;
             case EpochChangeRequest.ChangeVoters _ -> isLatest ? FailoverKind.VOTERS : FailoverKind.FAILOVER;
@@ -261,6 +284,9 @@ final class ServingState {
 
     private FailoverStep save(SetRecord next, List<Emit> events, String doing) {
         return new FailoverStep(
-                List.of(new Action.SaveRecord(record.version(), next, events)), memory, Phase.RUNNING, doing);
+                List.of(new Action.SaveRecord(record.version(), next, events)),
+                memory,
+                SetPhase.of(view.with(next), List.of(), memory).phase(),
+                doing);
     }
 }

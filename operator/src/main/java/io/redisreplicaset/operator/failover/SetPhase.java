@@ -4,10 +4,14 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.util.List;
 import java.util.Optional;
 
 /// Computes `status.phase` for a replica set whose master is serving. The most urgent phase wins.
+///
+/// This is the only source of `Running`: the master takes writes or follows its source, and every desired data node is
+/// a synced, intact voter.
 final class SetPhase {
     private SetPhase() {}
 
@@ -17,27 +21,58 @@ final class SetPhase {
                 .filter(name ->
                         view.fresh(name).filter(status -> serves(view, status)).isPresent())
                 .count();
-        boolean hasOthers =
-                view.observed().nodes().stream().anyMatch(node -> !view.intent().wants(node.name()));
-        boolean isGrowing = view.record().config().size() < wanted && serving < wanted;
+        Optional<String> fault = view.servingMaster().flatMap(master -> masterFault(view, master));
+        boolean isWhole = serving == wanted
+                && fault.isEmpty()
+                && view.record().updatingTo().isEmpty()
+                && !isShrinking(view);
         String count = serving + " of " + wanted + " nodes serve";
-        Optional<String> updating = view.record().updatingTo();
-        if (updating.isPresent()) {
-            return new FailoverStep(actions, memory, Phase.UPDATING, count + ", updating to " + updating.get());
-        }
-        if (hasOthers) {
-            return new FailoverStep(actions, memory, Phase.SCALING, "nodes are being removed");
-        }
-        if (isGrowing) {
-            return new FailoverStep(actions, memory, Phase.SCALING, count);
-        }
-        return new FailoverStep(actions, memory, serving < wanted ? Phase.DEGRADED : Phase.RUNNING, count);
+        String reason = view.record()
+                .updatingTo()
+                .map(revision -> count + ", updating to " + revision)
+                .orElse(isShrinking(view) ? "nodes are being removed" : count);
+        return new FailoverStep(
+                actions,
+                memory,
+                isWhole ? Phase.RUNNING : whileChanging(view),
+                reason + fault.map("; "::concat).orElse(""));
     }
 
-    /// Whether the node is a working master or a synced replica. Its reported role alone is not trusted, because
-    /// the cached status of a just-replaced master still says "master".
+    /// Returns the phase of a set that has a master but is not `Running`.
+    static Phase whileChanging(ClusterView view) {
+        SetRecord record = view.record();
+        if (record.updatingTo().isPresent()) {
+            return Phase.UPDATING;
+        }
+        if (record.config().isEmpty()) {
+            return record.lastDataLoss().isEmpty() ? Phase.CREATING : Phase.DEGRADED;
+        }
+        return isShrinking(view) || record.config().size() < view.intent().replicas() ? Phase.SCALING : Phase.DEGRADED;
+    }
+
+    private static boolean isShrinking(ClusterView view) {
+        return view.wantedNodes().size() < view.observed().nodes().size();
+    }
+
+    private static Optional<String> masterFault(ClusterView view, NodeStatus master) {
+        String name = view.record().master().orElseThrow().node().name();
+        if (master.lacksMajority()) {
+            return Optional.of(name + " rejects writes until a majority of the voters answers");
+        }
+        if (!master.hasHealthyDisk()) {
+            return Optional.of(name + " may reject writes, because its disk is failing");
+        }
+        return view.observed()
+                .endpoint()
+                .filter(endpoint -> !endpoint.node().equals(name))
+                .map(_ -> "the Service does not route to " + name);
+    }
+
+    /// Whether the node is a voter, and a working master or a synced replica. Its reported role alone is not trusted,
+    /// because the cached status of a just-replaced master still says "master".
     private static boolean serves(ClusterView view, NodeStatus status) {
         boolean isMaster = view.servingMaster().filter(status::equals).isPresent();
-        return isMaster ? !view.busyNodes().isBusy(status) : view.isSynced(status);
+        return view.record().config().contains(status.nodeId())
+                && (isMaster ? !view.busyNodes().isBusy(status) : view.isSynced(status) && status.intact());
     }
 }

@@ -30,6 +30,8 @@
 /// - [MissedSwitchovers]: target rotation and backoff after failed switchovers.
 /// - [MasterHealth]: failure detection. [Election], [ElectionRule], [CandidateOrder]: selection of the next master.
 ///   [ElectionResult]: the outcome.
+/// - [LastWriters]: what the last master's promise proves. [PossibleLoss]: the report if a loss cannot be ruled out.
+///   [StoppedMaster]: the wait that may avoid one. [BlockedElection]: the advice if no election can be held.
 /// - [BootstrapElection]: the bootstrap election. [LatestMarker]: recovers the voters if the record was lost.
 ///   [LostDisks]: detects that a cache has lost all its disks.
 /// - [SetPhase]: the phase while a master serves. [SafetyRules]: invariants checked on every step.

@@ -262,7 +262,9 @@ final class LocalSet implements SetRuntime {
                 intent.hasOwnConfig(),
                 intent.maintenance(),
                 intent.isRestored(),
-                intent.isShard());
+                intent.isShard(),
+                intent.followsSource(),
+                Optional.empty());
     }
 
     @Override

@@ -128,9 +128,6 @@ public final class LostMembers {
         }
         return record.attempt().isEmpty()
                 && !record.isMaster(member.name())
-                && !view.recordIsBehind()
-                && view.servingMaster()
-                        .filter(master -> master.epoch() == record.targetedEpoch())
-                        .isPresent();
+                && view.latestMaster().isPresent();
     }
 }

@@ -145,8 +145,7 @@ public final class ConditionReport {
             String message = name + " is master of epoch " + master.get().epoch() + ", and read-only: see SourceLinked";
             return condition(ConditionType.MASTER_AVAILABLE, true, "ReadOnly", message);
         }
-        boolean takesWrites =
-                master.get().writes().open() || master.get().writes().paused();
+        boolean takesWrites = !master.get().lacksMajority();
         return condition(
                 ConditionType.MASTER_AVAILABLE,
                 takesWrites,
@@ -238,8 +237,15 @@ public final class ConditionReport {
                     .filter(voter -> view.fresh(voter).isPresent())
                     .count();
             int needed = Math.max(group.writeQuorum(), group.electionQuorum());
-            holds &= answering >= needed;
-            counts.add(answering + " of " + group.size() + " voters answer, " + needed + " are needed");
+            long intact = group.voters().stream()
+                    .filter(voter ->
+                            view.fresh(voter).filter(NodeStatus::intact).isPresent())
+                    .count();
+            // A serving master needs only answers. An election counts only intact voters.
+            boolean lacksIntact = view.servingMaster().isEmpty() && intact < Math.min(answering, needed);
+            holds &= answering >= needed && !lacksIntact;
+            counts.add(answering + " of " + group.size() + " voters answer, "
+                    + (lacksIntact ? intact + " of them intact, " : "") + needed + " are needed");
         }
         return condition(
                 ConditionType.QUORUM_MET, holds, holds ? "VotersAnswer" : "VotersMissing", String.join("; ", counts));

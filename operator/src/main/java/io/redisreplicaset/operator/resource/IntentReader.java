@@ -3,6 +3,9 @@ package io.redisreplicaset.operator.resource;
 import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.api.SourceStatus;
+import io.redisreplicaset.operator.source.DesiredSource;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.StorageKind;
 import java.time.Duration;
@@ -47,7 +50,17 @@ public final class IntentReader {
                 !spec.config().isEmpty(),
                 MaintenanceIntentReader.upkeep(set, revision),
                 false,
-                spec.shard() != null);
+                spec.shard() != null,
+                followsSource(set),
+                Optional.ofNullable(set.getMetadata().getNamespace()));
+    }
+
+    /// A requested cut-over ends this at once, because the master takes writes before the status shows it.
+    private static boolean followsSource(RedisReplicaSet set) {
+        SourceStatus source = set.getStatus().source();
+        SourceState state = source == null ? null : source.state();
+        return (state == SourceState.CONNECTING || state == SourceState.COPYING || state == SourceState.FOLLOWING)
+                && annotation(set, DesiredSource.CUTOVER).isEmpty();
     }
 
     private static StorageKind disks(RedisReplicaSet set) {

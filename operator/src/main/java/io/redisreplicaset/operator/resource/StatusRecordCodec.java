@@ -52,7 +52,11 @@ public final class StatusRecordCodec {
                 Optional.ofNullable(status.lastFailover()).map(StatusRecordCodec::last),
                 Optional.ofNullable(status.updatingTo()),
                 Optional.ofNullable(status.lastDataLoss())
-                        .map(loss -> new DataLoss(loss.epoch(), loss.how(), loss.at())),
+                        .map(loss -> new DataLoss(
+                                loss.epoch(),
+                                loss.how(),
+                                loss.at(),
+                                Objects.requireNonNullElse(loss.replicatedLossEpoch(), loss.epoch()))),
                 Optional.ofNullable(status.durability()));
     }
 
@@ -131,7 +135,11 @@ public final class StatusRecordCodec {
                 .updatingTo(record.updatingTo().orElse(null))
                 .durability(record.durability().orElse(null))
                 .lastDataLoss(record.lastDataLoss()
-                        .map(loss -> new LastDataLossStatus(loss.epoch(), loss.how(), loss.at()))
+                        .map(loss -> new LastDataLossStatus(
+                                loss.epoch(),
+                                loss.how(),
+                                loss.at(),
+                                loss.replicatedLossEpoch() == loss.epoch() ? null : loss.replicatedLossEpoch()))
                         .orElse(null));
     }
 

@@ -57,7 +57,9 @@ final class CrashableCoordinator extends FakeRuntime {
                 false,
                 MaintenanceIntent.DEFAULT,
                 false,
-                false);
+                false,
+                false,
+                Optional.empty());
     }
 
     CrashableCoordinator start() {

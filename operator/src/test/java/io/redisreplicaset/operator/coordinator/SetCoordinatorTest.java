@@ -259,7 +259,9 @@ final class SetCoordinatorTest {
                 false,
                 MaintenanceIntent.DEFAULT,
                 false,
-                false);
+                false,
+                false,
+                Optional.empty());
     }
 
     private static SetRecord openAttempt() {

@@ -123,7 +123,8 @@ final class BusyMasterTest {
         StepUnderTest step = StepUnderTest.of(set);
 
         assertThat(step.effects()).isEmpty();
-        assertThat(step.step().phaseReason()).endsWith("failover is disabled");
+        assertThat(step.step().phaseReason())
+                .endsWith("failover is disabled. Restore the master, or set spec.failover.enabled to true");
     }
 
     @Test
@@ -131,7 +132,11 @@ final class BusyMasterTest {
         StepUnderTest step = StepUnderTest.of(busyFor(Work.COMMAND, 60_000).with(2, NodeFixture::silent));
 
         assertThat(step.effects()).isEmpty();
-        assertThat(step.step().phaseReason()).endsWith("cache-0 cannot vote until its command finishes");
+        assertThat(step.step().phaseReason())
+                .endsWith(
+                        "cache-0 cannot vote until its command finishes. Wait for or restore cache-2. To accept data loss"
+                                + " and continue with the reachable nodes, run: kubectl annotate --overwrite -n shop rrs cache"
+                                + " redisreplicaset.io/allow-data-loss=1");
     }
 
     @Test

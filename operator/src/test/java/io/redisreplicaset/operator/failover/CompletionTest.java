@@ -65,7 +65,7 @@ final class CompletionTest {
         assertThat(StepUnderTest.of(promoted(FailoverKind.FAILOVER)).step().phase())
                 .isEqualTo(Phase.DEGRADED);
         assertThat(StepUnderTest.of(promoted(FailoverKind.SWITCHOVER)).step().phase())
-                .isEqualTo(Phase.RUNNING);
+                .isEqualTo(Phase.SWITCHING_OVER);
     }
 
     @Test

@@ -98,7 +98,7 @@ final class FailoverMachineTest {
 
         assertThat(step.events()).containsExactly(Reason.FAILOVER_BLOCKED, Reason.DATA_LOSS_RISK);
         assertThat(step.all(Action.Emit.class).getLast().message())
-                .endsWith("annotation redisreplicaset.io/allow-data-loss=1");
+                .endsWith("kubectl annotate --overwrite -n shop rrs cache redisreplicaset.io/allow-data-loss=1");
         set.allowDataLoss = OptionalLong.of(1);
         assertThat(begun(StepUnderTest.of(set)).kind()).isEqualTo(FailoverKind.FAILOVER);
     }
@@ -111,7 +111,8 @@ final class FailoverMachineTest {
         StepUnderTest step = StepUnderTest.of(set);
 
         assertThat(step.effects()).isEmpty();
-        assertThat(step.step().phaseReason()).endsWith("failover is disabled");
+        assertThat(step.step().phaseReason())
+                .endsWith("failover is disabled. Restore the master, or set spec.failover.enabled to true");
     }
 
     @Test
@@ -196,8 +197,9 @@ final class FailoverMachineTest {
 
         assertThat(step.saved()).isEmpty();
         assertThat(step.step().phaseReason())
-                .isEqualTo("2 of 3 nodes serve; the switchover waits: 2 intact of 3 voters are needed, 1 "
-                        + "available;" + " the disk of cache-0 cannot store a vote: Read-only file system");
+                .isEqualTo("2 of 3 nodes serve; cache-0 may reject writes, because its disk is failing;"
+                        + " the switchover waits: 2 intact of 3 voters are needed, 1 " + "available;"
+                        + " the disk of cache-0 cannot store a vote: Read-only file system");
         set.with(2, node -> node.answers = true);
         assertThat(begun(StepUnderTest.of(set)).kind()).isEqualTo(FailoverKind.SWITCHOVER);
     }

@@ -58,7 +58,8 @@ final class LostCacheTest {
         assertThat(next.rootEpoch()).isEqualTo(2);
         assertThat(next.groups().getLast().nodeIds()).containsExactlyInAnyOrder("disk-0b", "disk-1b", "disk-2b");
         assertThat(next.groups()).hasSize(1);
-        assertThat(step.events()).containsExactly(Reason.DATA_LOST, Reason.FAILOVER_TARGET_SELECTED);
+        assertThat(step.events())
+                .containsExactly(Reason.DATA_LOST, Reason.REPLICATED_DATA_LOST, Reason.FAILOVER_TARGET_SELECTED);
     }
 
     @Test

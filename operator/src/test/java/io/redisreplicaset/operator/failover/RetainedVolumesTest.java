@@ -81,7 +81,7 @@ final class RetainedVolumesTest {
     /// One data node tries the configuration first, so the others can be created arbitrarily late.
     @Test
     void a_node_that_was_made_late_gets_its_time_too() {
-        SetFixture set = createdAgain(3, 3).async().with(2, NodeFixture::silent);
+        SetFixture set = createdAgain(3, 3).with(2, NodeFixture::silent);
         set.node(2).seenSince = SetFixture.NOW.minusSeconds(1);
         assertThat(StepUnderTest.of(set).saved()).isEmpty();
 
@@ -91,7 +91,7 @@ final class RetainedVolumesTest {
 
     @Test
     void a_node_that_can_not_run_is_not_waited_for_each_time_it_is_started() {
-        SetFixture set = createdAgain(3, 3).async().with(2, node -> node.crashLooping("no such value"));
+        SetFixture set = createdAgain(3, 3).with(2, node -> node.crashLooping("no such value"));
         set.node(2).seenSince = SetFixture.NOW.minusSeconds(1);
 
         assertThat(StepUnderTest.of(set).saved()).isPresent();
@@ -175,5 +175,13 @@ final class RetainedVolumesTest {
 
         assertThat(lacking(election(set, FailoverKind.FAILOVER).forecast()).why())
                 .isEqualTo("3 intact of 5 voters are needed, 2 available");
+    }
+
+    @Test
+    void an_async_set_waits_for_a_late_volume_that_may_have_been_the_masters() {
+        SetFixture set = createdAgain(3, 3).async().with(2, NodeFixture::silent);
+
+        assertThat(StepUnderTest.of(set).saved()).isEmpty();
+        assertThat(StepUnderTest.of(set).step().phaseReason()).contains("waits up to 5 minutes", "allow-data-loss=0");
     }
 }

@@ -46,7 +46,7 @@ final class UnprovenElectionTest {
         SetFixture set = voted(nodes).async().with(0, NodeFixture::silent);
 
         assertThat(promotion(set).isUnproven()).isFalse();
-        assertThat(set.record.lastDataLoss()).isEmpty();
+        assertThat(set.record.replicatedLossEpoch()).isZero();
     }
 
     @Test

@@ -48,7 +48,9 @@ final class IntentReaderTest {
                         false,
                         MaintenanceIntent.DEFAULT,
                         false,
-                        false));
+                        false,
+                        false,
+                        Optional.of("shop")));
     }
 
     @Test

@@ -214,7 +214,8 @@ final class StatusRecordCodecTest {
                     random.nextInt(100),
                     maybe(this::last),
                     maybe(() -> "revision-" + random.nextInt(100)),
-                    maybe(() -> new DataLoss(random.nextInt(100), "by allow-data-loss", instant())),
+                    maybe(() ->
+                            new DataLoss(random.nextInt(100), "by allow-data-loss", instant(), random.nextInt(100))),
                     maybe(() -> one(List.of(Durability.values()))));
         }
 

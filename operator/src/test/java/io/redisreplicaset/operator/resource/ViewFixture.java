@@ -64,7 +64,9 @@ public record ViewFixture(ClusterView view) {
                 false,
                 MaintenanceIntent.DEFAULT,
                 false,
-                false);
+                false,
+                false,
+                Optional.empty());
     }
 
     private static SetRecord record() {

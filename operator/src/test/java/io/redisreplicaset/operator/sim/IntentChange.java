@@ -70,6 +70,8 @@ final class IntentChange {
                 false,
                 intent.maintenance(),
                 intent.isRestored(),
-                false);
+                false,
+                intent.followsSource(),
+                intent.namespace());
     }
 }

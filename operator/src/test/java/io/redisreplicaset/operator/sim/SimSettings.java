@@ -193,7 +193,9 @@ record SimSettings(
                 false,
                 MaintenanceIntent.DEFAULT,
                 false,
-                false);
+                false,
+                false,
+                Optional.empty());
     }
 
     /// The same set as a tree of seven.

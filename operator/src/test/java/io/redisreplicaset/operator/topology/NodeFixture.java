@@ -57,6 +57,7 @@ public final class NodeFixture {
     public boolean synced;
     public String upstreamError = "";
     public boolean paused;
+    public boolean hasMajority = true;
     public boolean shuttingDown;
     public int priority = 100;
     public boolean canPromise = true;
@@ -200,7 +201,7 @@ public final class NodeFixture {
 
     /// Makes the node's pod unschedulable for lack of memory.
     public NodeFixture unschedulable() {
-        failure = Optional.of(new NodeFailure(name + " finds no host: Insufficient memory", false));
+        failure = Optional.of(new NodeFailure(name + " finds no host: Insufficient memory", false, true));
         readySince = Optional.empty();
         return silent();
     }
@@ -234,7 +235,7 @@ public final class NodeFixture {
                         intact,
                         empty,
                         100),
-                new NodeStatus.Writes(role == NodeRole.MASTER, paused, committedEpoch),
+                new NodeStatus.Writes(role == NodeRole.MASTER && hasMajority, paused, committedEpoch),
                 new NodeStatus.Link(upstream, linkStatus, linkDownMillis, synced, upstreamError),
                 new NodeStatus.Disk(canPromise, diskError, awaitsDisk, 100, DiskSpace.UNKNOWN),
                 shuttingDown,

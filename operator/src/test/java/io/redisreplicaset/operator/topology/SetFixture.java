@@ -54,6 +54,7 @@ public final class SetFixture {
     public boolean hasOwnConfig;
     public boolean isRestored;
     public boolean isShard;
+    public boolean followsSource;
     public int maxFanOut = 2;
     public RolloutGates rolloutGates = RolloutGates.DEFAULT;
     public Set<String> fenced = Set.of();
@@ -218,7 +219,9 @@ public final class SetFixture {
                 hasOwnConfig,
                 new MaintenanceIntent(maxFanOut, rolloutGates, fenced, hibernated),
                 isRestored,
-                isShard);
+                isShard,
+                followsSource,
+                Optional.of("shop"));
     }
 
     /// Makes the master Service point to `node`, as of `age` ago.

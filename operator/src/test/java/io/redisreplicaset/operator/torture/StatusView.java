@@ -85,7 +85,12 @@ record StatusView(JsonNode status) {
     OptionalLong dataLossEpoch() {
         return phase().equals("Blocked")
                 ? DATA_LOSS_HINT
-                        .matcher(status.toString())
+                        .matcher(status.path("conditions")
+                                .valueStream()
+                                .filter(condition ->
+                                        condition.path("type").asText().equals("DataLossRisk"))
+                                .toList()
+                                .toString())
                         .results()
                         .mapToLong(found -> Long.parseLong(found.group(1)))
                         .max()

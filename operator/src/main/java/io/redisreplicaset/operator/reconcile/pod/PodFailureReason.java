@@ -55,7 +55,16 @@ public final class PodFailureReason {
                         .filter(node -> Boolean.FALSE.equals(node.getStarted()))
                         .flatMap(PodFailureReason::lastRefusal))
                 .or(() -> ofOthers(status))
-                .map(why -> new NodeFailure(name + " " + why.sentence(), why.isRefusal()));
+                .map(why -> new NodeFailure(
+                        name + " " + why.sentence(), why.isRefusal(), why.isRefusal() || waitsToStart(status)));
+    }
+
+    /// Whether the data node's container waits for scheduling, an image, an init container or a restart backoff.
+    private static boolean waitsToStart(PodStatus status) {
+        return node(status)
+                .map(ContainerStatus::getState)
+                .map(state -> state.getWaiting() != null)
+                .orElse(true);
     }
 
     private static Optional<NodeFailure> unscheduled(PodStatus status) {

@@ -210,10 +210,9 @@ public final class SetRecovery {
                     && spec.bootstrap() == null
                     && spec.source() == null
                     && set.getStatus().epoch() == 0) {
-                emit(
-                        set,
-                        Reason.DATA_LOST,
-                        "This set was restored without running pods and has no volumes, so it starts empty");
+                String why = "This set was restored without running pods and has no volumes, so it starts empty";
+                emit(set, Reason.DATA_LOST, why);
+                emit(set, Reason.REPLICATED_DATA_LOST, why);
             }
         }
         return new RecoveryStep.Proceed();

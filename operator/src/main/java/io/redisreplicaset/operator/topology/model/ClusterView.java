@@ -56,6 +56,20 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
                 .flatMap(master -> fresh(master.node()).filter(status -> status.isMasterOf(master.epoch())));
     }
 
+    /// Whether no other data node can have been master since the recorded one. Only then may a decision rest on that
+    /// master's word alone: otherwise a successor may have other voters and more writes.
+    public boolean recordedMasterIsLatest() {
+        return record.master()
+                        .filter(master -> master.epoch() == record.targetedEpoch())
+                        .isPresent()
+                && !recordIsBehind();
+    }
+
+    /// Returns the status of the serving master if it holds every acknowledged write; see [#recordedMasterIsLatest].
+    public Optional<NodeStatus> latestMaster() {
+        return servingMaster().filter(_ -> recordedMasterIsLatest());
+    }
+
     public BusyNodes busyNodes() {
         return new BusyNodes(this);
     }

@@ -2,8 +2,15 @@ package io.redisreplicaset.operator.topology.model;
 
 import java.time.Instant;
 
-/// Describes the last time that the replica set lost data and continued without it.
+/// The last time that the replica set continued although acknowledged writes may be missing.
 ///
-/// @param epoch the election number of the first master without the lost data
+/// @param epoch the epoch of the first master without them
 /// @param how the user approval or rule that allowed the loss
-public record DataLoss(long epoch, String how, Instant at) {}
+/// @param replicatedLossEpoch the last epoch that may have begun without writes that a majority had; 0 for none. An
+///     ordinary `Async` failover leaves it unchanged
+public record DataLoss(long epoch, String how, Instant at, long replicatedLossEpoch) {
+    /// A loss that may include writes that a majority had.
+    public DataLoss(long epoch, String how, Instant at) {
+        this(epoch, how, at, epoch);
+    }
+}

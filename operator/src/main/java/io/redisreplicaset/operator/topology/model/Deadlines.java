@@ -36,6 +36,12 @@ public final class Deadlines {
     /// How long a data node may take to answer after a hibernation before the set counts as blocked.
     public static final Duration WAKING = Duration.ofMinutes(5);
 
+    /// How long an `Async` election waits for a master that shut down without a successor, unless it is loading.
+    public static final Duration STOPPED_MASTER = Duration.ofMinutes(5);
+
+    /// How long a blocked election waits for a missing voter before the status asks for the user's decision.
+    public static final Duration MISSING_VOTER = Duration.ofMinutes(1);
+
     /// How long to wait for a quorum to acknowledge a new list of voting nodes. After that the operator considers
     /// rolling the change back.
     public static final Duration VOTER_COMMIT_TIMEOUT = Duration.ofSeconds(10);

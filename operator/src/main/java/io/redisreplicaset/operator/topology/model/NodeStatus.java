@@ -229,6 +229,11 @@ public record NodeStatus(
         return rootEpoch() > 0 || !history.empty;
     }
 
+    /// Whether this master rejects writes because too few voters answer its heartbeats.
+    public boolean lacksMajority() {
+        return !writes.open && !writes.paused && !source.stage().isReadOnly();
+    }
+
     public boolean hasHealthyDisk() {
         return disk.error.isEmpty();
     }

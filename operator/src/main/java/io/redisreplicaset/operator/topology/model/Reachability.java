@@ -16,6 +16,14 @@ public record Reachability(ClusterView view) {
         };
     }
 
+    /// Whether the data node has started, and answers only that it is loading its data.
+    public boolean isLoading(String name) {
+        return view.observed()
+                .node(name)
+                .filter(node -> answers(node) && node.status().known().isEmpty())
+                .isPresent();
+    }
+
     /// Whether the data node does not respond to the operator, and no other data node has heard from it within the
     /// failure detection timeout.
     public boolean isUnreachable(ObservedNode node) {

@@ -21,6 +21,8 @@ import java.util.stream.IntStream;
 /// @param hasOwnConfig whether the user supplied configuration, which data nodes may reject
 /// @param isRestored whether the first data node loads a backup
 /// @param isShard whether the replica set belongs to a sharded set
+/// @param followsSource whether it replicates an external server, and so acknowledges no writes of its own
+/// @param namespace empty outside Kubernetes
 public record SetIntent(
         String setName,
         int replicas,
@@ -37,7 +39,9 @@ public record SetIntent(
         boolean hasOwnConfig,
         MaintenanceIntent maintenance,
         boolean isRestored,
-        boolean isShard) {
+        boolean isShard,
+        boolean followsSource,
+        Optional<String> namespace) {
     public SetIntent {
         if (replicas < 1) {
             throw new IllegalArgumentException("replicas: wanted 1 or more, got " + replicas);
@@ -61,7 +65,9 @@ public record SetIntent(
                 hasOwnConfig,
                 other,
                 isRestored,
-                isShard);
+                isShard,
+                followsSource,
+                namespace);
     }
 
     public SetIntent restored(boolean fromBackup) {
@@ -81,7 +87,9 @@ public record SetIntent(
                 hasOwnConfig,
                 maintenance,
                 fromBackup,
-                isShard);
+                isShard,
+                followsSource,
+                namespace);
     }
 
     public boolean fences(String name) {

@@ -74,8 +74,21 @@ public record SetRecord(
         return groups;
     }
 
+    /// Returns the voters of all [#groups].
+    public List<Voter> voters() {
+        return groups().stream()
+                .flatMap(group -> group.voters().stream())
+                .distinct()
+                .toList();
+    }
+
     public boolean isVoter(String nodeId) {
         return groups().stream().anyMatch(group -> group.contains(nodeId));
+    }
+
+    /// See [DataLoss#replicatedLossEpoch].
+    public long replicatedLossEpoch() {
+        return lastDataLoss.map(DataLoss::replicatedLossEpoch).orElse(0L);
     }
 
     public boolean isMaster(String name) {

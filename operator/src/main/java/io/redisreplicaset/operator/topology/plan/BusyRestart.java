@@ -58,9 +58,8 @@ public final class BusyRestart {
 
     private static boolean masterCanSyncIt(ClusterView view) {
         return !view.recordIsBehind()
-                && view.servingMaster()
-                        .filter(master -> master.epoch() == view.record().targetedEpoch()
-                                && !view.busyNodes().isBusy(master))
+                && view.latestMaster()
+                        .filter(master -> !view.busyNodes().isBusy(master))
                         .isPresent();
     }
 

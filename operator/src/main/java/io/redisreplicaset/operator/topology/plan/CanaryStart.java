@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.topology.plan;
 
-import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
@@ -25,19 +24,7 @@ final class CanaryStart {
         return view.observed().nodes().isEmpty() ? missing.subList(0, 1) : List.of();
     }
 
-    /// Deletes the data nodes of a new replica set that failed to start, once the user has changed the spec (for
-    /// example, to fix the image name). They serve no clients yet, and are re-created from the new spec. A running
-    /// replica set uses [RollingUpdate] instead.
-    static List<Action> replacements(ClusterView view) {
-        return view.observed().nodes().stream()
-                .filter(_ -> isNew(view) && view.record().attempt().isEmpty())
-                .filter(node -> (node.failure().isPresent() || node.address().isEmpty()) && !node.deleting())
-                .filter(node -> !node.revision().equals(view.intent().revision()))
-                .<Action>map(node -> new Action.DeleteNode(node.name(), "it is not running, and the spec has changed"))
-                .toList();
-    }
-
-    private static boolean isNew(ClusterView view) {
+    static boolean isNew(ClusterView view) {
         return !view.record().isInitialized() && view.record().groups().isEmpty();
     }
 

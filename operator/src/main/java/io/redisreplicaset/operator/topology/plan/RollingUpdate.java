@@ -113,7 +113,10 @@ final class RollingUpdate {
         boolean othersServe = view.intent().names().stream()
                 .filter(name -> !name.equals(node.name()))
                 .allMatch(name -> serves(view, name));
-        if ((!othersServe && !holdsNothing(view, node)) || node.deleting() || isRecovering(view, node)) {
+        if ((!othersServe && !holdsNothing(view, node))
+                || node.deleting()
+                || BrokenNodes.isReplaced(view, node)
+                || isRecovering(view, node)) {
             return waitOrHalt(view);
         }
         if (isEndpointPropagating(view)) {
@@ -223,13 +226,22 @@ final class RollingUpdate {
                 .filter(since -> !since.plus(pace(view).stabilization()).isAfter(view.now()))
                 .isPresent();
         boolean isMaster = view.record().isMaster(name) && status.get().role() == NodeRole.MASTER;
-        return isStable
+        return (isStable || isUnreadyByItsSpec(view, node.get(), status.get()))
                 && !pace(view).lags(view, status.get())
                 && !status.get().hasFailedToApply()
                 && !view.busyNodes().isBusy(status.get())
                 && (isMaster || view.isSynced(status.get()))
                 && view.record().config().contains(status.get().nodeId())
                 && view.record().unfinished().isEmpty();
+    }
+
+    /// Whether an outdated pod is not ready although its data node is sound, as with a failing sidecar. Only the update
+    /// can fix that, so it must not wait for the pod.
+    private static boolean isUnreadyByItsSpec(ClusterView view, ObservedNode node, NodeStatus status) {
+        return !node.isReady()
+                && node.failure().isPresent()
+                && status.intact()
+                && !node.revision().equals(view.intent().revision());
     }
 
     private static Plan waitOrHalt(ClusterView view) {

@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.SetIntent;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,20 +28,21 @@ import java.util.stream.Collectors;
 public final class TopologyPlanner {
     private TopologyPlanner() {}
 
-    /// Returns the actions that are safe at any time: creating missing data nodes and updating peer lists.
+    /// Returns the actions that are safe at any time: creating missing data nodes, replacing [BrokenNodes] and
+    /// updating peer lists.
     public static List<Action> alwaysSafeActions(ClusterView view) {
         List<Action> actions = new ArrayList<>();
         for (String name : CanaryStart.missing(view)) {
             actions.add(new Action.CreateNode(name, view.intent().revision()));
             actions.add(Action.emit(Reason.NODE_CREATED, "Creating node " + name, name));
         }
-        actions.addAll(CanaryStart.replacements(view));
+        actions.addAll(BrokenNodes.replacements(view));
         actions.addAll(peers(view));
         return actions;
     }
 
     /// Returns a reduced plan for when the master is still serving but may be failing. It deletes no replica, but
-    /// may request a switchover.
+    /// may request a switchover. A master without a majority also gets new voters, since nothing else can help it.
     public static Plan carefulPlan(ClusterView view, ObservedNode master) {
         List<Action> actions = new ArrayList<>(alwaysSafeActions(view));
         actions.addAll(follows(view, master));
@@ -49,7 +51,13 @@ public final class TopologyPlanner {
         actions.addAll(upstreams.reattachChecks());
         actions.addAll(labels(view, master));
         actions.addAll(routeTo(view, master.name()));
-        return new Plan(actions, neededSwitchover(view, master));
+        boolean lacksMajority =
+                view.fresh(master).filter(NodeStatus::lacksMajority).isPresent();
+        return new Plan(
+                actions,
+                neededSwitchover(view, master)
+                        .or(() ->
+                                lacksMajority ? renewal(view).or(() -> VoterPlan.nextChange(view)) : Optional.empty()));
     }
 
     /// Returns all actions needed to reach the desired state. Call only while the master is serving and no election
@@ -211,16 +219,20 @@ public final class TopologyPlanner {
 
     /// Requests a re-election of the current master if a data node voted in a later election that was then aborted.
     /// Having voted, that node refuses to replicate from any master elected earlier.
+    /// Likewise if such an election chose a target, which may have become master unnoticed.
     private static Optional<EpochChangeRequest> renewal(ClusterView view) {
-        long epoch = view.record().master().map(MasterRecord::epoch).orElse(0L);
+        SetRecord record = view.record();
+        long epoch = record.master().map(MasterRecord::epoch).orElse(0L);
         return view.observed().nodes().stream()
                 .filter(node -> view.fresh(node)
                         .filter(status -> status.promisedEpoch() > epoch)
                         .isPresent())
                 .findFirst()
-                .map(node -> new EpochChangeRequest.ChangeVoters(
-                        view.record().unfinished().orElse(view.record().config()),
-                        node.name() + " promised a later epoch than the master's"));
+                .map(node -> node.name() + " promised a later epoch than the master's")
+                .or(() -> Optional.of("a later epoch than the master's had a target")
+                        .filter(_ -> record.targetedEpoch() > epoch))
+                .map(reason ->
+                        new EpochChangeRequest.ChangeVoters(record.unfinished().orElse(record.config()), reason));
     }
 
     /// Requests a switchover if the master is shutting down, its Kubernetes node is draining, its disk is failing, or

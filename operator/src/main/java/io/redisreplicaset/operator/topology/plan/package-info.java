@@ -7,6 +7,7 @@
 /// | `ReattachCheck` | when a replica may reattach to a relay that it bypassed |
 /// | `TreeLayout` | the zone-aware layout of a replication tree |
 /// | `CanaryStart`, `RollingUpdate` | a canary tests the user's configuration; nodes are replaced one by one |
+/// | [BrokenNodes] | replaces outdated data nodes that cannot run |
 /// | [SwitchoverTargets] | the candidates for a switchover |
 /// | [PreferredMaster] | the switchover that honours `replica-priority` |
 /// | [BusyRestart] | restarts a data node that stays busy |

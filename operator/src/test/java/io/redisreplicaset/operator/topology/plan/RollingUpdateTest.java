@@ -35,7 +35,7 @@ final class RollingUpdateTest {
     }
 
     private static List<String> deleted(SetFixture set) {
-        return plan(set).actions().stream()
+        return Stream.concat(BrokenNodes.replacements(set.view()).stream(), plan(set).actions().stream())
                 .flatMap(action ->
                         action instanceof Action.DeleteNode(String node, String _) ? Stream.of(node) : Stream.empty())
                 .toList();

@@ -1,0 +1,53 @@
+package io.redisreplicaset.operator.failover;
+
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.Deadlines;
+import io.redisreplicaset.operator.topology.model.Reachability;
+import io.redisreplicaset.operator.topology.model.Voter;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Reports an election that cannot be held: the cause, the missing voters, and the command that continues without them.
+final class BlockedElection {
+    private BlockedElection() {}
+
+    /// @param isRisk whether waiting cannot help
+    /// @param actions those to execute meanwhile
+    static FailoverStep step(
+            ClusterView view, CoordinatorState memory, String why, boolean isRisk, List<Action> actions) {
+        List<String> missing = view.record().voters().stream()
+                .filter(voter -> voter.isNamed() && view.fresh(voter).isEmpty() && !view.isGone(voter))
+                .map(Voter::name)
+                .distinct()
+                .toList();
+        boolean needsDecision = isRisk || missing.stream().anyMatch(name -> isOverdue(view, memory, name));
+        String advice = why + (missing.isEmpty() ? "" : ". Wait for or restore " + String.join(", ", missing))
+                + ". To accept data loss and continue with the reachable nodes, " + approval(view);
+        List<Action> all = new ArrayList<>();
+        all.add(Action.emit(Reason.FAILOVER_BLOCKED, why));
+        if (needsDecision) {
+            all.add(Action.emit(Reason.DATA_LOSS_RISK, advice));
+        }
+        all.addAll(actions);
+        all.add(new Action.WaitUntil(view.now().plus(Deadlines.COMMAND_RETRY), why));
+        return new FailoverStep(all, memory, Phase.BLOCKED, advice);
+    }
+
+    private static boolean isOverdue(ClusterView view, CoordinatorState memory, String voter) {
+        return memory.outage().hasLasted(Deadlines.MISSING_VOTER, view.now())
+                && !new Reachability(view).isLoading(voter);
+    }
+
+    private static String approval(ClusterView view) {
+        String annotation =
+                "redisreplicaset.io/allow-data-loss=" + view.record().epoch();
+        return view.intent()
+                .namespace()
+                .map(namespace -> "run: kubectl annotate --overwrite -n " + namespace + " rrs "
+                        + view.intent().setName() + " " + annotation)
+                .orElse("set the annotation " + annotation);
+    }
+}

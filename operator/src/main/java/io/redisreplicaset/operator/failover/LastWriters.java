@@ -1,0 +1,80 @@
+package io.redisreplicaset.operator.failover;
+
+import io.redisreplicaset.operator.failover.CandidateOrder.Candidate;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.Voter;
+import io.redisreplicaset.operator.topology.model.VoterGroup;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The voters that may have been master last: the recorded master, or any voter if a later promotion has an unknown
+/// outcome.
+///
+/// A master holds every write that it acknowledged, in any durability mode, and its promise ends its epoch. A killed
+/// master becomes intact again only under a later master, so an intact one has lost nothing.
+///
+/// @param promisers the voters that have promised in this election, by node id
+record LastWriters(ClusterView view, Map<String, Candidate> promisers) {
+    /// Whether the latest master has promised with all its writes, which makes an election safe by itself.
+    boolean latestMasterPromised() {
+        return unbrokenMaster().isPresent()
+                || (recordedMaster().filter(this::promisedIntact).isPresent()
+                        && view.record().groups().stream().allMatch(this::wouldRevealALaterEpoch));
+    }
+
+    /// Returns the possible last masters that may have acknowledged writes which `winner` lacks.
+    List<Voter> notCoveredBy(Candidate winner) {
+        return unbrokenMaster().or(this::recordedMaster).map(List::of).orElseGet(view.record()::voters).stream()
+                .filter(voter -> promiseOf(voter)
+                        .filter(status -> status.intact() && status.position().compareTo(winner.position()) <= 0)
+                        .isEmpty())
+                .toList();
+    }
+
+    private Optional<Voter> unbrokenMaster() {
+        return promisers.values().stream()
+                .filter(candidate ->
+                        candidate.status().isUnbrokenMasterOf(view.record().targetedEpoch()))
+                .filter(_ -> !view.recordIsBehind() && !hasLaterData())
+                .map(Candidate::voter)
+                .findFirst();
+    }
+
+    private Optional<Voter> recordedMaster() {
+        return view.record()
+                .master()
+                .filter(_ -> view.recordedMasterIsLatest() && !hasLaterData())
+                .map(MasterRecord::node);
+    }
+
+    private boolean hasLaterData() {
+        return view.observed().nodes().stream()
+                .flatMap(node -> node.status().known().stream())
+                .anyMatch(status -> status.historyEpoch() > view.record().targetedEpoch());
+    }
+
+    /// A `QuorumFsync` master that was killed before its marker reached its disk may lack its predecessor's writes.
+    private boolean promisedIntact(Voter master) {
+        return promiseOf(master)
+                .filter(status -> status.intact()
+                        && status.historyEpoch() == view.record().targetedEpoch())
+                .isPresent();
+    }
+
+    /// Pods also restart when an old status is restored, so a restarted master needs witnesses that it is the latest.
+    /// A write quorum includes a voter of every election, and a promise survives a kill.
+    private boolean wouldRevealALaterEpoch(VoterGroup group) {
+        List<Voter> silent = group.voters().stream()
+                .filter(voter -> promiseOf(voter).isEmpty())
+                .toList();
+        return group.size() - silent.size() >= group.writeQuorum()
+                || silent.stream().allMatch(view::isGone);
+    }
+
+    private Optional<NodeStatus> promiseOf(Voter voter) {
+        return Optional.ofNullable(promisers.get(voter.nodeId())).map(Candidate::status);
+    }
+}

@@ -1,0 +1,58 @@
+package io.redisreplicaset.operator.failover;
+
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.Deadlines;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.Reachability;
+import io.redisreplicaset.operator.topology.model.Voter;
+import io.redisreplicaset.operator.topology.plan.SwitchoverTargets;
+
+/// Delays an `Async` election for a master that may have saved its last writes and is about to return.
+///
+/// When all pods stop together, the master has no successor and takes writes after its replicas have stopped. They
+/// usually start first too, and electing one of them would discard those writes. A master that fails while a replica
+/// stays in service is not waited for.
+final class StoppedMaster {
+    private StoppedMaster() {}
+
+    /// Returns `result`, unless waiting may avoid its loss.
+    static ElectionResult awaitedIn(ElectionResult result, ClusterView view, CoordinatorState memory) {
+        boolean waits = result instanceof ElectionResult.Won won
+                && view.intent().persistent()
+                && !Election.dataLossIsAllowed(view)
+                && won.dataLoss().stream()
+                        .flatMap(loss -> loss.absentWriters().stream())
+                        .anyMatch(writer -> mayReturn(writer, view, memory))
+                && (memory.outage().stoppedWithoutSuccessor(view.record()) || !anyVoterStayedInService(view));
+        return waits
+                ? new ElectionResult.Lacking(
+                        "the last master may have saved writes that the others lack, so the election waits up to "
+                                + Deadlines.STOPPED_MASTER.toMinutes() + " minutes for it",
+                        false)
+                : result;
+    }
+
+    /// Whether the serving master is shutting down, and no replica can take over.
+    static boolean lacksSuccessor(ClusterView view) {
+        return view.record().attempt().isEmpty()
+                && view.servingMaster().filter(NodeStatus::shuttingDown).isPresent()
+                && SwitchoverTargets.all(view).isEmpty();
+    }
+
+    private static boolean anyVoterStayedInService(ClusterView view) {
+        return view.observed().nodes().stream()
+                .filter(node -> !node.deleting())
+                .flatMap(node -> view.fresh(node).stream())
+                .anyMatch(status -> !status.shuttingDown() && status.timing().heardMasterEpoch() > 0);
+    }
+
+    /// A voter that is known only by its disk may return as any data node that has not answered.
+    private static boolean mayReturn(Voter writer, ClusterView view, CoordinatorState memory) {
+        boolean isInTime = !memory.outage().hasLasted(Deadlines.STOPPED_MASTER, view.now());
+        return view.intent().names().stream()
+                .filter(name -> writer.isNamed()
+                        ? name.equals(writer.name())
+                        : view.fresh(name).isEmpty())
+                .anyMatch(name -> isInTime || new Reachability(view).isLoading(name));
+    }
+}

@@ -1,0 +1,54 @@
+package io.redisreplicaset.operator.topology.plan;
+
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.NodeFailure;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.Reachability;
+import java.util.List;
+
+/// Gives a changed spec to the outdated data nodes that cannot run, all at once and also without a master. A
+/// [RollingUpdate] would wait for the others to serve, so two broken pods would wait for each other.
+///
+/// This costs no copy of the data: no process runs, and a volume outlives its pod.
+public final class BrokenNodes {
+    private BrokenNodes() {}
+
+    static List<Action> replacements(ClusterView view) {
+        return view.observed().nodes().stream()
+                .filter(node -> isReplaced(view, node))
+                .<Action>map(node -> new Action.DeleteNode(node.name(), "it is not running, and the spec has changed"))
+                .toList();
+    }
+
+    static boolean isReplaced(ClusterView view, ObservedNode node) {
+        if (isUpToDate(view, node) || node.deleting() || view.record().attempt().isPresent()) {
+            return false;
+        }
+        if (CanaryStart.isNew(view)) {
+            return node.failure().isPresent() || node.address().isEmpty();
+        }
+        return isDown(view, node)
+                && view.intent().wants(node.name())
+                && !view.intent().fences(node.name())
+                && view.intent().maintenance().rolloutGates().hold().isEmpty()
+                && (node.address().isEmpty() || !newSpecFails(view));
+    }
+
+    /// Whether the data node has never started or keeps failing. Silence alone could be a partition.
+    public static boolean isDown(ClusterView view, ObservedNode node) {
+        return !new Reachability(view).answers(node)
+                && (node.address().isEmpty()
+                        || node.failure().filter(NodeFailure::staysDown).isPresent());
+    }
+
+    /// A pod that has run may run again, so it keeps its spec while the new one fails elsewhere.
+    private static boolean newSpecFails(ClusterView view) {
+        return view.wantedNodes().stream()
+                .anyMatch(node -> isUpToDate(view, node) && node.failure().isPresent());
+    }
+
+    private static boolean isUpToDate(ClusterView view, ObservedNode node) {
+        return node.revision().equals(view.intent().revision());
+    }
+}

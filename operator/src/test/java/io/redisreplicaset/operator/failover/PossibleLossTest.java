@@ -1,0 +1,108 @@
+package io.redisreplicaset.operator.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.FailoverKind;
+import io.redisreplicaset.operator.api.FailoverStage;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.DataLoss;
+import io.redisreplicaset.operator.topology.model.Deadlines;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+/// Tests which elections report a loss, and when an election waits in order to avoid one.
+final class PossibleLossTest {
+    private static final long EPOCH = 3;
+
+    /// Returns the step that follows the votes of all data nodes that answer.
+    private static StepUnderTest elected(SetFixture set) {
+        for (int i = 0; i < set.replicas; i++) {
+            set.node(i).promised(EPOCH);
+        }
+        set.record(record ->
+                record.withAttempt(Optional.of(set.attempt(EPOCH, FailoverKind.FAILOVER, FailoverStage.FENCING))));
+        return StepUnderTest.of(set);
+    }
+
+    private static SetFixture restartedCleanly() {
+        SetFixture set = SetFixture.running(3).async();
+        for (int i = 0; i < 3; i++) {
+            set.node(i).startedAgain().intact = true;
+        }
+        set.node(0).holds(1, 200);
+        return set;
+    }
+
+    private static SetFixture withLateMaster() {
+        SetFixture set = restartedCleanly().with(0, NodeFixture::silent);
+        set.node(1).reportsPeer(0, false, -1);
+        set.node(2).reportsPeer(0, false, -1);
+        return set;
+    }
+
+    @Test
+    void a_killed_async_master_may_lose_only_unreplicated_writes() {
+        StepUnderTest step = elected(SetFixture.running(3).async().with(0, NodeFixture::silent));
+
+        assertThat(step.events()).containsExactly(Reason.DATA_LOST, Reason.FAILOVER_TARGET_SELECTED);
+        assertThat(step.requireSaved().lastDataLoss().map(DataLoss::epoch)).contains(EPOCH);
+    }
+
+    @Test
+    void a_small_loss_does_not_hide_an_earlier_loss_of_replicated_data() {
+        SetFixture set = SetFixture.running(3).async().with(0, NodeFixture::silent);
+        set.record(record -> record.withLastDataLoss(new DataLoss(1, "approved", SetFixture.NOW)));
+
+        assertThat(elected(set).requireSaved().replicatedLossEpoch()).isEqualTo(1);
+    }
+
+    @Test
+    void a_set_that_restarts_empty_after_all_were_killed_reports_it() {
+        SetFixture set = SetFixture.running(3).async();
+        for (int i = 0; i < 3; i++) {
+            set.node(i).startedAgain().holds(0, 0);
+        }
+        StepUnderTest step = elected(set);
+
+        assertThat(step.events()).contains(Reason.DATA_LOST, Reason.REPLICATED_DATA_LOST);
+        assertThat(step.requireSaved().lastDataLoss().map(DataLoss::how))
+                .contains("no voter has kept any data, so cache-0 starts empty");
+    }
+
+    @Test
+    void no_loss_is_reported_where_none_is_possible() {
+        SetFixture quorum = SetFixture.running(3).with(0, NodeFixture::silent);
+        SetFixture standby = SetFixture.running(3).async().with(0, NodeFixture::silent);
+        standby.followsSource = true;
+        SetFixture onlyTheMaster =
+                restartedCleanly().with(1, NodeFixture::startedAgain).with(2, NodeFixture::onNewDisk);
+
+        assertThat(List.of(quorum, standby, restartedCleanly(), onlyTheMaster))
+                .allSatisfy(set -> assertThat(elected(set).events()).containsExactly(Reason.FAILOVER_TARGET_SELECTED));
+    }
+
+    @Test
+    void restarted_replicas_wait_a_limited_time_for_their_master() {
+        SetFixture set = withLateMaster();
+        StepUnderTest waiting = StepUnderTest.of(set);
+        assertThat(waiting.saved()).isEmpty();
+        assertThat(waiting.step().phaseReason()).contains("waits up to 5 minutes", "restore cache-0");
+
+        set.later(Deadlines.STOPPED_MASTER);
+        set.node(1).askedAt = set.now;
+        set.node(2).askedAt = set.now;
+        assertThat(StepUnderTest.of(set, waiting.step().memory()).saved()).isPresent();
+    }
+
+    @Test
+    void an_approval_ends_the_wait() {
+        SetFixture set = withLateMaster();
+        set.allowDataLoss = OptionalLong.of(1);
+
+        assertThat(elected(set).events()).contains(Reason.DATA_LOST);
+    }
+}
