@@ -213,9 +213,10 @@ final class Cluster {
         changed();
     }
 
-    /// The worst case for a busy master: its probe fails.
+    /// The production readiness rule, with the worst case for a busy master: its probe fails.
     private boolean passesProbe(NodeProcess process) {
-        return process.mainThread().activity().busyMillis() < sim.settings().detectionMillis();
+        return process.isReady()
+                && process.mainThread().activity().busyMillis() < sim.settings().detectionMillis();
     }
 
     private void probe() {

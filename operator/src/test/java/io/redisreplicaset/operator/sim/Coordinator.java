@@ -70,6 +70,11 @@ final class Coordinator {
         return name;
     }
 
+    /// `status.phaseReason` of the last step.
+    String phaseReason() {
+        return lastReason;
+    }
+
     boolean isAlive() {
         return isAlive;
     }
@@ -260,7 +265,8 @@ final class Coordinator {
                 known.seen.values().stream().map(seen -> seen.observed(record)).toList(), known.endpoint);
         ClusterView seenNow = sim.mutation()
                 .seen(new ClusterView(record, observed, known.view.get().intent(), now()));
-        FailoverStep step = FailoverMachine.step(seenNow, known.memory);
+        FailoverStep step = sim.mutation().decided(FailoverMachine.step(seenNow, known.memory), seenNow);
+        sim.rules().decided(step);
         known.memory = step.memory();
         if (!step.phaseReason().equals(lastReason)) {
             lastReason = step.phaseReason();

@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.datanode.membership.Effect;
 import io.redisreplicaset.datanode.membership.NodeMeta;
+import io.redisreplicaset.operator.failover.FailoverStep;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
@@ -40,6 +41,11 @@ interface Mutation {
     /// The view that the coordinator bases its decision on.
     default ClusterView seen(ClusterView view) {
         return view;
+    }
+
+    /// The step that the coordinator takes in place of `step`.
+    default FailoverStep decided(FailoverStep step, ClusterView view) {
+        return step;
     }
 
     /// The action that the coordinator executes in place of `action`.

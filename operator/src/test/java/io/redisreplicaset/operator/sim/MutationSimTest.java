@@ -16,7 +16,10 @@ final class MutationSimTest {
     /// Invariants that an injected bug violates immediately. The scenarios ignore them and check only the
     /// consequence, a lost write.
     private static final Rule[] INTERMEDIATE_RULES = {
-        Rule.PROMISE_IS_ON_DISK_BEFORE_IT_IS_TOLD, Rule.NOTHING_GOES_BACK, Rule.THE_RECORD_GOES_FORWARD
+        Rule.PROMISE_IS_ON_DISK_BEFORE_IT_IS_TOLD,
+        Rule.NOTHING_GOES_BACK,
+        Rule.THE_RECORD_GOES_FORWARD,
+        Rule.THE_RECORD_KEEPS_THE_LATEST_VOTERS
     };
 
     private static final long MAX_SEEDS = 100;

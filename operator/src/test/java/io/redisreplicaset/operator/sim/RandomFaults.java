@@ -19,6 +19,7 @@ final class RandomFaults implements Faults {
     private Optional<NodeProcess> doomed = Optional.empty();
     private int effectsToLive;
     private int revision = 1;
+    private int leader;
     private boolean isOver;
 
     RandomFaults(Sim sim, FaultMix mix, SplittableRandom random) {
@@ -29,6 +30,9 @@ final class RandomFaults implements Faults {
 
     void begin() {
         sim.network().conditions(mix.networkConditions());
+        if (mix.hasStandby()) {
+            takeOver();
+        }
         for (FaultMix.Kind kind : mix.meanMillis().keySet()) {
             again(kind);
         }
@@ -53,6 +57,19 @@ final class RandomFaults implements Faults {
             process.addTrace("KILLED", "before", effect.getClass().getSimpleName());
         }
         return isItsTime;
+    }
+
+    @Override
+    public void reached(Transition transition) {
+        FaultMix.Kind kind = mix.aimed().get(transition);
+        if (kind != null && random.nextInt(3) > 0) {
+            sim.time().after(random.nextBoolean() ? 0 : sim.network().latency() * 2, () -> {
+                if (!isOver) {
+                    sim.trace().add("-", "AT", transition);
+                    happen(kind);
+                }
+            });
+        }
     }
 
     /// Stops injecting faults and repairs all recoverable ones.
@@ -81,12 +98,12 @@ final class RandomFaults implements Faults {
             case CUT_NODE, CUT_ONE_WAY, CUT_PAIR -> anyProcess().ifPresent(process -> cut(kind, process));
             case CUT_COORDINATOR -> cutCoordinator();
             case CUT_API -> cutApi();
-            case KILL, VANISH, KILL_IN_A_TURN, LOSE_DISK, ORPHAN -> victim().ifPresent(process -> hurt(kind, process));
-            case DRAIN ->
-                victim().ifPresent(process -> {
-                    sim.trace().add(process.name(), "DRAIN");
-                    sim.cluster().delete(process.name());
-                });
+            case SPLIT -> split();
+            case TAKEOVER -> takeOver();
+            case HURT_SEVERAL -> hurtSeveral();
+            case STOP_ALL -> stopAll();
+            case KILL, VANISH, KILL_IN_A_TURN, LOSE_DISK, ORPHAN, DRAIN ->
+                victim().ifPresent(process -> hurt(kind, process));
             case FREEZE -> anyProcess().ifPresent(this::freeze);
             case FREEZE_COORDINATOR -> freezeCoordinator();
             case CRASH_COORDINATOR -> crashCoordinator();
@@ -159,11 +176,28 @@ final class RandomFaults implements Faults {
         boolean closes = kind != FaultMix.Kind.VANISH && random.nextInt(4) > 0;
         if (kind == FaultMix.Kind.ORPHAN) {
             sim.cluster().orphan(pod);
+        } else if (kind == FaultMix.Kind.DRAIN) {
+            sim.cluster().delete(pod.name());
         } else if (kind == FaultMix.Kind.LOSE_DISK) {
             sim.cluster().destroy(pod, closes);
         } else {
             sim.cluster().kill(pod, closes);
         }
+    }
+
+    private void hurtSeveral() {
+        FaultMix.Kind kind = any(List.of(FaultMix.Kind.KILL, FaultMix.Kind.DRAIN, FaultMix.Kind.LOSE_DISK))
+                .orElseThrow();
+        for (NodeProcess process : sim.cluster().processes()) {
+            if (random.nextInt(4) < (process.isMaster() ? 1 : 3)) {
+                hurt(kind, process);
+            }
+        }
+    }
+
+    private void stopAll() {
+        sim.trace().add("-", "STOP_ALL");
+        List.copyOf(sim.cluster().pods()).forEach(pod -> sim.cluster().delete(pod.name()));
     }
 
     private void occupy(NodeProcess process) {
@@ -223,6 +257,37 @@ final class RandomFaults implements Faults {
             }
         }
         sim.time().after(duration(), () -> cutOff.forEach(other -> sim.network().healBothWays(host, other)));
+    }
+
+    /// The master is mostly on the smaller side, and each side has at most one coordinator. Links heal one by one.
+    private void split() {
+        List<String> near = new ArrayList<>();
+        List<String> far = new ArrayList<>();
+        for (NodeProcess process : sim.cluster().processes()) {
+            (process.isMaster() || random.nextInt(6) == 0 ? near : far)
+                    .add(process.pod().host());
+        }
+        boolean isNear = random.nextBoolean();
+        for (Coordinator coordinator : sim.coordinators()) {
+            (isNear ? near : far).add(coordinator.name());
+            isNear = !isNear;
+        }
+        sim.trace().add("-", "SPLIT", near, far);
+        long nanos = 2 * duration();
+        for (String one : near) {
+            for (String other : far) {
+                sim.network().cutBothWays(one, other);
+                sim.time().after(nanos + duration(), () -> sim.network().healBothWays(one, other));
+            }
+        }
+    }
+
+    private void takeOver() {
+        sim.network().cutBothWays(sim.coordinators().get(leader).name(), Sim.API);
+        leader = (leader + 1) % sim.coordinators().size();
+        String next = sim.coordinators().get(leader).name();
+        sim.trace().add(next, "TAKEOVER");
+        sim.network().healBothWays(next, Sim.API);
     }
 
     private void cutCoordinator() {

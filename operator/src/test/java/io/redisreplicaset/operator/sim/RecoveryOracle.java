@@ -66,7 +66,7 @@ final class RecoveryOracle {
         if (byDisk.values().stream().anyMatch(this::isForeign)) {
             return false;
         }
-        if (unbrokenMaster().isPresent() || allDisksOfACacheAreGone()) {
+        if (unbrokenMaster().isPresent() || latestMasterRestartedIntact() || allDisksOfACacheAreGone()) {
             return true;
         }
         boolean anyHistory = record.groups().stream()
@@ -91,6 +91,15 @@ final class RecoveryOracle {
                                         byDisk.containsKey(id) && byDisk.get(id).intact()))
                 .orElseGet(() -> byDisk.values().stream()
                         .allMatch(status -> status.intact() || status.promisedEpoch() <= record.epoch()));
+    }
+
+    private boolean latestMasterRestartedIntact() {
+        return record.voters().stream().allMatch(this::isAccountedFor)
+                && record.master()
+                        .filter(master -> master.epoch() == record.targetedEpoch())
+                        .map(master -> byDisk.get(master.node().nodeId()))
+                        .filter(status -> status.intact() && status.historyEpoch() == record.targetedEpoch())
+                        .isPresent();
     }
 
     private boolean allDisksOfACacheAreGone() {

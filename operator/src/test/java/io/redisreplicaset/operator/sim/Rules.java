@@ -3,13 +3,17 @@ package io.redisreplicaset.operator.sim;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.NodeMeta;
 import io.redisreplicaset.datanode.membership.Role;
-import io.redisreplicaset.operator.api.Durability;
+import io.redisreplicaset.operator.api.FailoverStage;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.failover.FailoverStep;
+import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -34,7 +38,17 @@ final class Rules {
         /// A deposed master keeps executing writes for at most the isolation timeout.
         DEPOSED_MASTERS_STOP_IN_TIME,
         /// The epochs in the record never decrease.
-        THE_RECORD_GOES_FORWARD
+        THE_RECORD_GOES_FORWARD,
+        /// The record keeps the voters of its latest target, which may have committed writes with them.
+        THE_RECORD_KEEPS_THE_LATEST_VOTERS,
+        /// In `Async`, a master lacks an acknowledged write only if the record reports a loss since then.
+        EVERY_LOSS_IS_REPORTED,
+        /// With volumes, planned operations and clean stops neither lose a write nor report a loss.
+        CLEAN_STOPS_LOSE_NOTHING,
+        /// A set is `Running` only if a master took writes within the time for which a status is trusted.
+        RUNNING_MEANS_WRITABLE,
+        /// After the faults a set recovers by itself if that is safe, and otherwise by the command in its status.
+        THE_SET_RECOVERS
     }
 
     private final Sim sim;
@@ -50,9 +64,11 @@ final class Rules {
     private int answers;
     private int messages;
     private int promotions;
-    /// Acknowledged writes before this epoch may be missing, because the user approved the loss or a cache lost its
-    /// disks.
+    /// Acknowledged writes before this epoch may be missing, because the record has reported a loss.
     private long givenUpBefore;
+
+    private long writableAt;
+    private Optional<Attempt> latestTarget = Optional.empty();
 
     Rules(Sim sim) {
         this.sim = sim;
@@ -104,16 +120,14 @@ final class Rules {
         depositions.began(epoch, node.data().end().marker().orElseThrow().voters());
         BitSet held = node.data().end().writes();
         heldByMasterOf.put(epoch, held);
-        if (sim.settings().holdsReplies()) {
-            exposed.forEach((rule, byEpoch) -> byEpoch.headMap(epoch).forEach((before, answered) -> {
-                BitSet missing = (BitSet) answered.clone();
-                missing.andNot(held);
-                require(
-                        missing.isEmpty(),
-                        rule,
-                        node.name() + ", master of epoch " + epoch + ", lacks " + missing + " of epoch " + before);
-            }));
-        }
+        exposed.forEach((rule, byEpoch) -> byEpoch.headMap(epoch).forEach((before, answered) -> {
+            BitSet missing = (BitSet) answered.clone();
+            missing.andNot(held);
+            require(
+                    missing.isEmpty(),
+                    rule,
+                    node.name() + ", master of epoch " + epoch + ", lacks " + missing + " of epoch " + before);
+        }));
     }
 
     void applied(NodeProcess node) {
@@ -169,9 +183,7 @@ final class Rules {
     /// @param epoch the epoch in which the reply was sent
     void answered(int write, long epoch, String node) {
         answers++;
-        if (sim.settings().holdsReplies()) {
-            mustStay(Rule.NO_OK_IS_LOST, write, epoch, node);
-        }
+        mustStay(sim.settings().holdsReplies() ? Rule.NO_OK_IS_LOST : Rule.EVERY_LOSS_IS_REPORTED, write, epoch, node);
     }
 
     /// Records that a client read this write from a master.
@@ -233,6 +245,10 @@ final class Rules {
         Role role = node.membership().role();
         if (role == Role.MASTER) {
             isOnlyOpenOne(node);
+            if (node.now() < node.membership().writesOpenUntilNanos()
+                    || node.membership().status(node.now()).paused()) {
+                writableAt = sim.time().now();
+            }
         }
         historyGoesForward(node);
         // Clients of a stopped node may wait, because its exit will disconnect them.
@@ -285,7 +301,29 @@ final class Rules {
 
     // ------------------------------------------------------------------ the record
 
+    void decided(FailoverStep step) {
+        long millis = (sim.time().now() - writableAt) / VirtualTime.MS;
+        require(
+                step.phase() != Phase.RUNNING || millis <= sim.settings().detectionMillis(),
+                Rule.RUNNING_MEANS_WRITABLE,
+                "the set is Running, and no master takes writes");
+    }
+
+    private void keepsLatestVoters(SetRecord record) {
+        latestTarget = record.attempt()
+                .filter(open -> open.stage() == FailoverStage.PROMOTING)
+                .or(() -> latestTarget)
+                .filter(open -> open.epoch() == record.targetedEpoch());
+        latestTarget
+                .flatMap(Attempt::votersToBe)
+                .ifPresent(voters -> require(
+                        record.groups().stream().anyMatch(voters::isSameAs),
+                        Rule.THE_RECORD_KEEPS_THE_LATEST_VOTERS,
+                        "the record drops the voters of epoch " + record.targetedEpoch()));
+    }
+
     void recorded(SetRecord before, SetRecord after) {
+        keepsLatestVoters(after);
         require(
                 after.epoch() >= before.epoch() && after.targetedEpoch() >= before.targetedEpoch(),
                 Rule.THE_RECORD_GOES_FORWARD,
@@ -298,15 +336,12 @@ final class Rules {
         }
     }
 
-    /// Whether data loss is legitimate. An Async set also recovers from snapshots if every voter has been killed
-    /// since it last synced.
+    /// Whether a loss is possible at all. In the quorum modes it takes an approval, or the loss of every disk.
     private boolean mayLoseData(SetRecord record) {
         boolean hasNoDisk = sim.cluster().pods().stream()
                 .noneMatch(pod -> record.isVoter(pod.disk().nodeId()));
-        boolean hasOnlySnapshots = sim.intent().durability() == Durability.ASYNC
-                && sim.cluster().processes().stream()
-                        .filter(node -> record.isVoter(node.membership().nodeId()))
-                        .noneMatch(node -> node.membership().status(node.now()).intact());
-        return sim.intent().allowDataLoss().isPresent() || hasNoDisk || hasOnlySnapshots;
+        return sim.intent().allowDataLoss().isPresent()
+                || hasNoDisk
+                || !sim.settings().holdsReplies();
     }
 }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.sim;
 
+import io.redisreplicaset.datanode.membership.StatusEvent;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.SetIntent;
@@ -274,6 +275,10 @@ final class Sim {
     /// Notifies the coordinators that the node's state has changed.
     void notifyWatchers(NodeProcess node, String event) {
         trace.add(node.name(), "tells", event);
+        if (event.equals(StatusEvent.COMMITTED.word())
+                && store.record().groups().size() > 1) {
+            faults.reached(Transition.VOTER_CHANGE_COMMITTED);
+        }
         for (Coordinator coordinator : coordinators) {
             network.datagram(node.pod().host(), coordinator.name(), () -> coordinator.nudge(node.name()));
         }

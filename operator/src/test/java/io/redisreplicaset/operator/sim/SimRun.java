@@ -1,8 +1,12 @@
 package io.redisreplicaset.operator.sim;
 
+import io.redisreplicaset.operator.sim.Rules.Rule;
+import io.redisreplicaset.operator.topology.model.DataLoss;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /// Runs one seed: a phase with random faults, then a fault-free phase in which the set must recover unaided.
 final class SimRun {
@@ -14,12 +18,13 @@ final class SimRun {
     private static final long RECOVERABILITY_CHECK_DELAY = 20 * VirtualTime.SECOND;
 
     private static final int USERS = 3;
+    private static final Pattern APPROVAL = Pattern.compile("allow-data-loss=(\\d+)");
 
     /// The outcome of a run that violated no invariant.
     enum End {
         /// A master is serving, and all other nodes replicate from it and hold the same data.
         WHOLE,
-        /// The set lost more than it can tolerate, and correctly waits for manual intervention.
+        /// The set lost more than it can tolerate, and took writes again by the advice in its status.
         BLOCKED
     }
 
@@ -64,6 +69,10 @@ final class SimRun {
         return sim;
     }
 
+    FaultMix mix() {
+        return mix;
+    }
+
     SimSettings settings() {
         return settings;
     }
@@ -81,7 +90,9 @@ final class SimRun {
             faults.begin();
             sim.runFor(faultNanos);
             faults.end();
-            return recover();
+            End end = recover();
+            requireNoLossIfPlanned();
+            return end;
         } catch (Violation | IllegalStateException | IllegalArgumentException | UnsupportedOperationException broken) {
             throw new Failure(seed, settings, mix, sim, broken);
         }
@@ -90,13 +101,13 @@ final class SimRun {
     private End recover() {
         boolean hasConverged = sim.runUntil(convergence::isReached, RECOVERABILITY_CHECK_DELAY);
         if (!hasConverged && !new RecoveryOracle(sim).isRecoverable()) {
-            return End.BLOCKED;
+            return followAdvice();
         }
         if (!hasConverged && !sim.runUntil(convergence::isReached, RECOVERY_TIMEOUT - RECOVERABILITY_CHECK_DELAY)) {
             if (new RecoveryOracle(sim).isRecoverable()) {
-                throw new IllegalStateException("the set does not find back: " + convergence.missing());
+                throw new Violation(Rule.THE_SET_RECOVERS, "the set does not recover: " + convergence.missing());
             }
-            return End.BLOCKED;
+            return followAdvice();
         }
         int before = sim.rules().answers();
         if (!sim.runUntil(() -> sim.rules().answers() > before, 20 * VirtualTime.SECOND)) {
@@ -108,5 +119,29 @@ final class SimRun {
             throw new IllegalStateException("the nodes do not come to hold the same: " + convergence.missing());
         }
         return End.WHOLE;
+    }
+
+    /// Approves the loss as the status advises, until a write is acknowledged.
+    private End followAdvice() {
+        int before = sim.rules().answers();
+        Coordinator coordinator = sim.coordinators().getFirst();
+        for (long waited = 0; sim.rules().answers() == before; waited += VirtualTime.SECOND) {
+            if (waited > RECOVERY_TIMEOUT) {
+                throw new Violation(Rule.THE_SET_RECOVERS, "the status shows no way out: " + coordinator.phaseReason());
+            }
+            APPROVAL.matcher(coordinator.phaseReason())
+                    .results()
+                    .mapToLong(found -> Long.parseLong(found.group(1)))
+                    .forEach(epoch -> sim.changeIntent(intent -> IntentChange.allowDataLoss(intent, epoch)));
+            sim.runFor(VirtualTime.SECOND);
+        }
+        return End.BLOCKED;
+    }
+
+    private void requireNoLossIfPlanned() {
+        Optional<DataLoss> loss = sim.store().record().lastDataLoss();
+        if (mix.isOnlyPlanned() && settings.persistent() && loss.isPresent()) {
+            throw new Violation(Rule.CLEAN_STOPS_LOSE_NOTHING, loss.get().toString());
+        }
     }
 }

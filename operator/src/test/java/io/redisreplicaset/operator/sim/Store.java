@@ -23,6 +23,7 @@ final class Store {
             return false;
         }
         sim.rules().recorded(record, next);
+        Transition.between(record, next).ifPresent(sim.faults()::reached);
         record = next.withVersion("v" + ++version);
         sim.show(record);
         return true;
