@@ -3019,6 +3019,27 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              lastDataLoss:
+                description: The last time that a shard with slots continued after losing data.
+                properties:
+                  at:
+                    description: When the data loss was recorded.
+                    format: date-time
+                    type: string
+                  epoch:
+                    description: Epoch of the first master after the data loss.
+                    format: int64
+                    type: integer
+                  how:
+                    description: What caused or approved the data loss.
+                    maxLength: 256
+                    minLength: 1
+                    type: string
+                required:
+                - at
+                - epoch
+                - how
+                type: object
               migrations:
                 description: The slot migrations in progress.
                 items:

@@ -63,7 +63,10 @@ public record RedisShardedSetStatus(
         ClusterSourceStatus source,
 
         @JsonPropertyDescription("The conditions of the set.") @Size(max = RedisReplicaSetStatus.MAX_CONDITIONS)
-        List<SetCondition> conditions) {
+        List<SetCondition> conditions,
+
+        @JsonPropertyDescription("The last time that a shard with slots continued after losing data.") @Nullable
+        LastDataLossStatus lastDataLoss) {
 
     /// Enough for a separate entry for every slot.
     static final int MAX_SLOT_STATE_CHARS = 1 << 20;
@@ -82,6 +85,40 @@ public record RedisShardedSetStatus(
                 .toList();
     }
 
+    /// Creates a status without `lastDataLoss`.
+    public RedisShardedSetStatus(
+            long observedGeneration,
+            @Nullable Phase phase,
+            String phaseReason,
+            int shardCount,
+            int readyShards,
+            @Nullable String selector,
+            long term,
+            String slotState,
+            int servedSlots,
+            int slotsToMove,
+            List<ShardStatus> shards,
+            List<MigrationStatus> migrations,
+            @Nullable ClusterSourceStatus source,
+            List<SetCondition> conditions) {
+        this(
+                observedGeneration,
+                phase,
+                phaseReason,
+                shardCount,
+                readyShards,
+                selector,
+                term,
+                slotState,
+                servedSlots,
+                slotsToMove,
+                shards,
+                migrations,
+                source,
+                conditions,
+                null);
+    }
+
     /// Returns a copy with another phase and other conditions.
     public RedisShardedSetStatus withSummary(long generation, Phase next, String reason, List<SetCondition> latest) {
         return new RedisShardedSetStatus(
@@ -98,6 +135,7 @@ public record RedisShardedSetStatus(
                 shards,
                 migrations,
                 source,
-                latest);
+                latest,
+                lastDataLoss);
     }
 }

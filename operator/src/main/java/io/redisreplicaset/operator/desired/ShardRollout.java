@@ -51,13 +51,29 @@ public final class ShardRollout {
                 shards,
                 (index, shard) ->
                         !Objects.requireNonNull(stage.get(index)).getSpec().equals(shard.getSpec()));
-        List<Integer> unsettled = indexes(shards, (_, shard) -> !isSettled(shard));
-        if (!outdated.isEmpty() && outdated.containsAll(unsettled)) {
+        indexes(shards, (index, shard) -> outdated.contains(index) && isDown(shard))
+                .forEach(index -> writes.put(index, Objects.requireNonNull(stage.get(index))));
+        // A shard that never ran may wait for the quota or the capacity that the template frees in the others.
+        List<Integer> unsettled = indexes(shards, (_, shard) -> !isSettled(shard) && hasRun(shard));
+        if (writes.isEmpty() && !outdated.isEmpty() && outdated.containsAll(unsettled)) {
             // An unhealthy shard goes first: the new template may be its fix, and no second shard is disturbed.
             int index = unsettled.isEmpty() ? outdated.getFirst() : unsettled.getFirst();
             writes.put(index, Objects.requireNonNull(stage.get(index)));
         }
         return writes;
+    }
+
+    private static boolean hasRun(RedisReplicaSet shard) {
+        return shard.getStatus().masterEpoch() > 0;
+    }
+
+    /// Whether a shard serves no client, so that it need not wait for another one to try the template. Shards that
+    /// wake from hibernation are briefly blocked too, but not stalled.
+    private static boolean isDown(RedisReplicaSet shard) {
+        RedisReplicaSetStatus status = shard.getStatus();
+        boolean isStalled = status.conditions().stream()
+                .anyMatch(each -> each.type() == ConditionType.STALLED && each.status() == ConditionStatus.TRUE);
+        return !hasRun(shard) || (status.readyReplicas() == 0 && isStalled);
     }
 
     /// Returns what each shard should run next. That is the template, unless one shard would then require TLS while

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.plugin;
 
+import io.redisreplicaset.operator.api.LastDataLossStatus;
 import io.redisreplicaset.operator.api.MigrationStatus;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
@@ -26,6 +27,10 @@ final class ShardedStatusText {
         }
         List<String> lines = new ArrayList<>();
         lines.add(name + " is " + status.phase().word() + ": " + status.phaseReason());
+        LastDataLossStatus loss = status.lastDataLoss();
+        if (loss != null) {
+            lines.add("Last data loss, at " + loss.at() + ": " + loss.how());
+        }
         addTable(lines, SHARDS, status.shards(), ShardedStatusText::row);
         addTable(lines, MIGRATIONS, status.migrations(), migration -> row(set, migration));
         return lines;

@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.desired.ShardRollout;
 import io.redisreplicaset.operator.resource.HealthReport;
+import io.redisreplicaset.operator.sharding.ShardLoss;
 import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
@@ -112,6 +113,12 @@ public record RuntimeShard(
 
     long masterEpoch() {
         return master().map(node -> node.status.epoch()).orElseGet(this::recordedEpoch);
+    }
+
+    /// Comes from the same view as [#master], because the cached resource may be older than that master's election.
+    Optional<ShardLoss> lastLoss() {
+        return monitor.flatMap(known -> known.view.record().lastDataLoss())
+                .map(loss -> new ShardLoss(loss.epoch(), loss.how()));
     }
 
     private long recordedEpoch() {

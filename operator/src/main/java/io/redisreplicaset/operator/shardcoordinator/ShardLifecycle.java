@@ -113,8 +113,8 @@ final class ShardLifecycle {
         if (!slots.isEmpty()) {
             runtime.emit(Action.emit(
                     Reason.SHARD_RECREATED,
-                    name + " was missing and is created again. Unless its volumes were retained, the keys of its "
-                            + slots.size() + " slots are lost: " + slots));
+                    name + " was missing and is created again. Only its volumes can hold the keys of its "
+                            + slots.size() + " slots: " + slots));
         } else if (!ShardSets.isAdopted(set.resource(), index)) {
             runtime.emit(Action.emit(Reason.SHARD_CREATED, "Created " + name));
         }

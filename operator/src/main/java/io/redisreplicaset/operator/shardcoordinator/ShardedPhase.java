@@ -96,6 +96,9 @@ record ShardedPhase(Phase phase, String reason, boolean needsUser) {
         if (unserved == 0 || !set.layout().isAssigned()) {
             return Optional.empty();
         }
+        if (step.activity() == ShardingStep.Activity.BLOCKED) {
+            return Optional.of(blocked(unserved + " slots are not served; " + step.reason()));
+        }
         Set<Integer> owners = set.layout().shards();
         ShardedPhase cause = ofShard(set.shards().stream()
                         .filter(shard -> owners.contains(shard.index()) && !isHealthy(shard))

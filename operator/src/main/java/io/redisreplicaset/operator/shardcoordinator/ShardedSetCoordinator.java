@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.clusterimport.ImportPlan;
+import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.sharding.ShardingAction;
 import io.redisreplicaset.operator.sharding.ShardingMachine;
 import io.redisreplicaset.operator.sharding.ShardingState;
@@ -165,10 +166,13 @@ public final class ShardedSetCoordinator implements AutoCloseable {
         failures.addAll(runtime.failures());
         ShardedPhase phase =
                 ShardedPhase.of(set, step, failures, map.filter(links::allHave).isPresent());
-        RedisShardedSetStatus status = new ShardedStatusReport(set, phase, failures, importing)
-                .status(save.map(ShardingAction.Save::next).orElse(set.view().state()), runtime::conditions);
+        RedisShardedSetStatus status =
+                new ShardedStatusReport(set, phase, failures, importing).status(save, runtime::conditions);
         if (!mayDefer(set, step, status) && store(set, status, save) && !set.isPaused()) {
             importing.ifPresent(plan -> clusterImport.execute(set, plan));
+            if (new LossAnnotation(set.resource()).isSpent()) {
+                runtime.removeAnnotation(set.resource(), IntentReader.ALLOW_DATA_LOSS);
+            }
         }
         Instant latest = failures.isEmpty() ? next : Collections.min(List.of(next, now.plus(ShardLifecycle.RETRY)));
         return lifecycle.nextReconcile(now, latest);
@@ -205,6 +209,9 @@ public final class ShardedSetCoordinator implements AutoCloseable {
         }
         statusCurrentAt = set.view().now();
         save.ifPresent(saved -> {
+            saved.losses()
+                    .forEach(loss -> runtime.emit(
+                            Action.emit(Reason.DATA_LOST, "The set continues after losing data. " + loss.how())));
             saved.events().forEach(this::emit);
             wake.run();
         });

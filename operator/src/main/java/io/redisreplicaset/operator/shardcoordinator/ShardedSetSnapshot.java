@@ -54,12 +54,20 @@ final class ShardedSetSnapshot {
         isAdopting = resource.getSpec().adopt() != null && isEnteringClusterMode(state);
         Map<Integer, ObservedShard> observed = new HashMap<>();
         for (RuntimeShard shard : shards) {
-            observed.put(shard.index(), new ObservedShard(shard.uid(), shard.hasHadMaster(), report(shard)));
+            observed.put(
+                    shard.index(),
+                    new ObservedShard(shard.uid(), shard.hasHadMaster(), report(shard), shard.lastLoss()));
         }
         ShardingIntent intent =
                 ShardingIntent.even(isAdopting ? 1 : resource.getSpec().shards(), migrations());
         ShardingIntent adjusted = ClusterImport.withSourceLayout(adjust.apply(intent), resource);
-        view = new ShardingView(adjusted, state, observed, index -> ShardSets.name(resource, index), now);
+        view = new ShardingView(
+                adjusted,
+                new LossAnnotation(resource).approval(),
+                state,
+                observed,
+                index -> ShardSets.name(resource, index),
+                now);
         SlotLayout known = view.layout();
         // The replicas of an adopted set enter cluster mode first, and need a map before any round can run.
         layout = isAdopting && !known.isAssigned() ? intent.initialLayout() : known;

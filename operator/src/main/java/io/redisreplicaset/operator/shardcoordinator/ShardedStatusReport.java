@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.shardcoordinator;
 
 import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.LastDataLossStatus;
 import io.redisreplicaset.operator.api.MigrationStatus;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
@@ -11,15 +12,19 @@ import io.redisreplicaset.operator.api.ShardStatus;
 import io.redisreplicaset.operator.clusterimport.ImportPlan;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.resource.ConditionReport;
+import io.redisreplicaset.operator.sharding.ShardLoss;
 import io.redisreplicaset.operator.sharding.ShardReport;
+import io.redisreplicaset.operator.sharding.ShardingAction;
 import io.redisreplicaset.operator.sharding.ShardingState;
 import io.redisreplicaset.operator.sharding.SlotMigration;
 import io.redisreplicaset.operator.sharding.SlotRanges;
 import io.redisreplicaset.operator.source.SourceStatusReport;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// Computes the status of a sharded set. It holds no counter that changes at rest. Pure.
 ///
@@ -30,7 +35,9 @@ record ShardedStatusReport(
     private static final int COMPLETE = 100;
 
     /// @param ofPlatform updates the platform's own conditions
-    RedisShardedSetStatus status(ShardingState state, UnaryOperator<List<SetCondition>> ofPlatform) {
+    RedisShardedSetStatus status(Optional<ShardingAction.Save> save, UnaryOperator<List<SetCondition>> ofPlatform) {
+        ShardingState state =
+                save.map(ShardingAction.Save::next).orElse(set.view().state());
         List<SetCondition> conditions =
                 ofPlatform.apply(set.resource().getStatus().conditions());
         for (SetCondition condition : conditions()) {
@@ -55,7 +62,18 @@ record ShardedStatusReport(
                 set.shards().stream().map(this::shard).toList(),
                 set.reports().flatMap(report -> migration(report).stream()).toList(),
                 importing.map(ImportPlan::status).orElse(null),
-                withSourceLinked(conditions));
+                withSourceLinked(conditions),
+                lastDataLoss(save.map(ShardingAction.Save::losses).orElse(List.of())));
+    }
+
+    private @Nullable LastDataLossStatus lastDataLoss(List<ShardLoss> losses) {
+        if (losses.isEmpty()) {
+            return set.resource().getStatus().lastDataLoss();
+        }
+        ShardLoss first = losses.getFirst();
+        String count = losses.size() > 1 ? losses.size() + " shards lost data; " : "";
+        return new LastDataLossStatus(
+                first.epoch(), count + first.how(), set.view().now().truncatedTo(ChronoUnit.SECONDS));
     }
 
     private List<SetCondition> withSourceLinked(List<SetCondition> conditions) {

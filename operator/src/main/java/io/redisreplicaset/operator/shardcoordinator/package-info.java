@@ -18,6 +18,7 @@
 /// | [ShardedSetCoordinator] | the loop for one sharded set |
 /// | [ShardedSetRuntime], [RuntimeShard] | the platform; its information about one shard |
 /// | `ShardedSetSnapshot` | the input of one reconcile, and the intent that follows from it |
+/// | `LossAnnotation` | reads the approval of a data loss |
 /// | `SlotLinks`, `SlotLink` | schedules the requests to all data nodes; to one |
 /// | `SlotChannel`, `SocketSlotChannel` | sends `REPLICASET SLOTS`; over a socket |
 /// | `ShardMapBuilder` | builds the routing map |

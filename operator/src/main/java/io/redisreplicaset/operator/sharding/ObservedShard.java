@@ -7,4 +7,6 @@ import java.util.Optional;
 /// @param uid identifies the replica set, and differs if it is deleted and created again; no space, comma or colon
 /// @param hasHadMaster false only if the replica set's status shows that no master was ever elected
 /// @param report the latest report of its master; empty if that does not answer, or the set is being deleted
-public record ObservedShard(String uid, boolean hasHadMaster, Optional<ShardReport> report) {}
+/// @param lastLoss the last loss that its failovers recorded, as of the report's epoch or later
+public record ObservedShard(
+        String uid, boolean hasHadMaster, Optional<ShardReport> report, Optional<ShardLoss> lastLoss) {}

@@ -30,20 +30,23 @@ final class OpenRound {
         ShardingState state = view.state();
         Set<Integer> members = new TreeSet<>(view.possibleOwners());
         members.addAll(joining);
-        List<ShardingState.Participant> participants = members.stream()
-                .map(shard -> new ShardingState.Participant(
-                        shard,
-                        view.shard(shard).orElseThrow().uid(),
-                        view.report(shard).orElseThrow().epoch()))
-                .toList();
+        LossCheck check = new LossCheck(view, members);
+        Optional<String> refusal = check.refusal();
+        if (refusal.isPresent()) {
+            return ShardingStep.idle(ShardingStep.Activity.BLOCKED, refusal.get());
+        }
+        List<ShardingState.Participant> participants = view.mastersOf(members);
         long reported = view.highestReportedTerm();
         long term = reported > state.term() ? reported + LOST_TERMS : state.term() + 1;
         Optional<ShardingState.Round> round = Optional.of(new ShardingState.Round(participants, false, Set.of()));
         List<ShardingAction.Emit> events = joining.stream()
                 .map(shard -> new ShardingAction.Emit(ShardingAction.Event.SHARD_ADDED, view.name(shard) + " joins"))
                 .toList();
-        return ShardingStep.saving(
-                new ShardingState(term, members, view.layout(), state.retired(), round), events, REASON);
+        ShardingState next = new ShardingState(term, members, view.layout(), state.retired(), round, participants);
+        return new ShardingStep(
+                List.of(new ShardingAction.Save(next, events, check.losses())),
+                ShardingStep.Activity.ASSIGNING,
+                REASON);
     }
 
     ShardingStep step() {
@@ -133,7 +136,9 @@ final class OpenRound {
         Optional<ShardingState.Round> decided =
                 Optional.of(new ShardingState.Round(round.participants(), true, leaving));
         return ShardingStep.saving(
-                new ShardingState(state.term(), state.members(), result, state.retired(), decided), List.of(), REASON);
+                new ShardingState(state.term(), state.members(), result, state.retired(), decided, state.admitted()),
+                List.of(),
+                REASON);
     }
 
     private ShardingStep finish() {

@@ -6,9 +6,12 @@ import java.util.List;
 /// What the caller of [ShardingMachine] must do. An action that fails needs no retry: a later step repeats it.
 public sealed interface ShardingAction {
     /// Store `next` if the stored state is still the one in the view. On success, emit `events` and step again.
-    record Save(ShardingState next, List<Emit> events) implements ShardingAction {
+    ///
+    /// @param losses to be recorded in the same write, and then reported
+    record Save(ShardingState next, List<Emit> events, List<ShardLoss> losses) implements ShardingAction {
         public Save {
             events = List.copyOf(events);
+            losses = List.copyOf(losses);
         }
     }
 

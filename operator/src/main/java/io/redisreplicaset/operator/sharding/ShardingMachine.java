@@ -71,9 +71,12 @@ public final class ShardingMachine {
         }
         SlotLayout layout = view.layout();
         ShardingStep step = reshard(view, layout);
-        return step.activity() == ShardingStep.Activity.ASSIGNING || layout.equals(state.layout())
+        // The state of an earlier release names no admitted masters. All members are confirmed here, so they qualify.
+        ShardingState next = state.withLayout(layout)
+                .withAdmitted(state.admitted().isEmpty() ? view.mastersOf(state.members()) : state.admitted());
+        return step.activity() == ShardingStep.Activity.ASSIGNING || next.equals(state)
                 ? step
-                : step.with(List.of(new ShardingAction.Save(state.withLayout(layout), List.of())));
+                : step.with(List.of(new ShardingAction.Save(next, List.of(), List.of())));
     }
 
     private ShardingStep reshard(ShardingView view, SlotLayout layout) {

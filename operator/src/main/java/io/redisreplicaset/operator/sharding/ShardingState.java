@@ -15,11 +15,17 @@ import java.util.TreeSet;
 /// @param layout the last known owners; the round's result while that is being assigned
 /// @param retired by index, the UID of the last replica set that was released for deletion. It never joins again,
 ///     so a delayed deletion is harmless.
+/// @param admitted the participants of the latest round. Their losses up to these epochs have been reported
 public record ShardingState(
-        long term, Set<Integer> members, SlotLayout layout, Map<Integer, String> retired, Optional<Round> round) {
+        long term,
+        Set<Integer> members,
+        SlotLayout layout,
+        Map<Integer, String> retired,
+        Optional<Round> round,
+        List<Participant> admitted) {
     /// The state of a new sharded set, or of one whose status was lost.
     public static final ShardingState EMPTY =
-            new ShardingState(0, Set.of(), SlotLayout.UNASSIGNED, Map.of(), Optional.empty());
+            new ShardingState(0, Set.of(), SlotLayout.UNASSIGNED, Map.of(), Optional.empty(), List.of());
 
     /// A master that takes part in a round. It was observed before the term was reserved.
     public record Participant(int shard, String uid, long epoch) {
@@ -48,6 +54,7 @@ public record ShardingState(
     public ShardingState {
         members = Collections.unmodifiableSet(new TreeSet<>(members));
         retired = Collections.unmodifiableMap(new TreeMap<>(retired));
+        admitted = List.copyOf(admitted);
     }
 
     /// Parses the result of [#text]. An empty text is [#EMPTY].
@@ -64,8 +71,14 @@ public record ShardingState(
         Optional<Round> round = Optional.of(ShardSyntax.list(words.get(4), Participant::parse))
                 .filter(participants -> !participants.isEmpty())
                 .map(participants -> new Round(participants, words.get(5).equals("1"), indexes(words.get(6))));
+        List<Participant> admitted = words.size() > 7 ? ShardSyntax.list(words.get(7), Participant::parse) : List.of();
         return new ShardingState(
-                Long.parseLong(words.get(0)), indexes(words.get(1)), SlotLayout.parse(words.get(2)), retired, round);
+                Long.parseLong(words.get(0)),
+                indexes(words.get(1)),
+                SlotLayout.parse(words.get(2)),
+                retired,
+                round,
+                admitted);
     }
 
     private static Set<Integer> indexes(String text) {
@@ -85,15 +98,20 @@ public record ShardingState(
                         .toList()),
                 ShardSyntax.listText(open.participants),
                 open.isDecided ? "1" : "0",
-                ShardSyntax.listText(open.leaving));
+                ShardSyntax.listText(open.leaving),
+                ShardSyntax.listText(admitted));
     }
 
     ShardingState withLayout(SlotLayout next) {
-        return new ShardingState(term, members, next, retired, round);
+        return new ShardingState(term, members, next, retired, round, admitted);
+    }
+
+    ShardingState withAdmitted(List<Participant> masters) {
+        return new ShardingState(term, members, layout, retired, round, masters);
     }
 
     ShardingState withoutRound() {
-        return new ShardingState(term, members, layout, retired, Optional.empty());
+        return new ShardingState(term, members, layout, retired, Optional.empty(), admitted);
     }
 
     ShardingState retiring(int shard, String uid) {
@@ -101,6 +119,6 @@ public record ShardingState(
         remaining.remove(shard);
         Map<Integer, String> nextRetired = new TreeMap<>(retired);
         nextRetired.put(shard, uid);
-        return new ShardingState(term, remaining, layout, nextRetired, round);
+        return new ShardingState(term, remaining, layout, nextRetired, round, admitted);
     }
 }

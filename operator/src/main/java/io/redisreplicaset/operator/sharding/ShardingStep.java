@@ -36,7 +36,7 @@ public record ShardingStep(List<ShardingAction> actions, Activity activity, Stri
     }
 
     static ShardingStep saving(ShardingState next, List<ShardingAction.Emit> events, String reason) {
-        return new ShardingStep(List.of(new ShardingAction.Save(next, events)), Activity.ASSIGNING, reason);
+        return new ShardingStep(List.of(new ShardingAction.Save(next, events, List.of())), Activity.ASSIGNING, reason);
     }
 
     ShardingStep with(List<? extends ShardingAction> more) {

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 /// @param names gives the name of a shard's replica set, for messages
 public record ShardingView(
         ShardingIntent intent,
+        LossApproval lossApproval,
         ShardingState state,
         Map<Integer, ObservedShard> shards,
         IntFunction<String> names,
@@ -35,6 +36,11 @@ public record ShardingView(
                 .filter(ShardRecord::isConfirmed)
                 .map(ShardRecord::layout)
                 .reduce(state.layout(), SlotLayout::mergedWith);
+    }
+
+    /// Like [#layout], but unconfirmed records count too.
+    SlotLayout latestClaims() {
+        return reports().map(report -> report.record().layout()).reduce(state.layout(), SlotLayout::mergedWith);
     }
 
     /// Whether every member serves its slots, and no round, migration or cleanup is open.
@@ -88,6 +94,16 @@ public record ShardingView(
                 .filter(report -> report.record().shard() == index);
     }
 
+    /// The masters of these shards, which must all have reported.
+    List<ShardingState.Participant> mastersOf(Collection<Integer> indexes) {
+        return indexes.stream()
+                .map(index -> new ShardingState.Participant(
+                        index,
+                        shard(index).orElseThrow().uid(),
+                        report(index).orElseThrow().epoch()))
+                .toList();
+    }
+
     Stream<ShardReport> reports() {
         return shards.keySet().stream().map(this::report).flatMap(Optional::stream);
     }
@@ -114,8 +130,7 @@ public record ShardingView(
         if (!isStateBehind()) {
             return state.members();
         }
-        SlotLayout known =
-                reports().map(report -> report.record().layout()).reduce(state.layout(), SlotLayout::mergedWith);
+        SlotLayout known = latestClaims();
         Set<Integer> owners = new TreeSet<>((known.isAssigned() ? known : intent.initialLayout()).shards());
         // A replica set that never had a master may have inherited volumes with slots. The shard that gave it those
         // slots names it as their owner, unless that shard has lost its record.

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -24,10 +25,12 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.ShardStatus;
+import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.tls.Credentials;
 import io.redisreplicaset.operator.tls.Pem;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +85,46 @@ final class ShardedSetIT {
             orders.create("{shards: 1, template: " + PERSISTENT + "}");
             orders.awaitRunning(1);
             assertValues(orders, "second");
+        }
+    }
+
+    @Test
+    void a_shard_whose_volume_is_gone_blocks_until_the_loss_is_approved(@TempDir Path disks) throws Exception {
+        String spec = "{shards: 2, template: {replicas: 1, persistence: {enabled: true, size: 1Gi}, " + FAILOVER + "}}";
+        try (OperatedNamespace here = open("volume-gone", disks, _ -> true)) {
+            OperatedShardedSet orders = new OperatedShardedSet(here, "orders");
+            orders.create(spec);
+            orders.awaitRunning(2);
+            write(orders, "kept");
+
+            orders.resource().delete();
+            await().atMost(OperatedShardedSet.TIMEOUT).untilAsserted(() -> {
+                orders.collectGarbage();
+                assertThat(orders.all(Pod.class).list().getItems()).isEmpty();
+            });
+            var pvcs = orders.all(PersistentVolumeClaim.class).withLabels(Labels.selector("orders-s1"));
+            pvcs.resources()
+                    .forEach(pvc ->
+                            pvc.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"finalizers\": null}}"));
+            pvcs.delete();
+            Files.move(disks.resolve("orders-s1-0"), disks.resolve("lost"));
+            orders.create(spec);
+
+            orders.awaitPhase(Phase.BLOCKED, "orders-s1 lacks the data of 8192 slots");
+            assertThat(orders.status().lastDataLoss()).isNull();
+            assertThat(orders.status().phaseReason())
+                    .endsWith(
+                            "kubectl -n volume-gone annotate --overwrite rrsharded orders redisreplicaset.io/allow-data-loss=1");
+            orders.merge("metadata: {annotations: {redisreplicaset.io/allow-data-loss: '1'}}");
+            orders.awaitRunning(2);
+
+            assertThat(orders.call("GET", "bar")).isEqualTo("kept");
+            assertThat(orders.call("EXISTS", "foo")).isEqualTo("0");
+            assertThat(orders.status())
+                    .extracting("lastDataLoss.how")
+                    .isEqualTo("orders-s1 lacks the data of 8192 slots");
+            assertThat(orders.resource().require().getMetadata().getAnnotations())
+                    .isEmpty();
         }
     }
 

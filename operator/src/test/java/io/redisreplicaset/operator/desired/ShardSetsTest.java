@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.api.SpecRules;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.api.TlsMode;
@@ -57,6 +60,23 @@ final class ShardSetsTest {
         shards.put(2, shard(ORIGINAL, 2, Phase.DEGRADED));
 
         assertThat(ShardRollout.next(CHANGED, shards, false)).containsOnlyKeys(2);
+    }
+
+    @Test
+    void a_shard_that_never_ran_does_not_hold_the_template_back() {
+        shards.put(2, shard(CHANGED, 2, Phase.CREATING));
+
+        assertThat(ShardRollout.next(CHANGED, shards, false)).containsOnlyKeys(0);
+    }
+
+    @Test
+    void shards_that_are_down_get_the_template_although_an_updated_one_is_unhealthy() {
+        shards.put(0, shard(CHANGED, 0, Phase.DEGRADED));
+        shards.put(2, shard(ORIGINAL, 2, Phase.BLOCKED));
+        shards.put(3, shard(ORIGINAL, 3, Phase.CREATING));
+        shards.put(4, shard(ORIGINAL, 4, Phase.DEGRADED));
+
+        assertThat(ShardRollout.next(CHANGED, shards, false)).containsOnlyKeys(2, 3);
     }
 
     @Test
@@ -233,6 +253,15 @@ final class ShardSetsTest {
         shard.setStatus(RedisReplicaSetStatus.empty().toBuilder()
                 .observedGeneration(1)
                 .phase(phase)
+                .masterEpoch(phase == Phase.CREATING ? 0 : 1)
+                .readyReplicas(phase == Phase.CREATING || phase == Phase.BLOCKED ? 0 : 2)
+                .condition(new SetCondition(
+                        ConditionType.STALLED,
+                        ConditionStatus.of(phase == Phase.BLOCKED),
+                        phase.word(),
+                        "",
+                        Instant.EPOCH,
+                        1L))
                 .updatedReplicas(shard.getSpec().replicas())
                 .build());
         return shard;

@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.sim.FaultlessShards;
 import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Address;
+import io.redisreplicaset.operator.topology.model.DataLoss;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
@@ -56,6 +57,7 @@ final class FakeShard extends FakeRuntime {
                 .observedGeneration(generation)
                 .phase(phase)
                 .phaseReason("it is " + phase.word())
+                .masterEpoch(1)
                 .replicas(NODES)
                 .readyReplicas(NODES)
                 .updatedReplicas(NODES)
@@ -87,6 +89,12 @@ final class FakeShard extends FakeRuntime {
     void failOver(boolean isProven) {
         fixture.with(0, NodeFixture::silent).with(1, node -> node.asMasterOf(2, fixture.groupOf(0, 1, 2)));
         masters.promote(index, 2, isProven);
+    }
+
+    /// Fails over in an election that records a data loss.
+    void loseWrites(String how) {
+        fixture.record(record -> record.withLastDataLoss(new DataLoss(2, how, Instant.EPOCH)));
+        failOver(false);
     }
 
     void restart(int ordinal) {

@@ -88,10 +88,15 @@ final class FakeShardedSet implements ShardedSetRuntime {
     }
 
     void apply(String spec) {
-        String yaml = "{apiVersion: redisreplicaset.io/v1alpha1, kind: RedisShardedSet, metadata: {name: catalog},"
-                + " spec: {" + spec + "}}";
+        String yaml = "{apiVersion: redisreplicaset.io/v1alpha1, kind: RedisShardedSet, metadata: {name: catalog,"
+                + " namespace: shop}, spec: {" + spec + "}}";
         set = ((AnyManifest.Sharded) AnyManifest.read(yaml)).set();
         set.getMetadata().setGeneration(++serial);
+        signalChange();
+    }
+
+    void annotate(String key, String value) {
+        set.getMetadata().getAnnotations().put(key, value);
         signalChange();
     }
 

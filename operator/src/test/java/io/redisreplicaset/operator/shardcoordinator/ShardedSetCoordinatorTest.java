@@ -96,6 +96,17 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
+    void the_set_is_not_running_while_any_shard_is_not() {
+        FakeShardedSet set = FakeShardedSet.running(2);
+
+        for (Phase phase : Phase.values()) {
+            set.shard(1).report(phase);
+            set.signalChange();
+            assertThat(set.status.phase() == Phase.RUNNING).as("%s", phase).isEqualTo(phase == Phase.RUNNING);
+        }
+    }
+
+    @Test
     void after_an_unproven_election_the_slots_are_unserved_until_a_round_despite_conflicts() {
         FakeShardedSet set = FakeShardedSet.running(2);
         set.conflicts = 5;

@@ -27,7 +27,8 @@ final class ShardingMachineTest {
     private void running(int owners, int members, int desired) {
         SlotLayout layout = SlotLayout.parse(SlotLayout.even(owners).toString().replace(":0.0:", ":1.0:"));
         IntStream.range(0, members).forEach(shard -> record(shard, "1 1 0 " + layout));
-        state = new ShardingState(1, reports.keySet(), layout, Map.of(), Optional.empty());
+        state = new ShardingState(1, reports.keySet(), layout, Map.of(), Optional.empty(), List.of());
+        state = state.withAdmitted(view().mastersOf(state.members()));
         intent = ShardingIntent.even(desired, Migrations.ALLOWED);
     }
 
@@ -46,9 +47,10 @@ final class ShardingMachineTest {
 
     private ShardingView view() {
         Map<Integer, ObservedShard> shards = new TreeMap<>();
-        reports.forEach((shard, fields) ->
-                shards.put(shard, new ObservedShard("uid" + shard, !fields.isEmpty(), ShardReport.parse(fields))));
-        return new ShardingView(intent, state, shards, index -> "orders-s" + index, now);
+        reports.forEach((shard, fields) -> shards.put(
+                shard,
+                new ObservedShard("uid" + shard, !fields.isEmpty(), ShardReport.parse(fields), Optional.empty())));
+        return new ShardingView(intent, new LossApproval.NotNeeded(), state, shards, index -> "orders-s" + index, now);
     }
 
     private ShardingStep step() {
@@ -70,6 +72,16 @@ final class ShardingMachineTest {
 
     private void migration(int number, String progress) {
         report(0).putAll(Map.of("migration", "1.0.1." + number + ":1:1.1:8192-16383", "progress", progress));
+    }
+
+    @Test
+    void the_state_of_an_earlier_release_gains_its_admitted_masters_without_a_round() {
+        running(2, 2, 2);
+        ShardingState current = state;
+        state = ShardingState.parse("1 0,1 " + current.layout() + " - - 0 -");
+
+        assertThat(machine.step(view()).actions())
+                .containsExactly(new ShardingAction.Save(current, List.of(), List.of()));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.sim.slots;
 
+import io.redisreplicaset.operator.sharding.LossApproval;
 import io.redisreplicaset.operator.sharding.ObservedShard;
 import io.redisreplicaset.operator.sharding.ShardReport;
 import io.redisreplicaset.operator.sharding.ShardingAction;
@@ -53,12 +54,13 @@ final class Operator {
 
     void observe(Shard shard, @Nullable Master answering) {
         Optional<ShardReport> report = Optional.ofNullable(answering).flatMap(Master::report);
-        shards.put(shard.index, new ObservedShard(shard.uid, shard.isScheduled(), report));
+        shards.put(shard.index, new ObservedShard(shard.uid, shard.isScheduled(), report, Optional.empty()));
     }
 
     ShardingStep step() {
         Instant now = Instant.EPOCH.plusNanos(world.nowNanos * CLOCK_SPEED);
-        ShardingView view = new ShardingView(intent, status.state(), shards, index -> "shard " + index, now);
+        ShardingView view = new ShardingView(
+                intent, new LossApproval.NotNeeded(), status.state(), shards, index -> "shard " + index, now);
         view.shardsToRun().forEach(world::create);
         ShardingStep step = machine.step(view);
         for (ShardingAction action : world.bug.actions(view, step.actions())) {

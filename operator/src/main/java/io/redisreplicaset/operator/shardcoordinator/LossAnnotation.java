@@ -1,0 +1,34 @@
+package io.redisreplicaset.operator.shardcoordinator;
+
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.resource.IntentReader;
+import io.redisreplicaset.operator.sharding.LossApproval;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+
+/// The `allow-data-loss` annotation of a sharded set, whose value is a term. Pure.
+record LossAnnotation(RedisShardedSet set) {
+    LossApproval approval() {
+        if (!set.getSpec().template().persistence().enabled()) {
+            return new LossApproval.NotNeeded();
+        }
+        String namespace = set.getMetadata().getNamespace();
+        return new LossApproval.Needed(
+                term(),
+                "kubectl" + (namespace == null ? "" : " -n " + namespace) + " annotate --overwrite rrsharded "
+                        + set.getMetadata().getName() + " " + IntentReader.ALLOW_DATA_LOSS + "=");
+    }
+
+    /// Whether it names a term that is over.
+    boolean isSpent() {
+        return term().stream().anyMatch(term -> term < set.getStatus().term());
+    }
+
+    private OptionalLong term() {
+        Map<String, String> annotations =
+                Objects.requireNonNullElse(set.getMetadata().getAnnotations(), Map.of());
+        String text = annotations.getOrDefault(IntentReader.ALLOW_DATA_LOSS, "").strip();
+        return text.matches("\\d{1,18}") ? OptionalLong.of(Long.parseLong(text)) : OptionalLong.empty();
+    }
+}

@@ -1,0 +1,138 @@
+package io.redisreplicaset.operator.shardcoordinator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisShardedSetStatus;
+import io.redisreplicaset.operator.resource.IntentReader;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class ShardLossTest {
+    private static final Duration A_WHILE = Duration.ofSeconds(10);
+    private static final String VOLUMES = "template: {persistence: {enabled: true, size: 1Gi}}";
+
+    private final FakeShardedSet set = new FakeShardedSet();
+
+    private void start(String spec) {
+        set.apply(spec);
+        set.runUntil(Phase.RUNNING);
+    }
+
+    private void deleteWithVolumes(int shard) {
+        set.shards.remove(shard);
+        set.signalChange();
+        set.run(A_WHILE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_shard_without_its_volumes_gets_its_slots_only_with_approval(boolean isStatusLost) {
+        start("shards: 2, " + VOLUMES);
+        if (isStatusLost) {
+            set.status = RedisShardedSetStatus.EMPTY;
+        }
+
+        deleteWithVolumes(1);
+
+        assertThat(set.status.phase()).isEqualTo(Phase.BLOCKED);
+        assertThat(set.status.phaseReason())
+                .contains("catalog-s1 lacks the data of 8192 slots")
+                .endsWith(
+                        "kubectl -n shop annotate --overwrite rrsharded catalog redisreplicaset.io/allow-data-loss=1");
+        assertThat(set.trueConditions()).contains(ConditionType.STALLED);
+        assertThat(set.status.servedSlots()).isEqualTo(8192);
+        assertThat(set.events).doesNotContain(Reason.DATA_LOST);
+
+        set.conflicts = 3;
+        set.annotate(IntentReader.ALLOW_DATA_LOSS, "1");
+        set.runUntil(Phase.RUNNING);
+
+        assertReportedOnce("catalog-s1 lacks the data of 8192 slots");
+        assertThat(set.resource().getMetadata().getAnnotations()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "2", "yes"})
+    void an_approval_of_another_term_is_not_one(String value) {
+        start("shards: 2, " + VOLUMES);
+        deleteWithVolumes(1);
+
+        set.annotate(IntentReader.ALLOW_DATA_LOSS, value);
+        set.run(A_WHILE);
+
+        assertThat(set.status.phase()).isEqualTo(Phase.BLOCKED);
+    }
+
+    @Test
+    void an_election_in_the_empty_shard_does_not_replace_the_approval() {
+        start("shards: 2, " + VOLUMES);
+        deleteWithVolumes(1);
+
+        set.shard(1).loseWrites("all data nodes were killed");
+        set.run(A_WHILE);
+
+        assertThat(set.status.phase()).isEqualTo(Phase.BLOCKED);
+    }
+
+    @Test
+    void a_shard_of_a_cache_starts_empty_and_reports_it() {
+        start("shards: 2");
+
+        deleteWithVolumes(1);
+
+        assertThat(set.status.phase()).isEqualTo(Phase.RUNNING);
+        assertReportedOnce("catalog-s1 lacks the data of 8192 slots");
+    }
+
+    @Test
+    void a_loss_in_a_failover_is_reported_once_through_restarts_and_later_rounds() {
+        start("shards: 2, " + VOLUMES);
+
+        set.shard(1).loseWrites("all data nodes were killed");
+        set.signalChange();
+        set.restartOperator();
+        set.shard(0).failOver(false);
+        set.runUntil(Phase.RUNNING);
+        start("shards: 3, " + VOLUMES);
+
+        assertReportedOnce("catalog-s1: all data nodes were killed");
+    }
+
+    @Test
+    void a_shard_that_owns_no_slot_loses_nothing() {
+        start("shards: 1, " + VOLUMES);
+        set.masters.stallsCopies = true;
+        set.apply("shards: 2, " + VOLUMES);
+        set.run(A_WHILE);
+
+        deleteWithVolumes(1);
+        set.shard(1).loseWrites("all data nodes were killed");
+        set.masters.stallsCopies = false;
+        set.runUntil(Phase.RUNNING);
+
+        assertThat(set.events).doesNotContain(Reason.DATA_LOST);
+    }
+
+    @Test
+    void a_shard_that_is_created_again_on_its_volumes_loses_nothing() {
+        start("shards: 2, " + VOLUMES);
+
+        set.shard(1).resource.getMetadata().setUid("another");
+        set.shard(1).failOver(false);
+        set.signalChange();
+        set.runUntil(Phase.RUNNING);
+
+        assertThat(set.status.term()).isEqualTo(2);
+        assertThat(set.events).doesNotContain(Reason.DATA_LOST);
+    }
+
+    private void assertReportedOnce(String how) {
+        assertThat(set.events).containsOnlyOnce(Reason.DATA_LOST);
+        assertThat(set.status).extracting("lastDataLoss.how").isEqualTo(how);
+    }
+}
