@@ -5,7 +5,7 @@ import java.util.List;
 /// An action that the failover state machine asks its caller to perform, such as closing a connection.
 ///
 /// The caller must finish each effect before starting the next, and reply to the triggering command after the last.
-/// Only [PersistMeta] is asynchronous. [Notification] effects change no state.
+/// Only [PersistMeta] and [SaveCopy] are asynchronous. [Notification] effects change no state.
 ///
 /// The state machine blocks and allows client commands itself (see [NodeMembership#writesOpenUntilNanos()]), so a
 /// missed effect cannot leave writes enabled. It stops writes before the first effect, and allows them only after
@@ -55,6 +55,10 @@ public sealed interface Effect {
 
     /// Save the data set to disk and fsync it. If that fails, the caller must skip the actions that follow this one.
     record SaveSnapshot() implements Effect {}
+
+    /// Put the data on disk in the background, retrying until that succeeds, and then call [ReceivedCopy#saved]. A
+    /// data node without persistence calls it at once.
+    record SaveCopy(long number) implements Effect {}
 
     /// Push the status to all `REPLICASET WATCH` clients, with this event name.
     record Notify(StatusEvent event) implements Notification {}

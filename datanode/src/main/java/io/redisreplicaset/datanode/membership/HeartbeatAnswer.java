@@ -1,10 +1,12 @@
 package io.redisreplicaset.datanode.membership;
 
-/// A node's reply to `REPLICASET HEARTBEAT`. Older releases omit the two durations, which then count as 0.
+/// A node's reply to `REPLICASET HEARTBEAT`. Older releases omit the last three fields, or only the last.
 ///
 /// @param role the node's role name; an unknown name counts as no role
 /// @param busyMillis how long the node's main thread has been busy; 0 if it is not
 /// @param stalledMillis how long the node has lagged without applying any replicated data; 0 if it is not stuck
+/// @param committedEpoch the highest epoch whose marker the node knows to be committed. Replicas pass it on, for a
+///     peer that cannot reach the master
 public record HeartbeatAnswer(
         String nodeId,
         String name,
@@ -13,11 +15,39 @@ public record HeartbeatAnswer(
         long epoch,
         long offset,
         long busyMillis,
-        long stalledMillis) {
+        long stalledMillis,
+        long committedEpoch) {
+
+    /// Creates the reply of a release that reports no `committedEpoch`. Its master's epoch counts as committed.
+    public HeartbeatAnswer(
+            String nodeId,
+            String name,
+            long promisedEpoch,
+            String role,
+            long epoch,
+            long offset,
+            long busyMillis,
+            long stalledMillis) {
+        this(
+                nodeId,
+                name,
+                promisedEpoch,
+                role,
+                epoch,
+                offset,
+                busyMillis,
+                stalledMillis,
+                role.equals(Role.MASTER.word()) ? epoch : 0);
+    }
 
     /// Creates a heartbeat reply with `busyMillis` and `stalledMillis` set to 0.
     public HeartbeatAnswer(String nodeId, String name, long promisedEpoch, String role, long epoch, long offset) {
         this(nodeId, name, promisedEpoch, role, epoch, offset, 0, 0);
+    }
+
+    public HeartbeatAnswer withCommittedEpoch(long reported) {
+        return new HeartbeatAnswer(
+                nodeId, name, promisedEpoch, role, epoch, offset, busyMillis, stalledMillis, reported);
     }
 
     public boolean isOfMaster() {

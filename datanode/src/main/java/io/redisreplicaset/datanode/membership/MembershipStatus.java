@@ -34,17 +34,4 @@ public record MembershipStatus(
     public boolean isTooFarAhead(long reportedEpoch) {
         return IdentifierRules.isTooFarAhead(reportedEpoch, promisedEpoch);
     }
-
-    /// Whether a connected peer is not a voter yet, and the other voters have no majority without this node.
-    ///
-    /// A replacement pod is ready before it becomes a voter, so a PodDisruptionBudget allows an eviction in this
-    /// state.
-    public boolean isNeededUntilPeerVotes() {
-        List<PeerStatus> connected =
-                peers.stream().filter(PeerStatus::connected).toList();
-        long voting = connected.stream()
-                .filter(peer -> voters.contains(peer.nodeId()))
-                .count();
-        return voting < connected.size() && voting <= voters.size() / 2;
-    }
 }

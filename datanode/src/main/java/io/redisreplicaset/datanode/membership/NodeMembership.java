@@ -87,6 +87,10 @@ public final class NodeMembership {
         return source;
     }
 
+    public ReceivedCopy copy() {
+        return node.copy;
+    }
+
     public Readiness readiness() {
         return readiness;
     }
@@ -109,7 +113,10 @@ public final class NodeMembership {
                 node.promises.durable().promisedEpoch(),
                 node.role().word(),
                 node.epoch(),
-                node.history.offset());
+                node.history.offset(),
+                0,
+                0,
+                node.knownCommittedEpoch());
     }
 
     /// A peer answered the heartbeat that was sent to it at `askedAtNanos`.
@@ -120,6 +127,9 @@ public final class NodeMembership {
             node.peers.masterAnswered(answer.epoch(), askedAtNanos);
             node.history.onMasterOffset(answer.epoch(), answer.offset(), askedAtNanos);
             effects.addAll(node.history.checkIntact());
+        }
+        if (!node.promises.isTooFarAhead(answer.committedEpoch())) {
+            node.vote.onCommit(answer.committedEpoch(), node.history.marker());
         }
         node.refreshIsolation();
         effects.addAll(node.mastership.notifyIfWritesChanged(nowNanos));

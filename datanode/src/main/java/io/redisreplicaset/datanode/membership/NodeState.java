@@ -9,6 +9,8 @@ final class NodeState {
     final Mastership mastership;
     final LocalHistory history;
     final PeerTable peers = new PeerTable();
+    final ReceivedCopy copy = new ReceivedCopy();
+    final CommittedVote vote;
 
     /// On a replica, the replication offset that a quorum has acknowledged, as last reported by its upstream.
     long upstreamCommitOffset;
@@ -27,6 +29,7 @@ final class NodeState {
                     "epoch of the data: expected at most " + promises.maxAcceptedEpoch() + ", got " + loadedEpoch);
         }
         promises.change(meta -> meta.running().havingSeen(loadedEpoch));
+        vote = new CommittedVote(onDisk.nodeId());
         mastership = new Mastership(config);
         history = new LocalHistory(loaded, isIntact, promises.promisedEpoch());
     }
@@ -46,6 +49,11 @@ final class NodeState {
     /// The highest replication offset that this node may acknowledge.
     long ackableOffset() {
         return config.waitsForDisk() ? history.storedOffset() : history.offset();
+    }
+
+    /// The highest epoch that this node knows to be committed, as its master or from a peer.
+    long knownCommittedEpoch() {
+        return Math.max(mastership.committedEpoch(), vote.committedEpoch());
     }
 
     boolean isMaster() {

@@ -17,7 +17,7 @@ public final class Readiness {
     public Optional<String> obstacle(String linkStatus, long nowNanos) {
         return switch (node.role()) {
             case MASTER -> masterObstacle(nowNanos);
-            case REPLICA -> linkObstacle(linkStatus);
+            case REPLICA -> linkObstacle(linkStatus).or(this::replicaObstacle);
             case JOINING, FENCED ->
                 Optional.of("the node is " + node.role().word() + ": waiting for the coordinator to assign a role");
         };
@@ -29,6 +29,19 @@ public final class Readiness {
         return master.acceptsWrites(nowNanos) || master.isPaused() || !master.isIsolated(nowNanos)
                 ? Optional.empty()
                 : Optional.of("writes are rejected: the master can't reach a majority of the replica set");
+    }
+
+    /// A ready replica lets a drain evict another member, so both its copy and its vote must count.
+    private Optional<String> replicaObstacle() {
+        if (node.copy.awaitsSave()) {
+            return Optional.of("the data of the full sync is not on disk yet");
+        }
+        if (!node.history.isIntact()) {
+            return Optional.of("the replica may lack writes that it acknowledged: waiting for it to catch up");
+        }
+        return node.vote.isHeld()
+                ? Optional.empty()
+                : Optional.of("the replica is not a voter: waiting for a change of voters to be committed");
     }
 
     /// Why a replica with this link is not ready. It is the only rule for a replica outside a set.

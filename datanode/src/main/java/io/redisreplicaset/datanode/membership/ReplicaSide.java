@@ -102,6 +102,7 @@ public final class ReplicaSide {
             return applied(endOffset);
         }
         node.history.applyMarker(applied, endOffset);
+        node.vote.onMarker(applied);
         List<Effect> effects = new ArrayList<>(node.promises.change(meta -> meta.havingSeen(applied.epoch())));
         effects.addAll(node.history.checkIntact());
         return effects;

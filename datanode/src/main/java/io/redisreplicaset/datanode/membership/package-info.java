@@ -27,7 +27,8 @@
 ///   heartbeats: [WriteGate];
 /// - an OK is sent only once enough voters hold the write in this epoch: [QuorumGate];
 /// - a node that may have lost acknowledged writes reports that until it provably holds them again: [Intactness];
-/// - a full sync never replaces newer data with older data: [FullSyncGuard].
+/// - a full sync never replaces newer data with older data: [FullSyncGuard];
+/// - a full sync replaces an earlier copy only once it is on disk: [ReceivedCopy].
 ///
 /// **Why a fenced master may block its clients instead of disconnecting them.** After the promise it executes nothing,
 /// sends no replies and counts no acks, so to the other nodes the clients might as well be gone. An unexecuted command
@@ -54,7 +55,8 @@
 /// | [HistoryMarker] | the replication stream entry that begins an epoch |
 /// | [SourceSide], [SourceStage] | import from an external server; its stage |
 /// | [SourceMark], [SourcePosition] | the import fields of a marker; the source's replication ID and offset |
-/// | [Readiness] | whether the pod is ready |
+/// | [Readiness], `CommittedVote` | whether the pod is ready; whether a committed marker names it as a voter |
+/// | [ReceivedCopy] | whether the data of a full sync is on disk |
 /// | [MasterRoute] | where to route a client that wants the master |
 /// | [MembershipStatus], [PeerStatus], [StatusEvent] | the status map; its peer entries; why it is pushed |
 /// | [HeardMaster] | when a master last answered a heartbeat |

@@ -74,6 +74,9 @@ public class MembershipUnderTest implements SetMembership {
     }
 
     @Override
+    public void onFullSyncLoaded() {}
+
+    @Override
     public void onDataDiscarded() {
         NONE.onDataDiscarded();
     }

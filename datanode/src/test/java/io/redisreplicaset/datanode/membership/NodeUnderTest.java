@@ -128,6 +128,7 @@ final class NodeUnderTest {
                         Effect.ShiftReplicationId _,
                         Effect.ExchangeHeartbeats _,
                         Effect.SaveSnapshot _,
+                        Effect.SaveCopy _,
                         Effect.Notification _ -> {}
             }
         }

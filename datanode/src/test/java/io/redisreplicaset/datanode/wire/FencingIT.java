@@ -264,30 +264,4 @@ final class FencingIT {
             }
         }
     }
-
-    @Test
-    void a_terminating_master_outlasts_its_vote_while_a_replacement_is_not_a_voter() throws IOException {
-        try (MemberSet set = MemberSet.start(directory, 3, "--shutdown-timeout", "600")) {
-            Member master = set.node(0);
-            Member successor = set.node(1);
-            List<String> voters = List.of(master.nodeId(), successor.nodeId(), "0".repeat(40));
-            master.fence(1, "operator-1");
-            master.promote(1, "operator-1", 2, voters);
-            successor.follow(1, master);
-            set.node(2).follow(1, master);
-            set.awaitSynced(0);
-            set.awaitHeartbeats();
-            master.process().signal("TERM");
-            master.await("shuttingDown", "1");
-
-            // A stopped node would refuse the promotion, and leave one voter of three.
-            master.fence(2, "operator-1");
-            successor.fence(2, "operator-1");
-            master.promote(2, "operator-1", 2, voters);
-            assertThat(master.status("role")).isEqualTo("master");
-
-            set.replaceMaster(master, 3, 1);
-            assertThat(master.process().exitCode()).isZero();
-        }
-    }
 }

@@ -12,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,6 +67,29 @@ final class ProbesIT {
                     admin, 503, "an election has started a later epoch: waiting for the coordinator to assign a role");
             assertThat(get(admin, "/metrics").body)
                     .contains("rrs_node_epoch", "rrs_node_promised_epoch 2", "rrs_node_replication_offset");
+        }
+    }
+
+    @Test
+    void a_synced_replica_is_ready_only_once_its_vote_is_committed() throws IOException {
+        int admin = PeerServer.freePort();
+        try (MemberSet set = MemberSet.start(directory, 1)) {
+            Member master = set.node(0);
+            set.elect(1, 0);
+            Member probed = set.add(directory, "--admin-port", Integer.toString(admin), "--admin-bind", "127.0.0.1");
+            probed.follow(1, master);
+            awaitReady(admin, 503, "the replica is not a voter");
+
+            // The third voter does not exist, so this marker is never committed.
+            master.fence(2, MemberSet.COORDINATOR);
+            master.promote(2, MemberSet.COORDINATOR, 3, List.of(master.nodeId(), probed.nodeId(), "0".repeat(40)));
+            probed.await("historyEpoch", "2");
+            probed.await("heardMasterEpoch", "2");
+            awaitMetrics(admin, "rrs_node_epoch 2");
+            awaitReady(admin, 503, "the replica is not a voter");
+
+            set.elect(3, 0);
+            awaitReady(admin, 200, "replica");
         }
     }
 

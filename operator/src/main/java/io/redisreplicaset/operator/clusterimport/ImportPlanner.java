@@ -116,6 +116,9 @@ public final class ImportPlanner {
         if (view.lagSeconds() > 0) {
             return cuttingOver("", "The cut-over waits for the shards to catch up with the source");
         }
+        if (view.followers().values().stream().anyMatch(ImportShard::awaitsSave)) {
+            return cuttingOver("", "The cut-over waits for the shards to save the imported data");
+        }
         return how.equals(DesiredSource.SAFE) ? check() : begin(how);
     }
 

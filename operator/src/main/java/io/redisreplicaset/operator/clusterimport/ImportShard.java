@@ -7,7 +7,8 @@ import io.redisreplicaset.operator.topology.model.SourceReport;
 ///
 /// @param holdsData whether the shard has refused to follow because it has data of its own
 /// @param populated the slots in which it has keys
-public record ImportShard(SourceReport report, boolean holdsData, SlotRanges populated) {
+/// @param awaitsSave whether the imported data has yet to reach the master's disk
+public record ImportShard(SourceReport report, boolean holdsData, SlotRanges populated, boolean awaitsSave) {
     boolean isCutOver() {
         return report.stage() == SourceReport.Stage.CUT_OVER;
     }

@@ -84,6 +84,7 @@ final class NodeStatusReader {
                         map.flag("canPromise", true),
                         map.text("diskError", ""),
                         map.flag("awaitsDisk", false),
+                        map.flag("awaitsSave", false),
                         roundDown(map.integer("savedPercent", 100)),
                         new DiskSpace(
                                 map.integer("diskBytes", 0), Math.clamp(map.integer("diskUsedPercent", 0), 0, 100))),

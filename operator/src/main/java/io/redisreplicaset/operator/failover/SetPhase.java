@@ -68,11 +68,12 @@ final class SetPhase {
                 .map(_ -> "the Service does not route to " + name);
     }
 
-    /// Whether the node is a voter, and a working master or a synced replica. Its reported role alone is not trusted,
-    /// because the cached status of a just-replaced master still says "master".
+    /// Whether the node is a voter, has saved its last full sync, and is a working master or a synced replica. Its
+    /// reported role alone is not trusted, because the cached status of a just-replaced master still says "master".
     private static boolean serves(ClusterView view, NodeStatus status) {
         boolean isMaster = view.servingMaster().filter(status::equals).isPresent();
         return view.record().config().contains(status.nodeId())
+                && !status.awaitsSave()
                 && (isMaster ? !view.busyNodes().isBusy(status) : view.isSynced(status) && status.intact());
     }
 }

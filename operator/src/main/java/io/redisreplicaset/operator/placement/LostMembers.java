@@ -20,6 +20,7 @@ import java.util.Optional;
 /// - the Kubernetes node is not ready, and neither the operator nor any peer can reach the data node;
 /// - the data node has been unreachable for the time in `spec.nodeFailure`;
 /// - another data node is the most recently elected master, and so holds every committed write;
+/// - the data is on another disk, if the data node has a volume;
 /// - the new pod has not failed its dry run.
 ///
 /// The old process may still be running. That is harmless, because elections identify a voter by its disk, and the new
@@ -102,6 +103,12 @@ public final class LostMembers {
         if (!isDispensable(view, member)) {
             String why = ", and is not replaced while no master holds all committed writes. Bring that node back";
             return new Decision.Wait(member, where + why, Optional.empty());
+        }
+        if (hasVolume && view.awaitsSavedCopy()) {
+            return new Decision.Wait(
+                    member,
+                    where + ", and is not replaced until another data node has saved the data",
+                    Optional.empty());
         }
         if (view.intent().maintenance().rolloutGates().hold().orElse(null)
                 instanceof RolloutGates.Hold.Refused(String why)) {

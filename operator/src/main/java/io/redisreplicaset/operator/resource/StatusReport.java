@@ -114,7 +114,11 @@ public final class StatusReport {
     }
 
     private static Optional<String> saving(NodeStatus.Disk disk) {
-        return Optional.of(disk.savedPercent() + " % of the data is saved").filter(_ -> disk.savedPercent() < 100);
+        String cause = disk.error().isEmpty() ? "" : " (" + disk.error() + ")";
+        return Optional.of(disk.savedPercent() + " % of the data is saved")
+                .filter(_ -> disk.savedPercent() < 100)
+                .or(() ->
+                        Optional.of("its full sync is not on disk yet" + cause).filter(_ -> disk.awaitsSave()));
     }
 
     private static DataNodeStatus node(ClusterView view, ObservedNode node) {

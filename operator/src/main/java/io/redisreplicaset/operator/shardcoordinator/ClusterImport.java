@@ -95,7 +95,11 @@ final class ClusterImport implements AutoCloseable {
         boolean holdsData = status != null && status.state() == SourceState.HOLDS_DATA;
         return shard.master()
                 .flatMap(master -> set.report(shard)
-                        .map(report -> new ImportShard(master.status().source(), holdsData, report.populated())));
+                        .map(report -> new ImportShard(
+                                master.status().source(),
+                                holdsData,
+                                report.populated(),
+                                master.status().awaitsSave())));
     }
 
     private static ImportView.Slots slots(ShardedSetSnapshot set) {

@@ -35,7 +35,7 @@ final class ImportPlannerTest {
     private static final SourceNode B = node("b", HIGH, 2);
     private static final SlotRanges NO_SLOTS = SlotRanges.parse("-");
     private static final List<String> SAFE = List.of("CUTOVER", "safe");
-    private static final ImportShard WITHOUT_IMPORT = new ImportShard(SourceReport.NONE, false, NO_SLOTS);
+    private static final ImportShard WITHOUT_IMPORT = new ImportShard(SourceReport.NONE, false, NO_SLOTS, false);
 
     private final Map<String, String> annotations = new HashMap<>();
     private final Map<Integer, ImportShard> shards = new HashMap<>(Map.of(0, following("a"), 1, following("b")));
@@ -59,12 +59,12 @@ final class ImportPlannerTest {
     private static ImportShard shard(String master, Link link, long lag, Cutover cutover) {
         String kind = cutover == Cutover.NONE ? "" : "safe";
         var report = new SourceReport(Stage.FOLLOWING, true, master, link, "", lag, cutover, kind, "", "of-" + master);
-        return new ImportShard(report, false, NO_SLOTS);
+        return new ImportShard(report, false, NO_SLOTS, false);
     }
 
     private static ImportShard cutOver(boolean isSettled) {
         var report = new SourceReport(Stage.CUT_OVER, isSettled, "", Link.NONE, "", 0, Cutover.NONE, "", "", "done");
-        return new ImportShard(report, false, NO_SLOTS);
+        return new ImportShard(report, false, NO_SLOTS, false);
     }
 
     /// Plans after a survey of that kind, and stores the status.
@@ -195,7 +195,9 @@ final class ImportPlannerTest {
         assertNoCutoverBegins(SourceState.COPYING, "orders-s1");
         shards.put(1, shard("b", Link.UP, 5, Cutover.NONE));
         assertNoCutoverBegins(SourceState.CUTTING_OVER, "catch up");
-        shards.put(1, new ImportShard(following("b").report(), false, SlotRanges.parse("5")));
+        shards.put(1, new ImportShard(following("b").report(), false, NO_SLOTS, true));
+        assertNoCutoverBegins(SourceState.CUTTING_OVER, "save the imported data");
+        shards.put(1, new ImportShard(following("b").report(), false, SlotRanges.parse("5"), false));
         assertNoCutoverBegins(SourceState.FAILING, "keys in slots that it does not own");
         shards.remove(1);
         assertNoCutoverBegins(SourceState.CONNECTING, "orders-s1 has no master");

@@ -62,7 +62,7 @@ final class NodeStatusReaderTest {
                                 -1,
                                 true,
                                 "could not apply 'hset' of its master"),
-                        new NodeStatus.Disk(true, "", false, 60, DiskSpace.UNKNOWN),
+                        new NodeStatus.Disk(true, "", false, true, 60, DiskSpace.UNKNOWN),
                         false,
                         100,
                         List.of(
@@ -145,7 +145,7 @@ final class NodeStatusReaderTest {
                                 new NodeStatus.Marker(2, 1, List.of(), 0), 1234567890123L, false, false, 100),
                         new NodeStatus.Writes(false, false, 0),
                         new NodeStatus.Link(Optional.empty(), LinkStatus.NONE, -1, false, ""),
-                        new NodeStatus.Disk(true, "", false, 100, DiskSpace.UNKNOWN),
+                        new NodeStatus.Disk(true, "", false, false, 100, DiskSpace.UNKNOWN),
                         false,
                         100,
                         List.of(),
@@ -326,6 +326,7 @@ final class NodeStatusReaderTest {
         fields.put("stalledMs", integer(0));
         fields.put("stallReason", text(""));
         fields.put("awaitsDisk", integer(0));
+        fields.put("awaitsSave", integer(1));
         fields.put("savedPercent", integer(68));
         fields.put("replicas", array());
         List<RespReply> silent = new ArrayList<>(peer("cache-2", ""));

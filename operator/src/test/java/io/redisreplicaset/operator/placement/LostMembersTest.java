@@ -79,6 +79,17 @@ final class LostMembersTest {
     }
 
     @Test
+    void a_volume_is_kept_while_no_other_member_has_saved_the_data() {
+        Member member = onLostHost(2, Optional.of("data-cache-2"));
+        SetFixture set = withSilentReplica(900);
+        set.node(0).awaitsSave = true;
+        assertThat(decide(set, member, DEFAULTS)).isInstanceOf(Decision.Replace.class);
+
+        set.node(1).awaitsSave = true;
+        assertThat(decide(set, member, DEFAULTS).message()).contains("until another data node has saved");
+    }
+
+    @Test
     void a_wait_of_zero_turns_replacement_off() {
         assertThat(decide(withSilentReplica(900), onLostHost(2, Optional.empty()), new NodeFailureSpec(0, 600, true)))
                 .isInstanceOf(Decision.Wait.class)

@@ -265,7 +265,7 @@ public final class ObservedNodeBuilder {
                         linkDownMillis,
                         synced,
                         upstreamError),
-                new NodeStatus.Disk(canPromise, diskError, false, savedPercent, DiskSpace.UNKNOWN),
+                new NodeStatus.Disk(canPromise, diskError, false, false, savedPercent, DiskSpace.UNKNOWN),
                 false,
                 100,
                 peers(),

@@ -13,6 +13,11 @@ import java.util.function.Consumer;
 ///
 /// A write becomes durable some time before the process sees it complete, and the process can be killed in between.
 final class DiskSide {
+    private static final long SAVE_RETRY = 6 * VirtualTime.SECOND;
+
+    /// How many times longer a snapshot takes than a write of `node.meta`.
+    private static final int SNAPSHOT_FACTOR = 200;
+
     private final Sim sim;
     private final NodeProcess node;
     private final MetaQueue queue = new MetaQueue();
@@ -24,7 +29,7 @@ final class DiskSide {
     /// @param answer receives the disk error, or empty on success
     private record Waiting(long number, Consumer<Optional<String>> answer) {}
 
-    /// The save at shutdown failed.
+    /// A snapshot could not be written.
     static final class SaveFailed extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -124,6 +129,40 @@ final class DiskSide {
             throw new SaveFailed(refused);
         }
         disk().save(node.data().save());
+    }
+
+    /// Executes an [Effect.SaveCopy].
+    void saveCopy(long number) {
+        Runnable saved = () -> node.membership().copy().saved(number);
+        Runnable savedLater = () -> {
+            saved.run();
+            sim.notifyWatchers(node, "synced");
+        };
+        if (!sim.settings().persistent() || !sim.mutation().savesFullSyncs()) {
+            saved.run();
+        } else if (sim.settings().waitsForDisk()) {
+            node.log().afterNextBatch(savedLater);
+        } else if (sim.settings().memory() == SimSettings.Persistence.LOG) {
+            disk().save(node.data().save());
+            saved.run();
+        } else {
+            saveInBackground(savedLater);
+        }
+    }
+
+    private void saveInBackground(Runnable saved) {
+        long nanos = disk().isSlow(sim.time().now()) ? sim.slowDiskNanos() : SNAPSHOT_FACTOR * sim.diskNanos();
+        node.runIterationAfter(nanos, () -> {
+            if (node.hasStopped()) {
+                return;
+            }
+            try {
+                saveNow();
+                saved.run();
+            } catch (SaveFailed _) {
+                node.runIterationAfter(SAVE_RETRY, () -> saveInBackground(saved));
+            }
+        });
     }
 
     /// Calls `answer` once all metadata queued so far is durable or has failed to write.

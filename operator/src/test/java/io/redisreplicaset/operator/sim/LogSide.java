@@ -1,6 +1,8 @@
 package io.redisreplicaset.operator.sim;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// The simulated AOF under durability QuorumFsync, with one batch in flight at a time. A killed process loses data that
@@ -16,6 +18,7 @@ final class LogSide {
     private Optional<Batch> stored = Optional.empty();
     private Optional<String> trouble = Optional.empty();
     private boolean isWriting;
+    private final List<Runnable> waiting = new ArrayList<>();
 
     LogSide(Sim sim, NodeProcess node) {
         this.sim = sim;
@@ -31,19 +34,25 @@ final class LogSide {
         return stored.map(batch -> batch.saved.end().epoch()).orElse(-1L);
     }
 
+    /// Runs `task` once a batch that begins after this call is fsynced.
+    void afterNextBatch(Runnable task) {
+        waiting.add(task);
+    }
+
     void endOfIteration() {
         if (!sim.settings().waitsForDisk() || isWriting) {
             return;
         }
         Batch next = new Batch(node.data().save(), node.membership().aofHoldsAllAcks());
-        if (stored.filter(next::equals).isEmpty()) {
+        if (stored.filter(next::equals).isEmpty() || !waiting.isEmpty()) {
+            List<Runnable> covered = List.copyOf(waiting);
             isWriting = true;
             boolean isSlow = node.pod().disk().isSlow(sim.time().now());
-            sim.time().after(MIN_NANOS + (isSlow ? sim.slowDiskNanos() : sim.diskNanos()), () -> write(next));
+            sim.time().after(MIN_NANOS + (isSlow ? sim.slowDiskNanos() : sim.diskNanos()), () -> write(next, covered));
         }
     }
 
-    private void write(Batch batch) {
+    private void write(Batch batch, List<Runnable> covered) {
         if (!node.isAlive() || node.hasStopped()) {
             return;
         }
@@ -62,6 +71,8 @@ final class LogSide {
             node.carryOut(node.membership()
                     .stored(batch.saved.end().epoch(), batch.saved.end().endOffset()));
             node.upstream().ackSoon();
+            waiting.removeAll(covered);
+            covered.forEach(Runnable::run);
         });
     }
 }

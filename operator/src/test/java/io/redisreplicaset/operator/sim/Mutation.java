@@ -63,6 +63,11 @@ interface Mutation {
         return true;
     }
 
+    /// Whether a data node with a volume saves the data of a full sync.
+    default boolean savesFullSyncs() {
+        return true;
+    }
+
     default boolean keepsDataUntilTheSyncIsComplete() {
         return true;
     }

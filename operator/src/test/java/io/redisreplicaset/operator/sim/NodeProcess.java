@@ -254,6 +254,7 @@ final class NodeProcess {
             case Effect.AppendMarker(HistoryMarker marker) -> appendMarker(marker);
             case Effect.ExchangeHeartbeats(var addresses) -> peers.exchangeWith(addresses);
             case Effect.SaveSnapshot() -> disk.saveNow();
+            case Effect.SaveCopy(long number) -> disk.saveCopy(number);
             case Effect.Notify(var event) -> sim.notifyWatchers(this, event.word());
             case Effect.Log(ClientStatusMessage news) -> log(news);
         }

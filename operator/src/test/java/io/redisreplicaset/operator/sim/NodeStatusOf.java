@@ -41,6 +41,7 @@ final class NodeStatusOf {
                         node.disk().canPromise(),
                         node.log().trouble().orElse(node.disk().trouble()),
                         node.membership().awaitsDisk(),
+                        node.membership().copy().awaitsSave(),
                         100,
                         DiskSpace.UNKNOWN),
                 status.shuttingDown(),

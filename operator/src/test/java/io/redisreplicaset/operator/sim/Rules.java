@@ -28,6 +28,8 @@ final class Rules {
         /// With quorum durability, every later master holds each write that was acknowledged or read from a master.
         NO_OK_IS_LOST,
         NO_EMPTY_COPY_OVER_DATA,
+        /// With volumes, a data node counts as a replacement only once its full sync is on disk.
+        A_REPLACEMENT_IS_ON_DISK,
         /// With quorum durability, every later master holds each write that a delivered Pub/Sub message announced.
         NO_MESSAGE_IS_UNDONE,
         /// No client waits for a reply from a deposed master or keeps a connection from its time as master.
@@ -61,6 +63,7 @@ final class Rules {
     private final Map<String, Long> promisedBy = new HashMap<>();
     private final Map<String, Long> intactHistoryOf = new HashMap<>();
     private final Depositions depositions;
+    private final SavedCopies savedCopies = new SavedCopies();
     private int answers;
     private int messages;
     private int promotions;
@@ -151,6 +154,7 @@ final class Rules {
     }
 
     void swapping(NodeProcess node, Entry snapshot) {
+        savedCopies.received(node, snapshot);
         Entry own = node.data().end();
         boolean beganLater = snapshot.marker().isEmpty() || snapshot.rootEpoch() > own.rootEpoch();
         require(
@@ -251,6 +255,10 @@ final class Rules {
             }
         }
         historyGoesForward(node);
+        require(
+                !sim.settings().persistent() || !savedCopies.countsTooEarly(node),
+                Rule.A_REPLACEMENT_IS_ON_DISK,
+                node.name() + " counts as a replacement, and its full sync is not on disk");
         // Clients of a stopped node may wait, because its exit will disconnect them.
         boolean mayWait = role == Role.MASTER || node.membership().readsAreParked() || node.hasStopped();
         require(

@@ -310,6 +310,7 @@ final class UpstreamSide {
                         .replica()
                         .markerApplied(saved.end().marker().get(), offset));
             }
+            node.carryOut(node.membership().copy().loaded());
             isUp("copied", saved.end());
             isAckDue = true;
         }

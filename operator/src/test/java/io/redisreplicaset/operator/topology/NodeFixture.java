@@ -62,6 +62,7 @@ public final class NodeFixture {
     public int priority = 100;
     public boolean canPromise = true;
     public boolean awaitsDisk;
+    public boolean awaitsSave;
     public String diskError = "";
     public List<PeerReport> peers = new ArrayList<>();
     public NodeStatus.Timing timing = NodeStatus.Timing.NONE;
@@ -237,7 +238,7 @@ public final class NodeFixture {
                         100),
                 new NodeStatus.Writes(role == NodeRole.MASTER && hasMajority, paused, committedEpoch),
                 new NodeStatus.Link(upstream, linkStatus, linkDownMillis, synced, upstreamError),
-                new NodeStatus.Disk(canPromise, diskError, awaitsDisk, 100, DiskSpace.UNKNOWN),
+                new NodeStatus.Disk(canPromise, diskError, awaitsDisk, awaitsSave, 100, DiskSpace.UNKNOWN),
                 shuttingDown,
                 priority,
                 peers,

@@ -151,6 +151,11 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
     }
 
     @Override
+    public void onFullSyncLoaded() {
+        machine.applyEffects(machine.membership().copy().loaded());
+    }
+
+    @Override
     public void commandRefused() {
         machine.applyEffects(replica().commandRefused(clock.nanos()));
     }
@@ -209,6 +214,11 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
     }
 
     // ---- Importing from an external Redis server
+
+    @Override
+    public boolean awaitsSave() {
+        return machine.membership().copy().awaitsSave();
+    }
 
     @Override
     public SourceSide side() {

@@ -28,6 +28,7 @@ import io.redisreplicaset.datanode.resp.RespWriter;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the state machine that decides this node's role in the replica set ([NodeMembership]). It executes the
@@ -58,6 +59,10 @@ final class MemberMachine {
     private @Nullable Importer importer;
     private Optional<ShardControl> shard = Optional.empty();
     private boolean isElectionProven = true;
+    private @Nullable CopySave copySave;
+
+    /// An [Effect.SaveCopy] in progress.
+    private record CopySave(long number, BooleanSupplier isDone) {}
 
     MemberMachine(
             Environment env,
@@ -205,6 +210,7 @@ final class MemberMachine {
                         diskError,
                         membership().awaitsDisk(),
                         lacksBase(),
+                        membership().copy().awaitsSave(),
                         ports().saves().savedPercent(),
                         meta().space()),
                 source());
@@ -268,6 +274,10 @@ final class MemberMachine {
             case Effect.AppendMarker(HistoryMarker marker) -> appendMarker(marker);
             case Effect.ExchangeHeartbeats(var peers) -> ports().heartbeats().exchangeWith(peers);
             case Effect.SaveSnapshot() -> save();
+            case Effect.SaveCopy(long number) -> {
+                copySave = new CopySave(number, ports().saves().saveSoon());
+                boolean _ = completeCopySave();
+            }
             case Effect.Notify(StatusEvent event) -> announce(event);
             case Effect.Log(ClientStatusMessage logEntry) -> env.log().notice(logEntry.message());
         }
@@ -304,6 +314,17 @@ final class MemberMachine {
         } catch (IOException failed) {
             throw new IllegalStateException("the data could not be saved: " + failed.getMessage(), failed);
         }
+    }
+
+    /// @return whether the data of a full sync has just reached the disk
+    private boolean completeCopySave() {
+        CopySave present = copySave;
+        if (present == null || !present.isDone().getAsBoolean()) {
+            return false;
+        }
+        copySave = null;
+        membership().copy().saved(present.number());
+        return true;
     }
 
     private void appendMarker(HistoryMarker marker) {
@@ -348,7 +369,7 @@ final class MemberMachine {
         meta().onSaveResult(ports().saves().lastError());
         meta().endOfIteration(nowNanos);
         releaseReplies();
-        if (lackedBase && !lacksBase()) {
+        if (completeCopySave() || (lackedBase && !lacksBase())) {
             watchers.push("synced");
         }
         lackedBase = lacksBase();

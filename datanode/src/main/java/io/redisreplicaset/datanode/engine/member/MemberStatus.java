@@ -81,6 +81,9 @@ final class MemberStatus {
         fields.flag("canPromise", disk.canPromise());
         fields.text("diskError", disk.error());
         fields.flag("awaitsDisk", disk.isAwaited());
+        if (disk.awaitsSave()) {
+            fields.flag("awaitsSave", true);
+        }
         fields.integer("diskBytes", disk.space().totalBytes());
         fields.integer("diskUsedPercent", disk.space().usedPercent());
         fields.integer("savedPercent", disk.savedPercent());

@@ -400,16 +400,7 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         // A master that is stepping down must not exit until it has saved and sent its vote. Without that vote, no new
         // master can be elected.
         boolean isPromising = membership.role() == Role.FENCED && machine.disk().isPending();
-        return membership.role() == Role.MASTER || isPromising || awaitsSuccessor(membership);
-    }
-
-    /// Whether this fenced master must stay until the election has ended, because it could not be repeated
-    /// without this node's disk.
-    private boolean awaitsSuccessor(NodeMembership membership) {
-        long now = env.clock().nanos();
-        return membership.isOrWasMaster()
-                && !membership.isReplaced(now)
-                && membership.status(now).isNeededUntilPeerVotes();
+        return membership.role() == Role.MASTER || isPromising;
     }
 
     @Override

@@ -52,7 +52,7 @@ final class StatusSnapshot {
     }
 
     static void writeHeartbeat(RespWriter reply, HeartbeatAnswer answer, long offset, Activity activity) {
-        reply.array(8);
+        reply.array(9);
         reply.bulk(answer.nodeId());
         reply.bulk(answer.name());
         reply.integer(answer.promisedEpoch());
@@ -61,5 +61,6 @@ final class StatusSnapshot {
         reply.integer(offset);
         reply.integer(activity.busyMillis());
         reply.integer(activity.stalledMillis());
+        reply.integer(answer.committedEpoch());
     }
 }

@@ -71,6 +71,9 @@ public interface SetMembership {
     /// Called when this node's data is no longer trustworthy, or was dropped to free memory for a full sync.
     void onDataDiscarded();
 
+    /// Called once a full sync has replaced the data and the replication position.
+    void onFullSyncLoaded();
+
     /// Called when a replicated command was rejected here without changing the data.
     void commandRefused();
 
@@ -158,6 +161,9 @@ public interface SetMembership {
 
         @Override
         public void onDataDiscarded() {}
+
+        @Override
+        public void onFullSyncLoaded() {}
 
         @Override
         public void commandRefused() {}

@@ -104,6 +104,7 @@ final class UpstreamTarget implements FullSyncListener {
                         "the RDB's epoch marker was rejected after it passed validation: " + marker);
             }
         });
+        membership.onFullSyncLoaded();
     }
 
     /// Cleans up after a failed full sync. If the old data is already gone, the partly loaded keys are dropped too.

@@ -39,6 +39,9 @@ public record SourcePorts(
         /// The state of the import from an external Redis server, including the latest writes received.
         SourceSide side();
 
+        /// Whether the data of the last full sync has yet to reach the disk.
+        boolean awaitsSave();
+
         void applyEffects(List<Effect> effects);
 
         SetMembership history();

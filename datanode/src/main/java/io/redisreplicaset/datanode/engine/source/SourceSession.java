@@ -113,7 +113,7 @@ final class SourceSession implements SourceControlConnection.Listener {
         if (!isLeaving) {
             follow(nowNanos);
             member.side().position().ifPresent(lag::recordAppliedPosition);
-            cutover.ifPresent(attempt -> step(attempt, nowNanos));
+            cutover.filter(attempt -> !awaitsSave(attempt)).ifPresent(attempt -> step(attempt, nowNanos));
         }
         sendControlCommands(nowNanos);
     }
@@ -197,6 +197,12 @@ final class SourceSession implements SourceControlConnection.Listener {
         cutover = Optional.empty();
     }
 
+    /// The source may be given up after a cut-over, so none begins before its data is on disk here. One that already
+    /// holds the source's writes continues.
+    private boolean awaitsSave(Cutover attempt) {
+        return attempt.stage() == Cutover.Stage.WAITING && member.awaitsSave();
+    }
+
     private void step(Cutover attempt, long nowNanos) {
         SourceSide side = member.side();
         Optional<SourcePosition> position = side.position().filter(_ -> isStreaming());
@@ -235,7 +241,8 @@ final class SourceSession implements SourceControlConnection.Listener {
     /// Status text for the move of writes from the external Redis server to this replica set: what it is waiting
     /// for, why it failed, or its result.
     String cutoverNote() {
-        return cutover.map(Cutover::note).orElse(outcome);
+        return cutover.map(attempt -> awaitsSave(attempt) ? "the imported data is not on disk yet" : attempt.note())
+                .orElse(outcome);
     }
 
     SourceReport.Link link(long nowNanos) {

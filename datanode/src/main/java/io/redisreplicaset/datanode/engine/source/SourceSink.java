@@ -171,6 +171,7 @@ final class SourceSink implements ReplicationSink {
             ports.lineage().renew();
             database(facts.position().map(ReplicationPosition::streamDatabase).orElse(0));
             member.applyEffects(member.side().reached(position));
+            member.history().onFullSyncLoaded();
         }
 
         @Override

@@ -40,6 +40,7 @@ final class PeerLink {
     private static final int MAX_UNANSWERED = 32;
 
     private static final int ANSWER_FIELDS = 6;
+    private static final int COMMITTED_EPOCH_FIELD = 8;
 
     private final PeerAddress address;
     private final MainEventLoop mainLoop;
@@ -225,7 +226,7 @@ final class PeerLink {
         }
 
         private static HeartbeatAnswer answer(List<RespValue> fields) {
-            return new HeartbeatAnswer(
+            var answer = new HeartbeatAnswer(
                     fields.get(0).asText(),
                     fields.get(1).asText(),
                     asLong(fields.get(2)),
@@ -234,6 +235,9 @@ final class PeerLink {
                     asLong(fields.get(5)),
                     longOrZero(fields, ANSWER_FIELDS),
                     longOrZero(fields, ANSWER_FIELDS + 1));
+            return fields.size() > COMMITTED_EPOCH_FIELD
+                    ? answer.withCommittedEpoch(asLong(fields.get(COMMITTED_EPOCH_FIELD)))
+                    : answer;
         }
 
         /// Reads an integer field that older releases omit, defaulting to 0.

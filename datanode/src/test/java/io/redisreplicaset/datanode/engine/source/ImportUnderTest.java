@@ -36,7 +36,7 @@ final class ImportUnderTest {
     private int controlAttempt;
 
     ImportUnderTest(Path directory, String... otherVoters) {
-        node = WiredNode.member(directory, "cache-0", "repl-timeout 30");
+        node = WiredNode.member(directory, "cache-0", "repl-timeout 30", "save \"\"");
         node.promote(1, otherVoters);
     }
 

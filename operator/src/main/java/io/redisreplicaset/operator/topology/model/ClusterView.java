@@ -106,6 +106,16 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
                 .count();
     }
 
+    /// Whether the data is so far only in the memory of the master and its remaining replicas. Another data node's
+    /// volume may then hold the only saved copy, and must not be given up.
+    public boolean awaitsSavedCopy() {
+        return servingMaster().filter(NodeStatus::awaitsSave).isPresent()
+                && wantedNodes().stream()
+                        .flatMap(node -> fresh(node).stream())
+                        .filter(this::isSynced)
+                        .allMatch(NodeStatus::awaitsSave);
+    }
+
     /// Whether the voter's disk was lost: the data node with its name now reports a different node ID.
     public boolean isGone(Voter voter) {
         return observed.node(voter.name())

@@ -104,8 +104,15 @@ public record NodeStatus(
     /// @param canPromise whether the node can write an election vote to disk, which works even on a full disk
     /// @param error the disk error message; empty if the disk is healthy
     /// @param isAwaited in `QuorumFsync` mode, whether some writes still await fsync and so do not count yet
+    /// @param awaitsSave whether the data of its last full sync has yet to reach the disk
     /// @param savedPercent progress of a long save in steps of 10; 100 if none is running
-    public record Disk(boolean canPromise, String error, boolean isAwaited, int savedPercent, DiskSpace space) {}
+    public record Disk(
+            boolean canPromise,
+            String error,
+            boolean isAwaited,
+            boolean awaitsSave,
+            int savedPercent,
+            DiskSpace space) {}
 
     /// Times measured by a data node, used only to report how long a failover took.
     ///
@@ -232,6 +239,10 @@ public record NodeStatus(
     /// Whether this master rejects writes because too few voters answer its heartbeats.
     public boolean lacksMajority() {
         return !writes.open && !writes.paused && !source.stage().isReadOnly();
+    }
+
+    public boolean awaitsSave() {
+        return disk.awaitsSave;
     }
 
     public boolean hasHealthyDisk() {

@@ -199,11 +199,12 @@ public final class TopologyPlanner {
         return isOutOfService ? NodeRole.JOINING : status.role();
     }
 
-    /// Deletes scaled-down data nodes once they are neither master nor voters.
+    /// Deletes scaled-down data nodes once they are neither master nor voters, and the data is on another disk.
     private static List<Action> departures(ClusterView view) {
         List<Action> actions = new ArrayList<>();
         for (ObservedNode node : view.observed().nodes()) {
             boolean mayGo = !view.intent().wants(node.name())
+                    && !view.awaitsSavedCopy()
                     && !node.deleting()
                     && !view.record().isMaster(node.name())
                     && view.record().groups().stream()

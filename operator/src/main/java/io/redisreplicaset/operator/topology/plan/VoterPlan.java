@@ -148,10 +148,14 @@ final class VoterPlan {
                         "the write quorum changes from " + config.writeQuorum() + " to " + wanted));
     }
 
+    /// A learner must first save its copy, unless a voter is missing: a slow disk must not keep the set from its quorum
+    /// or from its next failover.
     private static Optional<Voter> syncedLearner(ClusterView view, String name) {
+        VoterGroup config = view.record().config();
         return view.fresh(name)
                 .filter(view::isSynced)
                 .filter(NodeStatus::intact)
+                .filter(status -> !status.awaitsSave() || view.holders(config) < config.size())
                 .map(status -> new Voter(status.nodeId(), name));
     }
 }

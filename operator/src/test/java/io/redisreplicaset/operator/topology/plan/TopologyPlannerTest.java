@@ -74,6 +74,18 @@ final class TopologyPlannerTest {
     }
 
     @Test
+    void a_node_that_is_scaled_away_stays_until_a_remaining_one_has_saved_the_data() {
+        SetFixture set = SetFixture.running(2).learner(2);
+        set.replicas = 2;
+        set.node(0).awaitsSave = true;
+        set.node(1).awaitsSave = true;
+        assertThat(actions(plan(set), Action.DeleteNode.class)).isEmpty();
+
+        set.node(1).awaitsSave = false;
+        assertThat(actions(plan(set), Action.DeleteNode.class)).hasSize(1);
+    }
+
+    @Test
     void a_node_with_a_vote_is_not_deleted() {
         SetFixture set = SetFixture.running(3);
         set.replicas = 2;

@@ -56,6 +56,17 @@ final class VoterPlanTest {
     }
 
     @Test
+    void a_node_that_has_not_saved_its_copy_gets_a_vote_only_if_a_voter_is_missing() {
+        SetFixture set = SetFixture.running(3).learner(3).with(3, node -> node.awaitsSave = true);
+        set.replicas = 4;
+        assertThat(wantedVoters(set)).isEmpty();
+
+        isReplaced(set, 1);
+        set.node(1).awaitsSave = true;
+        assertThat(wantedVoters(set)).containsExactly("disk-0", "disk-1b", "disk-2");
+    }
+
+    @Test
     void one_voter_comes_at_a_time() {
         SetFixture set = SetFixture.running(3).learner(3).learner(4);
         set.replicas = 5;
