@@ -29,7 +29,9 @@ public sealed interface PodResize {
     record None() implements PodResize {}
 
     /// Resize the pod in place, which brings it to the desired revision.
-    record InPlace(ResourceRequirements resources, String revision) implements PodResize {}
+    ///
+    /// @param keepsDefaults whether the pod has [LimitRangeDefaults] besides `resources`
+    record InPlace(ResourceRequirements resources, String revision, boolean keepsDefaults) implements PodResize {}
 
     /// The pod must be re-created to get the desired resources.
     record Impossible(String why) implements PodResize {}
@@ -43,23 +45,31 @@ public sealed interface PodResize {
             return new None();
         }
         ResourceRequirements to = resources(wanted);
-        Optional<String> failure = failure(actual, now).filter(_ -> to.equals(resources(actual)));
+        ResourceRequirements all = resources(actual);
+        boolean keepsDefaults = !haveSameNames(to, all);
+        ResourceRequirements from = keepsDefaults ? LimitRangeDefaults.removeFrom(all, actual) : all;
+        Optional<String> failure = failure(actual, now).filter(_ -> to.equals(from));
         if (failure.isPresent()) {
             return new Impossible(failure.get());
         }
         if (PodDifference.between(wanted, actual) instanceof PodDifference.Replace(String _, String revision)) {
-            return obstacle(to, actual).<PodResize>map(Impossible::new).orElse(new InPlace(to, revision));
+            return obstacle(from, to, actual)
+                    .<PodResize>map(Impossible::new)
+                    .orElse(new InPlace(to, revision, keepsDefaults));
         }
         return new None();
     }
 
-    private static Optional<String> obstacle(ResourceRequirements to, Pod actual) {
+    private static boolean haveSameNames(ResourceRequirements one, ResourceRequirements other) {
+        return one.getLimits().keySet().equals(other.getLimits().keySet())
+                && one.getRequests().keySet().equals(other.getRequests().keySet());
+    }
+
+    private static Optional<String> obstacle(ResourceRequirements from, ResourceRequirements to, Pod actual) {
         if (conditions(actual).noneMatch(condition -> condition.getType().equals("Ready"))) {
             return Optional.of("the pod is not ready");
         }
-        ResourceRequirements from = resources(actual);
-        if (!to.getLimits().keySet().equals(from.getLimits().keySet())
-                || !to.getRequests().keySet().equals(from.getRequests().keySet())) {
+        if (!haveSameNames(from, to)) {
             return Optional.of("a request or a limit is added or removed");
         }
         Quantity limit = to.getLimits().get("memory");

@@ -30,6 +30,7 @@
 /// | `Metadata` | namespace, owner reference and labels of an object |
 /// | [UserMetadata] | the labels and annotations that the spec adds to objects |
 /// | [NodeContainer], [NodeImage], [NodePorts] | the data node's container, image and ports |
+/// | [LimitRangeDefaults] | the resources that a pod has from a LimitRange |
 /// | [PodSpread], [DefaultResources] | topology spread constraints; default resource requests |
 /// | [PvcRequest], [RestartRequest] | annotations: a PVC's original request; a requested rolling restart |
 /// | [PvcName], `ScratchSpace` | the names of PVCs and their replacements; the location of temporary files |

@@ -30,7 +30,14 @@ public record Obstacle(Cause cause, String failure) {
                 "LimitRangeViolated",
                 true,
                 "(usage|ratio) per (Container|Pod|PersistentVolumeClaim)",
-                "Fit the spec to the namespace's LimitRange"),
+                "Fit spec.resources, or spec.persistence.size for a PVC, to the namespace's LimitRange"),
+        /// The API server's message does not say whether the limit is a LimitRange's default.
+        REQUEST_ABOVE_LIMIT(
+                "ObjectInvalid",
+                true,
+                "containers\\[0]\\.resources\\.requests.*must be less than or equal to \\S+ limit",
+                "Set a limit in spec.resources that covers the request. Without one, the default limit of the"
+                        + " namespace's LimitRange applies: see kubectl describe limitrange"),
         ADMISSION_DENIED(
                 "AdmissionDenied",
                 true,

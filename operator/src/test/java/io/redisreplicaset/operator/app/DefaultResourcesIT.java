@@ -39,12 +39,7 @@ final class DefaultResourcesIT {
     @Test
     void a_limit_range_keeps_its_memory_default(@TempDir Path disks) throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), "limit-range", disks)) {
-            SERVER.client().resource("""
-                    apiVersion: v1
-                    kind: LimitRange
-                    metadata: {name: small, namespace: limit-range}
-                    spec: {limits: [{type: Container, default: {memory: 256Mi}}]}
-                    """).create();
+            createLimitRange(here, "memory: 256Mi");
             here.set().create("{replicas: 1}");
             here.set().awaitRunning();
 
@@ -76,6 +71,45 @@ final class DefaultResourcesIT {
             await().atMost(OperatedSet.TIMEOUT)
                     .until(() -> !here.eventMessages("ResourcesMissing").isEmpty());
         }
+    }
+
+    @Test
+    void a_later_limit_range_is_named_and_its_defaults_do_not_prevent_a_resize(@TempDir Path disks) throws IOException {
+        try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), "late-limit-range", disks)) {
+            here.set().create("{replicas: 1}");
+            here.set().awaitRunning();
+
+            createLimitRange(here, "cpu: 500m, memory: 384Mi");
+            SERVER.client().resource(here.pods().getFirst()).delete();
+            await().atMost(OperatedSet.TIMEOUT)
+                    .untilAsserted(() -> assertThat(here.set().status().conditions())
+                            .anySatisfy(condition ->
+                                    assertThat(condition.message()).contains("384Mi", "LimitRange", "spec.resources")));
+
+            here.set().patch("{resources: {limits: {memory: 600Mi}}}");
+            await().atMost(OperatedSet.TIMEOUT).until(() -> !here.pods().isEmpty());
+            here.set().awaitRunning();
+            List<String> uids = here.podUids();
+
+            here.set().patch("{resources: {limits: {memory: 640Mi}}}");
+            await().atMost(OperatedSet.TIMEOUT)
+                    .untilAsserted(
+                            () -> assertThat(here.set().reasons()).containsAnyOf("NodeResized", "RestartRequired"));
+            assertThat(here.eventMessages("RestartRequired")).isEmpty();
+            assertThat(requests(here)).isEqualTo(Map.of("cpu", new Quantity("500m"), "memory", new Quantity("640Mi")));
+            assertThat(here.podUids()).isEqualTo(uids);
+        }
+    }
+
+    private static void createLimitRange(OperatedNamespace here, String defaults) {
+        SERVER.client()
+                .resource("""
+                apiVersion: v1
+                kind: LimitRange
+                metadata: {name: small, namespace: %s}
+                spec: {limits: [{type: Container, default: {%s}}]}
+                """.formatted(here.set().namespace(), defaults))
+                .create();
     }
 
     private static Map<String, Quantity> requests(OperatedNamespace here) {

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.SpecYaml;
 import java.time.Instant;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class PodResizeTest {
@@ -52,6 +53,26 @@ final class PodResizeTest {
     void less_memory_or_a_limit_less_needs_another_pod() {
         assertThat(toLimits("cpu: 500m, memory: 1000Mi")).isInstanceOf(PodResize.Impossible.class);
         assertThat(toLimits("memory: 1Gi")).isInstanceOf(PodResize.Impossible.class);
+    }
+
+    @Test
+    void the_defaults_of_a_limit_range_are_not_removed_values() {
+        String defaults = "LimitRanger plugin set: cpu request for container %1$s; cpu limit for container %1$s";
+        Map<String, String> annotations = running.getMetadata().getAnnotations();
+
+        annotations.put(LimitRangeDefaults.ANNOTATION, defaults.formatted(NodeContainer.NAME + "-sidecar"));
+        assertThat(toLimits("memory: 1100Mi")).isInstanceOf(PodResize.Impossible.class);
+
+        annotations.put(LimitRangeDefaults.ANNOTATION, defaults.formatted(NodeContainer.NAME));
+        assertThat(((PodResize.InPlace) toLimits("memory: 1100Mi")).keepsDefaults())
+                .isTrue();
+        assertThat(((PodResize.InPlace) toLimits("cpu: 1, memory: 1Gi")).keepsDefaults())
+                .isFalse();
+        assertThat(PodResize.between(
+                        pod("resources: {limits: {memory: 1Gi}}"),
+                        with(running, "PodResizePending", "Infeasible"),
+                        NOW))
+                .isInstanceOf(PodResize.Impossible.class);
     }
 
     @Test

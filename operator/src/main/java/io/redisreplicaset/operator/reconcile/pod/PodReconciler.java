@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.Labels;
+import io.redisreplicaset.operator.desired.LimitRangeDefaults;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodePods;
 import io.redisreplicaset.operator.desired.PodDifference;
@@ -119,11 +120,11 @@ public final class PodReconciler {
         switch (PodResize.between(wanted, pod, wallClock.instant())) {
             case PodResize.None _ -> relabel(wanted, pod);
             case PodResize.Impossible(String why) -> deferToRollingUpdate(set, pod, why, wanted);
-            case PodResize.InPlace(var resources, String revision) ->
-                pods.resize(pod, resources)
+            case PodResize.InPlace resize ->
+                pods.resize(pod, resize.resources())
                         .ifPresentOrElse(
                                 why -> deferToRollingUpdate(set, pod, why, wanted),
-                                () -> noteResized(set, pod, revision));
+                                () -> noteResized(set, pod, resize));
         }
     }
 
@@ -137,8 +138,13 @@ public final class PodReconciler {
         }
     }
 
-    private void noteResized(RedisReplicaSet set, Pod pod, String revision) {
-        pods.relabel(pod, Map.of(Labels.REVISION, revision), Map.of());
+    private void noteResized(RedisReplicaSet set, Pod pod, PodResize.InPlace resize) {
+        Map<String, @Nullable String> annotations = new HashMap<>();
+        if (!resize.keepsDefaults()) {
+            // Every value now comes from the spec, so a later removal must not be taken for a LimitRange's default.
+            annotations.put(LimitRangeDefaults.ANNOTATION, null);
+        }
+        pods.relabel(pod, Map.of(Labels.REVISION, resize.revision()), annotations);
         String node = pod.getMetadata().getName();
         events.emit(SetReference.of(set), Reason.NODE_RESIZED, node + " is resized in place", Optional.of(node));
     }
