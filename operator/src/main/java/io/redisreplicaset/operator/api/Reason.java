@@ -163,6 +163,7 @@ public enum Reason {
     PAUSED("Paused", Severity.NORMAL, "Reconciliation and failover are suspended for this set."),
     RESUMED("Resumed", Severity.NORMAL, "Reconciliation of this set has resumed."),
     RECONCILE_FAILED("ReconcileFailed", Severity.WARNING, "An action of the operator failed and will be retried."),
+    CRD_OUTDATED("CrdOutdated", Severity.WARNING, "The CRD is older than the operator, so the status is incomplete."),
     UPGRADE_REQUIRED(
             "UpgradeRequired",
             Severity.WARNING,

@@ -8,13 +8,17 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.coordinator.MonotonicClock;
 import io.redisreplicaset.operator.page.DashboardSource;
 import io.redisreplicaset.operator.page.PageServer;
 import io.redisreplicaset.operator.reconcile.SetReconciler;
 import io.redisreplicaset.operator.reconcile.Takeover;
 import io.redisreplicaset.operator.reconcile.backup.BackupReconciler;
+import io.redisreplicaset.operator.reconcile.kube.ApiServerWait;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.kube.ReconcilePredicate;
 import io.redisreplicaset.operator.reconcile.sharded.ShardedSetReconciler;
 import io.redisreplicaset.operator.telemetry.EventRecorder;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
@@ -43,7 +47,8 @@ final class OperatorProcess implements AutoCloseable {
     private final EventRecorder recorder;
     private final SetReconciler reconciler;
     private final ShardedSetReconciler shardedSets;
-    private final ShardedController shardedController;
+    private final DeferredController shardedController;
+    private final DeferredController backupController;
     private final ApiServerWait apiServer;
     private final LeaderElectionConfig leadership;
     private final Operator operator;
@@ -82,13 +87,14 @@ final class OperatorProcess implements AutoCloseable {
                 leads);
         operator = new Operator(configuration -> OperatorSdkConfig.configure(configuration, client));
         operator.register(reconciler, controller -> OperatorSdkConfig.configure(controller, settings.namespaces()));
-        operator.register(
-                new BackupReconciler(client, events, metrics, InstantSource.system(), settings.operatorImage(), leads),
-                controller -> OperatorSdkConfig.configureAny(controller, settings.namespaces()));
         var env = new OperatorEnvironment(client, events, metrics, new MonotonicClock(), InstantSource.system());
+        var backups = new BackupReconciler(env, settings.operatorImage(), leads);
+        backupController = new DeferredController(
+                client, settings.namespaces(), RedisReplicaSetBackup.class, backups, (_, _) -> true);
         shardedSets = new ShardedSetReconciler(env, reconciler::observeShard, leads);
         reconciler.onViewChanged(shardedSets::viewChanged);
-        shardedController = new ShardedController(client, settings.namespaces(), shardedSets);
+        shardedController = new DeferredController(
+                client, settings.namespaces(), RedisShardedSet.class, shardedSets, ReconcilePredicate::isChange);
         health = new HealthServer(settings.port(), this::whyUnready, registry::scrape);
         if (!settings.leaderElection()) {
             metrics.leads(true);
@@ -127,6 +133,7 @@ final class OperatorProcess implements AutoCloseable {
             return;
         }
         operator.start();
+        backupController.start();
         shardedController.start();
         LOG.info("started{}", settings.leaderElection() ? " as a standby" : "");
         if (settings.leaderElection()) {
@@ -175,6 +182,8 @@ final class OperatorProcess implements AutoCloseable {
         apiServer.cancel();
         reconciler.drain();
         shardedController.close();
+        shardedSets.close();
+        backupController.close();
         operator.stop();
         reconciler.close();
         recorder.close();

@@ -15,12 +15,11 @@
 /// | [HealthServer] | `/livez`, `/readyz`, `/metrics` |
 /// | `OperatorSettings` | startup options |
 /// | `ClusterClient`, `OperatorSdkConfig` | configure the Kubernetes client and the Java Operator SDK |
-/// | `ApiServerWait` | delays startup until the API server answers |
 /// | `ConnectionPool`, `PingedWatch` | replace connections and watches that died without a TCP reset |
 /// | `SupervisedHttpClient`, `WithoutRetryAfter` | plug the pool into fabric8; avoid a long pause after a 503 |
 /// | `ApiConcurrencyLimiter` | limits concurrent API requests, with capacity reserved for failovers |
 /// | `VersionCommand`, `RrsVersion` | `rrs version`; the version in the jar manifest |
-/// | `ShardedController` | starts the controller for sharded sets once their CRD is installed |
+/// | `DeferredController` | starts the controller for backups or sharded sets once their CRD is installed |
 @NullMarked
 package io.redisreplicaset.operator.app;
 

@@ -124,7 +124,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         this.cluster = cluster;
         this.volumes = new VolumeExpansionReconciler(cluster.env(), cluster.pods(), cluster.pvcs());
         this.hosts = new SetHosts(cluster.kubernetesNodes()::named);
-        this.store = new SetStore(cluster.client(), reference, cluster.metrics());
+        this.store = new SetStore(cluster.env(), reference);
         this.obstacles = new Obstacles(cluster.steadyClock(), this::emitFailure, wake);
         this.stuckPods = new StuckPods(Warnings.in(cluster.client(), reference.namespace()), cluster.wallClock());
         this.dryRunGate = new PodDryRunGate(
@@ -543,7 +543,7 @@ final class KubernetesSetRuntime implements SetRuntime {
             status = backups.describe(desiredSet, restore.describe(desiredSet, status));
             status = placement.describe(requests.describe(desiredSet, status));
             status = withHealth(withRefusal(sourced.describe().apply(status)));
-            if (status.equals(stored.getStatus())) {
+            if (store.isUpToDate(stored, status)) {
                 break;
             }
             Optional<RedisReplicaSet> after = store.replaceStatus(stored, status);
@@ -574,7 +574,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         RedisReplicaSet read = store.read();
         stored = read;
         RedisReplicaSetStatus status = withHealth(change.apply(read.getStatus()));
-        if (!status.equals(read.getStatus())) {
+        if (!store.isUpToDate(read, status)) {
             store.replaceStatus(read, status).ifPresent(written -> stored = written);
         }
     }

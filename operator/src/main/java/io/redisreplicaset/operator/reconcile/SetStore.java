@@ -3,7 +3,10 @@ package io.redisreplicaset.operator.reconcile;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.kube.StatusWriter;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import java.net.HttpURLConnection;
@@ -15,13 +18,14 @@ final class SetStore {
     private final KubernetesClient client;
     private final SetReference reference;
     private final OperatorMetrics metrics;
-
+    private final StatusWriter<RedisReplicaSetSpec, RedisReplicaSetStatus, RedisReplicaSet> statuses;
     private volatile boolean isGone;
 
-    SetStore(KubernetesClient client, SetReference reference, OperatorMetrics metrics) {
-        this.client = client;
+    SetStore(OperatorEnvironment env, SetReference reference) {
+        this.client = env.client();
         this.reference = reference;
-        this.metrics = metrics;
+        this.metrics = env.metrics();
+        this.statuses = new StatusWriter<>(env, RedisReplicaSet::new, RedisReplicaSetStatus.class);
     }
 
     /// Reads the set from the API server, bypassing the cache.
@@ -37,7 +41,7 @@ final class SetStore {
             throw new IllegalStateException("the RedisReplicaSet was deleted");
         }
         isGone = set.isMarkedForDeletion();
-        return set;
+        return statuses.complete(set);
     }
 
     /// Whether a request has shown that the set is deleted or being deleted. The informer learns that later.
@@ -45,23 +49,20 @@ final class SetStore {
         return isGone;
     }
 
+    /// Whether writing this status would achieve nothing.
+    boolean isUpToDate(RedisReplicaSet read, RedisReplicaSetStatus status) {
+        return status.equals(read.getStatus()) && !statuses.isRetryDue(read);
+    }
+
     /// Replaces the status if the resource is unchanged since it was read.
     ///
     /// @return the updated resource, or empty on a conflict
     Optional<RedisReplicaSet> replaceStatus(RedisReplicaSet read, RedisReplicaSetStatus status) {
-        RedisReplicaSet next = new RedisReplicaSet();
-        // The metadata carries the resourceVersion, which makes the update conditional.
-        next.setMetadata(read.getMetadata());
-        next.setSpec(read.getSpec());
-        next.setStatus(status);
         try {
-            RedisReplicaSet stored = client.resource(next).updateStatus();
-            metrics.wrote("status");
-            return Optional.of(stored);
+            Optional<RedisReplicaSet> stored = statuses.replace(read, status);
+            stored.ifPresent(_ -> metrics.wrote("status"));
+            return stored;
         } catch (KubernetesClientException refused) {
-            if (refused.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-                return Optional.empty();
-            }
             isGone = refused.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
             throw refused;
         }

@@ -14,9 +14,11 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -43,7 +45,8 @@ final class ReleasedApiTest {
             for (String line : release.lines(FIELDS)) {
                 String[] field = line.split("\t", 2);
                 JsonNode now = Objects.requireNonNull(today.get(field[0]), field[0] + " is gone");
-                assertThat(SchemaFields.narrowed(tree(field[1]), asUsersWriteIt(field[0], now)))
+                assertThat(SchemaFields.narrowed(
+                                asUsersWriteIt(field[0], tree(field[1])), asUsersWriteIt(field[0], now)))
                         .as("%s was %s, and is %s", field[0], field[1], now)
                         .isEmpty();
             }
@@ -61,6 +64,32 @@ final class ReleasedApiTest {
                         .as(then[1])
                         .isEmpty();
                 assertThat(revision(then[1])).as("the revision of %s", then[1]).isEqualTo(then[0]);
+            }
+        });
+    }
+
+    /// With the CRD of a release, the operator omits optional status fields and conditions that the CRD rejects. It
+    /// cannot omit a required field, nor shorten a value.
+    @TestFactory
+    Stream<DynamicTest> every_status_can_be_reduced_to_one_that_the_crds_of_a_release_accept() throws IOException {
+        Map<String, JsonNode> today = new TreeMap<>();
+        documents("crds", "*.redisreplicaset.io.yaml").forEach(crd -> today.putAll(SchemaFields.of(crd)));
+        return Recording.each(release -> {
+            Set<String> required = new HashSet<>();
+            for (String line : release.lines(FIELDS)) {
+                String[] field = line.split("\t", 2);
+                String path = field[0];
+                JsonNode then = tree(field[1]);
+                then.path("required").forEach(name -> required.add(path + "." + name.asText()));
+                if (path.matches("[^.]+\\.status\\..*") && !path.matches(".*\\.conditions(\\[]\\.type)?")) {
+                    var widened = SchemaFields.narrowed(Objects.requireNonNull(today.get(path), path), then);
+                    assertThat(widened).as("widened in %s", path).doesNotContain("maxLength", "maxItems", "maximum");
+                    if (required.contains(path) || path.endsWith("[]")) {
+                        assertThat(widened)
+                                .as("widened in the required %s", path)
+                                .doesNotContain("enum");
+                    }
+                }
             }
         });
     }

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redisreplicaset.operator.LoneApiServer;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.TestNodeClient;
@@ -86,7 +87,7 @@ final class UpgradeCluster implements AutoCloseable {
         operator = command.start();
     }
 
-    private void applyCrds(Path crds) throws IOException {
+    void applyCrds(Path crds) throws IOException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(crds, "*.redisreplicaset.io.yaml")) {
             for (Path file : files) {
                 HasMetadata crd;
@@ -111,14 +112,22 @@ final class UpgradeCluster implements AutoCloseable {
 
     /// Creates a set from the spec as written, so that only the installed CRD adds defaults.
     OperatedSet create(String name, String spec) {
-        Map<?, ?> manifest = client.getKubernetesSerialization().unmarshal("""
+        create(RedisReplicaSet.class, name, spec);
+        return new OperatedSet(client, NAMESPACE, name);
+    }
+
+    void create(Class<? extends HasMetadata> kind, String name, String spec) {
+        Map<?, ?> manifest = client.getKubernetesSerialization()
+                .unmarshal("""
                         apiVersion: redisreplicaset.io/v1alpha1
-                        kind: RedisReplicaSet
+                        kind: %s
                         metadata: {name: %s}
                         spec: %s
-                        """.formatted(name, spec), Map.class);
-        client.raw("/apis/redisreplicaset.io/v1alpha1/namespaces/" + NAMESPACE + "/redisreplicasets", "POST", manifest);
-        return new OperatedSet(client, NAMESPACE, name);
+                        """.formatted(HasMetadata.getKind(kind), name, spec), Map.class);
+        client.raw(
+                "/apis/redisreplicaset.io/v1alpha1/namespaces/" + NAMESPACE + "/" + HasMetadata.getPlural(kind),
+                "POST",
+                manifest);
     }
 
     /// Binds the pods to a Kubernetes node. The API server deletes an unbound pod at once, before its process has
@@ -179,10 +188,11 @@ final class UpgradeCluster implements AutoCloseable {
     }
 
     static String password(OperatedSet set) {
+        String owner = set.set().require().getMetadata().getLabels().getOrDefault(Labels.SHARDED_SET, set.name());
         Map<String, String> secret = set.client()
                 .secrets()
                 .inNamespace(set.namespace())
-                .withName(set.name() + "-auth")
+                .withName(owner + "-auth")
                 .require()
                 .getData();
         return new String(Base64.getDecoder().decode(secret.get("password")), UTF_8);

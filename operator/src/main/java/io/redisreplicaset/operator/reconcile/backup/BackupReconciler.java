@@ -14,6 +14,7 @@ import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.redisreplicaset.operator.api.BackupPhase;
+import io.redisreplicaset.operator.api.BackupSpec;
 import io.redisreplicaset.operator.api.BackupStatus;
 import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.Reason;
@@ -29,6 +30,8 @@ import io.redisreplicaset.operator.desired.BackupJobs;
 import io.redisreplicaset.operator.desired.BackupNames;
 import io.redisreplicaset.operator.desired.ShardSets;
 import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.kube.StatusWriter;
 import io.redisreplicaset.operator.reconcile.kube.Warnings;
 import io.redisreplicaset.operator.reconcile.pod.PodSecurityIds;
 import io.redisreplicaset.operator.resource.Obstacle;
@@ -62,23 +65,19 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
     private final SetEvents events;
     private final OperatorMetrics metrics;
     private final InstantSource wallClock;
+    private final StatusWriter<BackupSpec, BackupStatus, RedisReplicaSetBackup> statuses;
     private final String image;
     private final BooleanSupplier leads;
 
     /// @param image the operator's image, which the Jobs run
     /// @param leads false while this process is a standby
-    public BackupReconciler(
-            KubernetesClient client,
-            SetEvents events,
-            OperatorMetrics metrics,
-            InstantSource wallClock,
-            String image,
-            BooleanSupplier leads) {
+    public BackupReconciler(OperatorEnvironment env, String image, BooleanSupplier leads) {
         this.leads = leads;
-        this.client = client;
-        this.events = events;
-        this.metrics = metrics;
-        this.wallClock = wallClock;
+        this.client = env.client();
+        this.events = env.events();
+        this.metrics = env.metrics();
+        this.wallClock = env.wallClock();
+        this.statuses = new StatusWriter<>(env, RedisReplicaSetBackup::new, BackupStatus.class);
         this.image = image;
     }
 
@@ -98,7 +97,7 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
             return UpdateControl.noUpdate();
         }
         RedisReplicaSetBackup backup = client.resource(cached).get();
-        if (backup == null || backup.isMarkedForDeletion() || !step(backup)) {
+        if (backup == null || backup.isMarkedForDeletion() || !step(statuses.complete(backup))) {
             return UpdateControl.noUpdate();
         }
         Instant now = wallClock.instant();
@@ -115,7 +114,7 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
         switch (step) {
             case BackupStep.Rest(), BackupStep.Wait() -> {}
             case BackupStep.Write(BackupStatus status, Optional<Reason> reason) -> {
-                if (replaceStatus(client, tryToRecordResult(backup, status), status)) {
+                if (statuses.replace(tryToRecordResult(backup, status), status).isPresent()) {
                     metrics.wrote("backup");
                     reason.ifPresent(why -> events.emit(SetReference.of(backup), why, status.message()));
                 }
@@ -235,15 +234,6 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
         }
     }
 
-    /// Replaces the backup's status, or returns false if the backup has changed since it was read.
-    static boolean replaceStatus(KubernetesClient client, RedisReplicaSetBackup read, BackupStatus status) {
-        RedisReplicaSetBackup next = new RedisReplicaSetBackup();
-        next.setMetadata(read.getMetadata());
-        next.setSpec(read.getSpec());
-        next.setStatus(status);
-        return writeUnlessConflict(() -> client.resource(next).updateStatus());
-    }
-
     /// Runs an API write, and returns true on success or false on 409 Conflict.
     static boolean writeUnlessConflict(Runnable write) {
         try {
@@ -265,7 +255,9 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
         if (backup.getStatus().phase() == BackupPhase.RUNNING
                 && !message.equals(backup.getStatus().message())) {
             // Show the error in the backup's status until the next successful reconcile overwrites it.
-            replaceStatus(client, backup, backup.getStatus().in(BackupPhase.RUNNING, message, wallClock.instant()));
+            statuses.replace(
+                    backup,
+                    statuses.complete(backup).getStatus().in(BackupPhase.RUNNING, message, wallClock.instant()));
         }
         return ErrorStatusUpdateControl.defaultErrorProcessing();
     }

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupPolicy;
+import io.redisreplicaset.operator.api.BackupSpec;
 import io.redisreplicaset.operator.api.BackupStatus;
 import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.ConditionType;
@@ -18,6 +19,7 @@ import io.redisreplicaset.operator.backup.Retention;
 import io.redisreplicaset.operator.backup.Schedule;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.kube.StatusWriter;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class BackupScheduleReconciler<S extends HasMetadata & BackupSubject> {
     private final OperatorEnvironment env;
     private final InformerEventSource<RedisReplicaSetBackup, S> backupCache;
+    private final StatusWriter<BackupSpec, BackupStatus, RedisReplicaSetBackup> statuses;
 
     // The last parsed cron expression. Cached because parsing costs more than an entire idle reconcile.
     private @Nullable String cron;
@@ -41,6 +44,7 @@ public final class BackupScheduleReconciler<S extends HasMetadata & BackupSubjec
             OperatorEnvironment env, InformerEventSource<RedisReplicaSetBackup, S> backupCache) {
         this.env = env;
         this.backupCache = backupCache;
+        this.statuses = new StatusWriter<>(env, RedisReplicaSetBackup::new, BackupStatus.class);
     }
 
     /// Creates due backups and expires old ones. API errors are reported to `outcome` and never fail the reconcile.
@@ -99,7 +103,7 @@ public final class BackupScheduleReconciler<S extends HasMetadata & BackupSubjec
 
     private void expire(RedisReplicaSetBackup backup, Instant now) {
         BackupStatus expiring = backup.getStatus().in(BackupPhase.EXPIRING, "Expired by the retention policy", now);
-        if (BackupReconciler.replaceStatus(env.client(), backup, expiring)) {
+        if (statuses.replace(backup, expiring).isPresent()) {
             env.metrics().wrote("backup");
         }
     }

@@ -28,7 +28,7 @@ public record Backups(InformerEventSource<RedisReplicaSetBackup, RedisReplicaSet
                 .withSecondaryToPrimaryMapper((RedisReplicaSetBackup backup) -> Set.of(new ResourceID(
                         backup.getSpec().setName(), backup.getMetadata().getNamespace())))
                 .build();
-        return new InformerEventSource<>(configuration, context);
+        return new BackupEventSource<>(configuration, context);
     }
 
     Optional<RedisReplicaSetBackup> named(String namespace, String name) {

@@ -3,6 +3,8 @@
 /// | file | responsibility |
 /// |---|---|
 /// | [BackgroundApiWrite], [BackgroundApiWrites] | API writes that must not delay a failover; those of one set |
+/// | [StatusWriter], `StatusTree` | status updates that also work with an older CRD; what such a CRD leaves out |
+/// | [ApiServerWait] | waits until a kind of resource can be listed |
 /// | [Obstacles] | the operations that currently fail or hang for one set |
 /// | [Warnings] | the warning Events that explain a stuck pod |
 /// | [ReconcilePredicate] | which changes to a set trigger a reconcile |

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds pods that are too old for a rolling update (created by release 3b9a05b0), and builds the manual upgrade
+/// Finds pods that are too old for a rolling update (created by release 0.1.0), and builds the manual upgrade
 /// instructions. Pure.
 ///
 /// These pods lack the challenge-response login, so neither this operator nor a current data node can connect to them.

@@ -7,12 +7,14 @@ import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.RedisShardedSetSpec;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.page.SetJournal;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
+import io.redisreplicaset.operator.reconcile.kube.StatusWriter;
 import io.redisreplicaset.operator.reconcile.secret.NamedSecrets;
 import io.redisreplicaset.operator.shardcoordinator.RuntimeShard;
 import io.redisreplicaset.operator.shardcoordinator.ShardedSetRuntime;
@@ -34,6 +36,7 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
     private final OperatorEnvironment env;
     private final SharedObjects shared;
     private final ShardedSetBackups backups;
+    private final StatusWriter<RedisShardedSetSpec, RedisShardedSetStatus, RedisShardedSet> statuses;
     private final SetJournal journal = new SetJournal();
     private Optional<Refusal> refusal = Optional.empty();
 
@@ -47,6 +50,7 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
         this.env = cluster.env();
         this.shared = shared;
         this.backups = backups;
+        this.statuses = new StatusWriter<>(env, RedisShardedSet::new, RedisShardedSetStatus.class);
     }
 
     /// Returns the latest resource. A cached one with another resourceVersion may be newer or older than the last
@@ -54,7 +58,7 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
     RedisShardedSet refresh(RedisShardedSet cached) {
         String version = stored.getMetadata().getResourceVersion();
         if (!version.equals(cached.getMetadata().getResourceVersion())) {
-            stored = OwnerChecks.requireLive(env.client(), stored);
+            stored = reread();
         }
         return stored;
     }
@@ -109,22 +113,31 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
         Instant now = env.wallClock().instant();
         RedisShardedSetStatus next =
                 refusal.map(why -> why.describe(status, read, now)).orElse(status);
-        if (next.equals(read.getStatus())) {
-            return true;
+        return next.equals(read.getStatus()) || write(read, next);
+    }
+
+    /// Offers the status again if an outdated CRD has left parts of it out.
+    void retryWithheldStatus() {
+        if (statuses.isRetryDue(stored)) {
+            write(stored, stored.getStatus());
         }
+    }
+
+    private boolean write(RedisShardedSet read, RedisShardedSetStatus status) {
+        Optional<RedisShardedSet> written;
         try {
-            // The metadata carries the resourceVersion, which makes the update conditional.
-            stored = env.client().resource(read.withStatus(next)).updateStatus();
-            env.metrics().wrote("status");
-            return true;
+            written = statuses.replace(read, status);
         } catch (KubernetesClientException refused) {
-            if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-                emit(Action.emit(Reason.RECONCILE_FAILED, "cannot write the status: " + PlainReason.of(refused)));
-                throw refused;
-            }
-            stored = OwnerChecks.requireLive(env.client(), read);
-            return false;
+            emit(Action.emit(Reason.RECONCILE_FAILED, "cannot write the status: " + PlainReason.of(refused)));
+            throw refused;
         }
+        written.ifPresent(_ -> env.metrics().wrote("status"));
+        stored = written.orElseGet(this::reread);
+        return written.isPresent();
+    }
+
+    private RedisShardedSet reread() {
+        return statuses.complete(OwnerChecks.requireLive(env.client(), stored));
     }
 
     @Override
@@ -165,13 +178,14 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
         var metadata = Map.of("resourceVersion", version, "annotations", Collections.singletonMap(annotation, null));
         String patch = env.client().getKubernetesSerialization().asJson(Map.of("metadata", metadata));
         try {
-            stored = env.client().resource(stored).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+            stored = statuses.complete(
+                    env.client().resource(stored).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
             env.metrics().wrote("annotation");
         } catch (KubernetesClientException refused) {
             if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
                 throw refused;
             }
-            stored = OwnerChecks.requireLive(env.client(), read);
+            stored = reread();
         }
     }
 

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.reconcile.sharded;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.FieldValidateable;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -12,11 +13,13 @@ import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEven
 import io.redisreplicaset.operator.api.Bounds;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.Ownership;
 import io.redisreplicaset.operator.desired.ShardCreation;
 import io.redisreplicaset.operator.desired.ShardSets;
+import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
 import io.redisreplicaset.operator.telemetry.SetReference;
@@ -26,6 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /// Reads and writes the RedisReplicaSets of shards. A replica set is a shard only if the sharded set owns it: one
@@ -105,14 +110,38 @@ record ShardStore(OperatorEnvironment env, InformerEventSource<RedisReplicaSet, 
         checkCreation(parent, index).ifPresentOrElse(present -> adopt(parent, present, desired), () -> create(desired));
     }
 
-    /// Validation is strict, because an outdated CRD would silently drop `spec.shard`.
     private void create(RedisReplicaSet desired) {
-        RedisReplicaSet created = env.client()
-                .resource(desired)
-                .fieldValidation(FieldValidateable.Validation.STRICT)
-                .create();
+        var resource = env.client().resource(desired);
+        RedisReplicaSet created = withoutLoss(
+                () -> resource.fieldValidation(FieldValidateable.Validation.STRICT)
+                        .create(),
+                () -> resource.dryRun().create().getSpec().equals(desired.getSpec()),
+                resource::create);
         env.metrics().wrote("shard");
         cache.handleRecentResourceCreate(ResourceID.fromResource(created), created);
+    }
+
+    /// Writes with strict validation, because an outdated CRD would silently drop a field such as `spec.shard`. Such a
+    /// CRD may only drop fields that have their defaults, since the spec then reads the same.
+    ///
+    /// @param keepsSpec whether a dry run of the lenient write returns the desired spec
+    private static RedisReplicaSet withoutLoss(
+            Supplier<RedisReplicaSet> strict, BooleanSupplier keepsSpec, Supplier<RedisReplicaSet> lenient) {
+        try {
+            return strict.get();
+        } catch (KubernetesClientException refused) {
+            // The refusal of a patch quotes the whole object before its cause.
+            String message = ApiErrors.messageOf(refused);
+            int cause = message.lastIndexOf("strict decoding error");
+            if (cause < 0) {
+                throw refused;
+            }
+            if (keepsSpec.getAsBoolean()) {
+                return lenient.get();
+            }
+            throw new IllegalStateException("the RedisReplicaSet CRD is older than the operator ("
+                    + message.substring(cause) + "). Apply the CRDs of the operator's release");
+        }
     }
 
     /// An earlier shard keeps its spec here, and gets the template when its turn comes.
@@ -143,7 +172,11 @@ record ShardStore(OperatorEnvironment env, InformerEventSource<RedisReplicaSet, 
 
     void annotate(RedisReplicaSet shard, String key, String value) {
         if (!value.equals(shard.getMetadata().getAnnotations().get(key))) {
-            patch(shard, PatchType.JSON_MERGE, Map.of("metadata", Map.of("annotations", Map.of(key, value))));
+            patch(
+                    shard,
+                    PatchType.JSON_MERGE,
+                    Map.of("metadata", Map.of("annotations", Map.of(key, value))),
+                    shard.getSpec());
         }
     }
 
@@ -164,17 +197,29 @@ record ShardStore(OperatorEnvironment env, InformerEventSource<RedisReplicaSet, 
         List<Map<String, ?>> operations = new ArrayList<>();
         operations.add(Map.of("op", "test", "path", "/metadata/uid", "value", uid));
         fields.forEach((path, value) -> operations.add(Map.of("op", "add", "path", path, "value", value)));
-        patch(shard, PatchType.JSON, operations);
+        patch(
+                shard,
+                PatchType.JSON,
+                operations,
+                fields.get("/spec") instanceof RedisReplicaSetSpec spec ? spec : shard.getSpec());
     }
 
-    private void patch(RedisReplicaSet shard, PatchType type, Object patch) {
+    private void patch(RedisReplicaSet shard, PatchType type, Object patch, RedisReplicaSetSpec desired) {
         PatchContext strict = new PatchContext.Builder()
                 .withPatchType(type)
                 .withFieldValidation("Strict")
                 .build();
         KubernetesClient client = env.client();
         String json = client.getKubernetesSerialization().asJson(patch);
-        RedisReplicaSet patched = client.resource(shard).patch(strict, json);
+        PatchContext dryRun = new PatchContext.Builder()
+                .withPatchType(type)
+                .withDryRun(List.of("All"))
+                .build();
+        var resource = client.resource(shard);
+        RedisReplicaSet patched = withoutLoss(
+                () -> resource.patch(strict, json),
+                () -> resource.patch(dryRun, json).getSpec().equals(desired),
+                () -> resource.patch(PatchContext.of(type), json));
         env.metrics().wrote("shard");
         // The next reconcile may run before the informer delivers this write. A newly adopted set is not cached yet.
         ResourceID id = ResourceID.fromResource(shard);

@@ -53,6 +53,7 @@ final class WatchedShardedSet implements AutoCloseable {
         } else if (!runtime.saveStatus(set, set.getStatus())) {
             wake.run();
         }
+        runtime.retryWithheldStatus();
         cluster.env().metrics().shardedSets().update(runtime.resource());
         return next;
     }

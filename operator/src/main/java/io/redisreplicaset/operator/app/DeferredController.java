@@ -1,38 +1,41 @@
 package io.redisreplicaset.operator.app;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
-import io.redisreplicaset.operator.api.RedisShardedSet;
-import io.redisreplicaset.operator.reconcile.kube.ReconcilePredicate;
-import io.redisreplicaset.operator.reconcile.sharded.ShardedSetReconciler;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.processing.event.source.filter.OnUpdateFilter;
+import io.redisreplicaset.operator.reconcile.kube.ApiServerWait;
 import java.time.Duration;
 import java.util.Set;
 
-/// Runs the controller for sharded sets in an Operator SDK instance of its own, once they can be listed.
+/// Runs a controller in an Operator SDK instance of its own, once its resources can be listed.
 ///
 /// An installation may lack their CRD or permissions after an upgrade. The SDK starts no controller until all its
 /// informers have synced, so sharing one instance would then stop the failovers of ordinary sets.
-final class ShardedController implements AutoCloseable {
-    private static final Duration RETRY = Duration.ofSeconds(5);
+final class DeferredController implements AutoCloseable {
 
     /// How long a shutdown waits for a start that is under way.
     private static final Duration START_TIMEOUT = Duration.ofSeconds(2);
 
-    private final ShardedSetReconciler reconciler;
     private final ApiServerWait crd;
     private final Operator operator;
     private final Thread starter;
 
     /// @param namespaces the namespaces to watch; empty for all
-    ShardedController(KubernetesClient client, Set<String> namespaces, ShardedSetReconciler reconciler) {
-        this.reconciler = reconciler;
-        crd = new ApiServerWait(client, namespaces, RedisShardedSet.class, RETRY);
+    <R extends HasMetadata> DeferredController(
+            KubernetesClient client,
+            Set<String> namespaces,
+            Class<R> kind,
+            Reconciler<R> reconciler,
+            OnUpdateFilter<R> filter) {
+        crd = new ApiServerWait(client, namespaces, kind, ApiServerWait.SLOW_RETRY);
         operator = new Operator(configuration -> OperatorSdkConfig.configure(configuration, client));
         operator.register(
                 reconciler,
-                controller -> OperatorSdkConfig.configureAny(
-                        controller.withOnUpdateFilter(ReconcilePredicate::isChange), namespaces));
-        starter = Thread.ofVirtual().name("sharded-controller").unstarted(this::startWhenListable);
+                controller -> OperatorSdkConfig.configureAny(controller.withOnUpdateFilter(filter), namespaces));
+        starter =
+                Thread.ofVirtual().name("start-" + HasMetadata.getPlural(kind)).unstarted(this::startWhenListable);
     }
 
     /// Returns at once.
@@ -56,6 +59,5 @@ final class ShardedController implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         operator.stop();
-        reconciler.close();
     }
 }

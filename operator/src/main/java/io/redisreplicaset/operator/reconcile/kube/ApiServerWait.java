@@ -1,4 +1,4 @@
-package io.redisreplicaset.operator.app;
+package io.redisreplicaset.operator.reconcile.kube;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
@@ -16,7 +16,10 @@ import org.slf4j.LoggerFactory;
 
 /// Delays a controller until it can list its resources. Exiting instead would put the pod into CrashLoopBackOff,
 /// which outlasts an API server outage by up to five minutes.
-final class ApiServerWait {
+public final class ApiServerWait {
+    /// The poll interval for a kind that failovers do not need.
+    public static final Duration SLOW_RETRY = Duration.ofSeconds(5);
+
     private static final Logger LOG = LoggerFactory.getLogger(ApiServerWait.class);
 
     private final KubernetesClient client;
@@ -27,7 +30,8 @@ final class ApiServerWait {
     private volatile Optional<String> obstacle = Optional.empty();
 
     /// @param namespaces the namespaces to watch; empty for all
-    ApiServerWait(KubernetesClient client, Set<String> namespaces, Class<? extends HasMetadata> kind, Duration retry) {
+    public ApiServerWait(
+            KubernetesClient client, Set<String> namespaces, Class<? extends HasMetadata> kind, Duration retry) {
         this.client = client;
         this.namespaces = namespaces;
         this.kind = kind;
@@ -37,7 +41,7 @@ final class ApiServerWait {
     /// Blocks until the resources can be listed.
     ///
     /// @return false if the wait was cancelled
-    boolean await() {
+    public boolean await() {
         try {
             do {
                 Optional<String> found = tryToList();
@@ -53,7 +57,8 @@ final class ApiServerWait {
         return cancelled.getCount() > 0;
     }
 
-    private Optional<String> tryToList() {
+    /// Returns why the resources cannot be listed now, or empty if they can.
+    public Optional<String> tryToList() {
         var sets = client.resources(kind);
         var one = new ListOptionsBuilder().withLimit(1L).build();
         try {
@@ -75,11 +80,11 @@ final class ApiServerWait {
     }
 
     /// Returns why startup is blocked, or empty if it is not.
-    Optional<String> obstacle() {
+    public Optional<String> obstacle() {
         return obstacle;
     }
 
-    void cancel() {
+    public void cancel() {
         cancelled.countDown();
     }
 }
