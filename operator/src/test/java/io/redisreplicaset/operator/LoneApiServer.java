@@ -137,8 +137,10 @@ public final class LoneApiServer implements AutoCloseable {
     }
 
     private void start(String name, String... command) throws IOException {
-        processes.push(new ProcessBuilder(command)
-                .redirectErrorStream(true)
+        ProcessBuilder builder = new ProcessBuilder(command);
+        // Trades memory for CPU time in Go's garbage collector.
+        builder.environment().put("GOGC", "300");
+        processes.push(builder.redirectErrorStream(true)
                 .redirectOutput(directory.resolve(name + ".log").toFile())
                 .start());
     }

@@ -112,7 +112,14 @@ final class BusyIT {
     @Test
     void a_quorum_write_survives_long_commands_on_the_master_and_then_on_both_replicas() throws IOException {
         try (MemberSet set = MemberSet.start(
-                        directory, 3, "--replicaset-durability", "quorum", "--replicaset-quorum-timeout", "1500");
+                        directory,
+                        3,
+                        "--replicaset-durability",
+                        "quorum",
+                        "--replicaset-quorum-timeout",
+                        "1500",
+                        "--replicaset-isolation-timeout",
+                        "2000");
                 Wire writer = set.node(0).client();
                 Wire first = set.node(1).client();
                 Wire second = set.node(2).client()) {

@@ -30,7 +30,8 @@ final class HealedPartitionIT {
 
     @BeforeEach
     void replicateThroughRelay() throws IOException {
-        set = MemberSet.start(directory, 2, "--repl-timeout", "3600");
+        // A silent heartbeat connection is closed after the isolation timeout.
+        set = MemberSet.start(directory, 2, "--repl-timeout", "3600", "--replicaset-isolation-timeout", "2000");
         master = set.node(0);
         replica = set.node(1);
         network = new LossyRelay(master.port());

@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
@@ -212,15 +211,14 @@ final class MasterPortIT {
                     client.send("GET", "a");
                 }
                 // The client does not read yet, so the master must wait and the proxying node buffers almost nothing.
-                // Meanwhile the connection becomes old enough to be closed.
-                Awaitility.await()
-                        .pollDelay(Duration.ofSeconds(6))
-                        .atMost(TIMEOUT)
-                        .untilAsserted(() -> {
-                            try (Wire replica = cluster.set.node(1).client()) {
-                                assertThat(replica.callText("PING")).isEqualTo("PONG");
-                            }
-                        });
+                // Once a younger connection has been closed, this one is old enough too.
+                try (Wire younger = cluster.client(1)) {
+                    assertThat(younger.callText("EXISTS", "a")).isEqualTo("1");
+                    assertThat(younger.isClosedWithin(TIMEOUT)).isTrue();
+                }
+                try (Wire replica = cluster.set.node(1).client()) {
+                    assertThat(replica.callText("PING")).isEqualTo("PONG");
+                }
                 for (int i = 0; i < requests; i++) {
                     assertThat(client.read().asText()).hasSize(value.length());
                 }

@@ -44,8 +44,12 @@ final class MemberSet implements AutoCloseable {
                 SET_ID,
                 "--replicaset-name",
                 name,
+                // Sets the pace of heartbeats. No coordinator runs, so its expiry starts no failover.
                 "--replicaset-detection-timeout",
                 "400",
+                // A stall of the machine must not make the master reject commands.
+                "--replicaset-isolation-timeout",
+                "30000",
                 "--repl-diskless-sync-delay",
                 "0",
                 // Only the test's writes should advance the offset, not replication pings.

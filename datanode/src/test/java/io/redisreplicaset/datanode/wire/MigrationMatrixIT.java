@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import redis.clients.jedis.params.XPendingParams;
 
 /// Moves data from each supported server by snapshot, AOF, REPLICAOF and import, and compares it.
 final class MigrationMatrixIT {
+    private static final String OLDEST_AND_NEWEST = "REDIS_6_2|REDIS_8_8|VALKEY_9_1";
     private static final String[] DIRECTIVES = {"--appendonly", "yes", "--repl-diskless-sync-delay", "0"};
 
     @TempDir
@@ -124,7 +126,14 @@ final class MigrationMatrixIT {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @Tag("long")
+    @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = OLDEST_AND_NEWEST)
+    void the_data_of_each_release_in_between_is_equal_too(MigrationSource source) throws IOException {
+        the_data_is_equal_whichever_way_it_moves(source);
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = OLDEST_AND_NEWEST)
     void the_data_is_equal_whichever_way_it_moves(MigrationSource source) throws IOException {
         Map<String, String> expected;
         try (Server old = start(source)) {

@@ -188,13 +188,11 @@ final class QuorumIT {
             set.node(2).await("synced", "1");
             set.node(0).await("committedEpoch", "1");
             try (Wire writer = set.node(0).client()) {
-                long began = System.nanoTime();
+                // MembersReplicationTest checks in virtual time that a forwarded ack waits for no timer.
                 for (int i = 0; i < 20; i++) {
                     assertThat(writer.callText("SET", "key", Integer.toString(i)))
                             .isEqualTo("OK");
                 }
-                // Each ack was forwarded immediately, not with the once-per-second ack.
-                assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(10));
                 set.node(2).process().signal("STOP");
                 writer.send("SET", "key", "held");
                 assertThat(writer.poll(Duration.ofMillis(300))).isEmpty();

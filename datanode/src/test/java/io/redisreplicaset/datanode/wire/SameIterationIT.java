@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.datanode.server.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,7 +61,9 @@ final class SameIterationIT {
             // Queue kv-2's heartbeat reply, so that the watched node reads it first when it resumes after the detection
             // timeout.
             responsive.process().signal("CONT");
-            Awaitility.await().pollDelay(Duration.ofSeconds(2)).until(() -> true);
+            long silenceAtStop = responsive.status().silenceMillis("kv-1");
+            Awaitility.await("the watched node has been stopped for longer than the detection timeout")
+                    .until(() -> responsive.status().silenceMillis("kv-1") > silenceAtStop + 1500);
             watched.process().signal("CONT");
 
             WatchIT.awaitSilentPeer(watch, "kv-0", 1500);

@@ -45,7 +45,10 @@ final class ShardedSet implements AutoCloseable {
     static ShardedSet start(Path directory, int count, int nodesPerShard, String... directives) throws IOException {
         ShardedSet set = new ShardedSet();
         for (int shard = 0; shard < count; shard++) {
-            String[] all = Stream.concat(Stream.of("--replicaset-shard", "" + shard), Stream.of(directives))
+            // A new master waits for the isolation timeout before it gives slots away.
+            String[] all = Stream.concat(
+                            Stream.of("--replicaset-shard", "" + shard, "--replicaset-isolation-timeout", "2000"),
+                            Stream.of(directives))
                     .toArray(String[]::new);
             set.shards.add(MemberSet.start(directory.resolve("s" + shard), nodesPerShard, all));
             set.promote(shard, set.nodes(shard).getFirst(), false);

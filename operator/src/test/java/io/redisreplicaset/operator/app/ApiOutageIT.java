@@ -5,13 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redisreplicaset.operator.ApiServer;
 import io.redisreplicaset.operator.RealNode;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// `EveryStepSimTest` covers an outage at each step of a plan. Use `-Doutage.seconds=60` for a long outage.
 final class ApiOutageIT {
     private static final String NAMESPACE = "outage";
+    private static final Pattern PROMISED_EPOCH = Pattern.compile("(?m)^rrs_node_promised_epoch\\S* (\\d+)");
     private static final Duration OUTAGE = Duration.ofSeconds(Long.getLong("outage.seconds", 2));
 
     @RegisterExtension
@@ -54,12 +61,19 @@ final class ApiOutageIT {
             kubelet.kill(master);
             readers.delete();
             set.patch("{podLabels: {written: meanwhile}}");
-            await().during(OUTAGE).atMost(OUTAGE.plus(TIMEOUT)).until(() -> master.equals(set.master()));
+            await("the operator tries to update the set").atMost(TIMEOUT).until(() -> path.refusedSetRequests() > 0);
+            long storedEpoch = set.status().epoch();
+            await("no replica is fenced with an epoch that the operator could not store")
+                    .during(OUTAGE)
+                    .atMost(OUTAGE.plus(TIMEOUT))
+                    .untilAsserted(
+                            () -> assertThat(highestPromiseExcept(master)).isBetween(1L, storedEpoch));
             path.heal();
 
             await().atMost(TIMEOUT).untilAsserted(() -> {
                 assertThat(set.master()).isNotEqualTo(master);
                 assertThat(set.roles()).containsEntry(set.master(), "master").containsEntry(master, "replica");
+                assertThat(highestPromiseExcept(master)).isGreaterThan(storedEpoch);
                 assertThat(readers.get()).isNotNull();
                 assertThat(client.pods()
                                 .inNamespace(NAMESPACE)
@@ -71,6 +85,24 @@ final class ApiOutageIT {
             });
             set.awaitRunning();
         }
+    }
+
+    /// Asks the data nodes themselves, because the status cannot change during an outage.
+    private static long highestPromiseExcept(String killed) throws IOException {
+        long highest = 0;
+        for (Pod pod : SERVER.client().pods().inNamespace(NAMESPACE).list().getItems()) {
+            if (!pod.getMetadata().getName().equals(killed)) {
+                URI metrics = URI.create("http://" + pod.getStatus().getPodIP() + ":9121/metrics");
+                try (InputStream body = metrics.toURL().openStream()) {
+                    Matcher promise = PROMISED_EPOCH.matcher(new String(body.readAllBytes(), StandardCharsets.UTF_8));
+                    assertThat(promise.find())
+                            .as("%s at %s", PROMISED_EPOCH, metrics)
+                            .isTrue();
+                    highest = Math.max(highest, Long.parseLong(promise.group(1)));
+                }
+            }
+        }
+        return highest;
     }
 
     @Test

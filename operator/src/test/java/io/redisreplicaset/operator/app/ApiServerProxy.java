@@ -30,6 +30,7 @@ final class ApiServerProxy implements Interceptor, AutoCloseable {
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final Set<Socket> silenced = ConcurrentHashMap.newKeySet();
     private final AtomicInteger watches = new AtomicInteger();
+    private final AtomicInteger refusedSetRequests = new AtomicInteger();
     private final AtomicInteger hanging = new AtomicInteger();
     private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
     private volatile Predicate<String> hangs = _ -> false;
@@ -78,6 +79,11 @@ final class ApiServerProxy implements Interceptor, AutoCloseable {
         return hanging.get();
     }
 
+    /// Counts the attempts to read or write a single set while the path was cut.
+    int refusedSetRequests() {
+        return refusedSetRequests.get();
+    }
+
     int watchRequests() {
         return watches.get();
     }
@@ -100,6 +106,9 @@ final class ApiServerProxy implements Interceptor, AutoCloseable {
         }
         if (request.uri().toString().contains("watch=true")) {
             watches.incrementAndGet();
+        }
+        if (isCut && request.uri().getPath().contains("/redisreplicasets/")) {
+            refusedSetRequests.incrementAndGet();
         }
         if (hasExpired && request.uri().getPath().endsWith("/redisreplicasets")) {
             String uri = request.uri().toString();

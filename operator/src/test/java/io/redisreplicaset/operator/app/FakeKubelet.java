@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.redisreplicaset.operator.UnixSignal;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.NodeVolumes;
@@ -24,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +50,8 @@ final class FakeKubelet implements AutoCloseable {
     private final Map<String, Container> containers = new ConcurrentHashMap<>();
     private final Set<String> lost = ConcurrentHashMap.newKeySet();
     private final FakeTransfers transfers;
+    private final AtomicBoolean isSyncDue = new AtomicBoolean(true);
+    private final SharedIndexInformer<Pod> informer;
     private final Thread thread;
     private volatile Path program;
     private volatile boolean isClosed;
@@ -81,6 +86,8 @@ final class FakeKubelet implements AutoCloseable {
         this.program = program;
         this.directory = directory;
         this.transfers = new FakeTransfers(client, namespace, directory);
+        this.informer =
+                client.pods().inNamespace(namespace).withLabel(Labels.SET).inform(new SyncTrigger());
         this.thread = Thread.ofPlatform().name("kubelet").start(this::run);
     }
 
@@ -108,13 +115,16 @@ final class FakeKubelet implements AutoCloseable {
         return () -> {
             UnixSignal.CONT.to(process.pid());
             lost.remove(uid);
+            isSyncDue.set(true);
         };
     }
 
     private void run() {
         try {
             while (!isClosed) {
-                syncAll();
+                if (isSyncDue.getAndSet(false) || containers.values().stream().anyMatch(Container::needsSync)) {
+                    syncAll();
+                }
                 Thread.sleep(period);
             }
         } catch (InterruptedException over) {
@@ -133,6 +143,7 @@ final class FakeKubelet implements AutoCloseable {
                     .getItems()
                     .forEach(this::sync);
         } catch (RuntimeException failed) {
+            isSyncDue.set(true);
             System.err.println("kubelet of " + namespace + ": " + failed);
         }
     }
@@ -144,7 +155,12 @@ final class FakeKubelet implements AutoCloseable {
         }
         try {
             Container container = containers.get(uid);
-            if (pod.getMetadata().getDeletionTimestamp() != null) {
+            boolean isTerminating = pod.getMetadata().getDeletionTimestamp() != null;
+            if (isTerminating || container == null) {
+                // Starting and stopping take several syncs, with no pod event in between.
+                isSyncDue.set(true);
+            }
+            if (isTerminating) {
                 terminate(pod, container);
             } else if (container == null) {
                 if (!transfers.initialize(pod, disk(pod))) {
@@ -160,7 +176,7 @@ final class FakeKubelet implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (KubernetesClientException gone) {
-            // The next sync retries.
+            isSyncDue.set(true);
         }
     }
 
@@ -187,6 +203,7 @@ final class FakeKubelet implements AutoCloseable {
     @Override
     public void close() throws IOException {
         isClosed = true;
+        informer.close();
         try {
             thread.join();
             for (Container container : containers.values()) {
@@ -195,6 +212,24 @@ final class FakeKubelet implements AutoCloseable {
             addresses.close();
         } catch (InterruptedException over) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Events only trigger a sync, which lists the pods. A cached pod could have a successor of the same name.
+    private final class SyncTrigger implements ResourceEventHandler<Pod> {
+        @Override
+        public void onAdd(Pod pod) {
+            isSyncDue.set(true);
+        }
+
+        @Override
+        public void onUpdate(Pod before, Pod after) {
+            isSyncDue.set(true);
+        }
+
+        @Override
+        public void onDelete(Pod pod, boolean isFinalStateUnknown) {
+            isSyncDue.set(true);
         }
     }
 
@@ -282,11 +317,19 @@ final class FakeKubelet implements AutoCloseable {
                     Base64.getDecoder().decode(secret.getData().get(key)));
         }
 
+        boolean needsSync() {
+            return !process.isAlive() || !reportedState.equals(state(true, process.equals(ready)));
+        }
+
+        private String state(boolean isAlive, boolean isReady) {
+            return process.pid() + " " + isAlive + " " + isReady;
+        }
+
         /// Reports status changes, and restarts the process if it has exited.
         void sync() throws IOException {
             boolean isAlive = process.isAlive();
             boolean isReady = isAlive && process.equals(ready);
-            String now = process.pid() + " " + isAlive + " " + isReady;
+            String now = state(isAlive, isReady);
             if (!now.equals(reportedState)) {
                 client.resource(status(isAlive, isReady)).patchStatus();
                 reportedState = now;

@@ -8,6 +8,7 @@ import io.redisreplicaset.operator.node.TestNodeClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,7 @@ final class ArchiveIT {
 
     /// A runtime with fewer modules than the JDK is another build as far as the AOT cache is concerned.
     @Test
+    @Tag("long")
     void another_java_build_runs_without_warnings_and_gets_its_own_caches_from_rrs_train() throws Exception {
         Shell other = shell.with("JAVA25_HOME", directory.resolve("other java"));
         other.succeed("""

@@ -4,12 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The README's first commands in a fresh clone. The clone holds the last commit, without uncommitted changes.
+/// The README's first command, `make run`.
 final class CloneIT {
+    /// `--assume-old` keeps make from running Maven in the checkout whose classes this test runs from.
     @Test
+    void the_local_set_of_this_build_fails_over(@TempDir Path directory) throws Exception {
+        Installation.failsOver(Shell.in(directory), """
+                exec make -C "$PROJECT" --assume-old=operator/target/dist/built run ARGS="--dir '$PWD/data' --port $PORT"
+                """);
+    }
+
+    /// The clone holds the last commit, without uncommitted changes.
+    @Test
+    @Tag("long")
     void a_fresh_clone_builds_and_its_local_set_fails_over(@TempDir Path directory) throws Exception {
         Shell shell = Shell.in(directory);
         assumeTrue(shell.run("test -e \"$PROJECT/.git\"").exitCode() == 0, "the sources are not in a git repository");

@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The short torture run of `make test-all`: fixed seeds, in Quorum and Async mode. `make torture` is the long run.
+@Tag("exclusive")
 final class TortureIT {
     @Test
     void sets_under_faults_keep_what_they_acknowledged() throws IOException, InterruptedException {
