@@ -2,16 +2,23 @@
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
 
-MVN := mvn -B -ntp
+# config/toolchain/fetch links the tools that this machine lacked here.
+export PATH := $(or $(RRS_TOOLCHAIN_HOME),$(HOME)/.cache/rrs-toolchain)/bin:$(PATH)
+
+# Without these options JDK 25 prints warnings about Maven's own libraries.
+MAVEN_JVM := --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED
+MVN := JAVA_HOME="$$(config/jdk25)" MAVEN_OPTS="$(MAVEN_JVM) $$MAVEN_OPTS" mvn -B -ntp
 # Error Prone takes most of the build's time, so it is off until tests have been compiled in this checkout.
 SKIP_TESTS := -Dmaven.test.skip $(if $(wildcard */target/test-classes),,-Drrs.unchecked)
 TEST_OPTIONS = $(if $(MODULE),--module '$(MODULE)') $(if $(TEST),--test '$(TEST)') $(ARGS)
 BUILT := operator/target/dist/built
 SOURCES := $(shell find pom.xml .mvn */pom.xml */src/main config/launcher config/image -type f)
 
+##@ Run and build
+
 .PHONY: help
 help: ## Print the targets.
-	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / {printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^##@/ {print "\n" substr($$0, 5)} /^[a-z0-9-]+:.*## / {printf "  make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 .PHONY: run
 run: $(BUILT) ## Run a set of three nodes on this machine, without a cluster: the master is at port 7000 (ARGS=--help: options).
@@ -21,10 +28,12 @@ run: $(BUILT) ## Run a set of three nodes on this machine, without a cluster: th
 sentinel-demo: $(BUILT) ## Start a master, two replicas and three Sentinels, kill the master, and print the Sentinel events.
 	@config/samples/compose-style/demo $(ARGS)
 
+.PHONY: toolchain
+toolchain: ## Fetch the JDK, Maven and Python into ~/.cache/rrs-toolchain if they are missing; the other targets do this too.
+	@config/toolchain/fetch jdk maven python
+
 .PHONY: build
-build: ## Build both modules and the two launchers, without tests.
-	@config/jdk25 >/dev/null
-	@command -v mvn >/dev/null || { echo "make: mvn not found: install Maven 3.6.3 or newer" >&2; exit 1; }
+build: toolchain ## Build both modules and the two launchers, without tests.
 	@$(MVN) -q package $(SKIP_TESTS)
 	@config/image/aot "$$(config/jdk25)" "$(CURDIR)/datanode/target/dist/lib" rrs-node config/image/training/rrs-node
 	@config/image/aot "$$(config/jdk25)" "$(CURDIR)/operator/target/dist/lib" rrs config/image/training/rrs
@@ -35,25 +44,33 @@ $(BUILT): $(SOURCES)
 	@echo 'Building; the first time fetches the libraries and takes a minute or two.'
 	@$(MAKE) -s build
 
+##@ Test
+
 .PHONY: test
-test: ## Lint, then run the unit, simulation and smoke tests; needs no root (MODULE=operator, TEST=Class#method, TIER=unit).
+test: toolchain ## Lint, then run the unit, simulation and smoke tests; needs no root (MODULE=operator, TEST=Class#method, TIER=unit).
 	@config/test/run $(or $(TIER),$(if $(TEST),all,everyday)) $(TEST_OPTIONS)
 
 .PHONY: test-quick
-test-quick: ## Run the unit and simulation tests, which start no other program (MODULE, TEST).
+test-quick: toolchain ## Run the unit and simulation tests, which start no other program (MODULE, TEST).
 	@config/test/run quick $(TEST_OPTIONS)
 
 .PHONY: test-all
-test-all: ## Run every tier, including integration, Redis's suite and a real Kubernetes; needs root (ARGS=--help: options).
+test-all: toolchain ## Run all of CI's tiers, including integration, Redis's suite and a real Kubernetes; needs root (ARGS=--help: options).
 	@config/test/run $(or $(TIER),all) $(TEST_OPTIONS)
 
+.PHONY: test-long
+test-long: toolchain ## Run what CI leaves out, with a random seed; takes hours and needs root (TIER=compat: one part; ARGS=--help: all parts).
+	@config/test/run $(or $(TIER),long) --seed random $(TEST_OPTIONS)
+
 .PHONY: test-k3s
-test-k3s: ## Run the cluster tier on k3s in a container; needs a Docker engine.
+test-k3s: toolchain ## Run the cluster tier on k3s in a container; needs a Docker engine.
 	@config/test/k3s $(TEST_OPTIONS)
 
 .PHONY: coverage
-coverage: ## Run the unit and simulation tests with JaCoCo; the reports go to */target/site/jacoco.
-	@JAVA_HOME=$$(config/jdk25) $(MVN) -q -Pcoverage test
+coverage: toolchain ## Run the unit and simulation tests with JaCoCo; the reports go to */target/site/jacoco.
+	@$(MVN) -q -Pcoverage test
+
+##@ Package
 
 .PHONY: image
 image: build ## Build both container images as tar files under target/; needs no Docker engine.
@@ -73,6 +90,8 @@ dist: $(BUILT) ## Pack the programs into target/redisreplicaset-VERSION.tar.gz, 
 release: build ## Build the release artifacts under target/release, signed with KEY=<GPG key>; publish nothing.
 	@config/release/build "$(KEY)" $(PREVIOUS)
 
+##@ Development cluster
+
 .PHONY: cluster
 cluster: image ## Start a local Kubernetes cluster with the operator; needs root (NODES=3: three worker nodes instead of one node).
 	@config/cluster/up >/dev/null
@@ -91,6 +110,8 @@ cluster: image ## Start a local Kubernetes cluster with the operator; needs root
 .PHONY: cluster-down
 cluster-down: ## Stop the local cluster and delete its containers and data.
 	@config/cluster/down
+
+##@ Compatibility with Redis and its clients
 
 .PHONY: compat
 compat: build ## Run the test suites of Redis 7.0 and Valkey 8.1 against the node, alone and mixed with real servers.
@@ -118,6 +139,8 @@ clients: build ## Test the node with redis-py, ioredis, node-redis and go-redis,
 clients-shards: build ## Run Redis Cluster clients through a resharding and a failover, with and without TLS (ARGS=--help: options).
 	@config/shards/clients $(ARGS)
 	@config/shards/clients --tls $(ARGS)
+
+##@ Benchmarks
 
 .PHONY: bench
 bench: build ## Measure the node against Valkey 9.1 and Redis 8.8 in the same run, about 20 minutes (ARGS=--help: options).
@@ -169,6 +192,8 @@ bench-node-loss: image ## Measure the loss of a Kubernetes node and of the API s
 	@$(MVN) -q test-compile
 	@config/bench/node-loss $(ARGS)
 
+##@ Fault injection
+
 .PHONY: torture
 torture: build ## Inject faults into sets under load for 15 minutes, and check every acknowledged write (ARGS=--help: options).
 	@$(MVN) -q test-compile
@@ -185,24 +210,26 @@ torture-shards: build ## Kill masters and the operator at each step of a slot mi
 	@config/shards/torture $(ARGS)
 
 .PHONY: tree-kills
-tree-kills: ## Kill the middle node of a tree of seven 30 times under a writer, and check that no full sync occurs.
-	@JAVA_HOME=$$(config/jdk25) $(MVN) -q verify -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false \
+tree-kills: toolchain ## Kill the middle node of a tree of seven 30 times under a writer, and check that no full sync occurs.
+	@$(MVN) -q verify -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Dit.test=LocalTreeIT -Dfailsafe.failIfNoSpecifiedTests=false -Dtree.rounds=30
 
 .PHONY: power-cuts
-power-cuts: ## Kill all nodes of a set at once under writers, 50 times with QuorumFsync and 50 with everysec, and check what is lost.
-	@JAVA_HOME=$$(config/jdk25) $(MVN) -q verify -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false \
+power-cuts: toolchain ## Kill all nodes of a set at once under writers, 50 times with QuorumFsync and 50 with everysec, and check what is lost.
+	@$(MVN) -q verify -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Dit.test=LocalPowerCutIT -Dfailsafe.failIfNoSpecifiedTests=false -Dpowercut.rounds=50
 
+##@ Source code
+
 .PHONY: lint
-lint: ## Check formatting, comments and scripts; change nothing.
+lint: toolchain ## Check formatting, comments and scripts; change nothing.
 	@config/test/run lint
 
 .PHONY: format
-format: ## Format the sources.
-	@JAVA_HOME=$$(config/jdk25) $(MVN) -q spotless:apply
+format: toolchain ## Format the sources.
+	@$(MVN) -q spotless:apply
 	@config/test/comments --refill
 
 .PHONY: clean
-clean: ## Delete the build output.
+clean: toolchain ## Delete the build output.
 	@$(MVN) -q clean

@@ -10,6 +10,7 @@ from pathlib import Path
 
 SLOWEST_SHOWN = 15
 SECONDS_FILE = "seconds"
+CPU_SECONDS_FILE = "cpu-seconds"
 
 
 @dataclass(frozen=True)
@@ -24,6 +25,7 @@ class Case:
 class TierResult:
     name: str
     seconds: float = 0
+    cpu_seconds: float = 0
     passed: int = 0
     failures: list[Case] = field(default_factory=list)
     skips: list[Case] = field(default_factory=list)
@@ -49,6 +51,8 @@ def read_tier(directory: Path) -> TierResult:
             tier.failures.append(Case(report.name, f"unreadable report: {error}"))
     if (directory / SECONDS_FILE).exists():
         tier.seconds = float((directory / SECONDS_FILE).read_text())
+    if (directory / CPU_SECONDS_FILE).exists():
+        tier.cpu_seconds = float((directory / CPU_SECONDS_FILE).read_text())
     return tier
 
 
@@ -101,7 +105,7 @@ def summarize(tiers: Sequence[TierResult], allowed: dict[str, str], strict: bool
     )
     lines = ["", "Slowest classes:"] if slowest else []
     lines += [f"{seconds:6.0f} s  {name} ({tier})" for seconds, name, tier in slowest[:SLOWEST_SHOWN]]
-    lines += ["", f"{'tier':12} {'passed':>7} {'failed':>7} {'skipped':>8} {'seconds':>8}"]
+    lines += ["", f"{'tier':15} {'passed':>7} {'failed':>7} {'skipped':>8} {'seconds':>8} {'CPU seconds':>12}"]
     skip_lines: list[str] = []
     failure_lines: list[str] = []
     failed = skipped = 0
@@ -116,7 +120,8 @@ def summarize(tiers: Sequence[TierResult], allowed: dict[str, str], strict: bool
                 skips.append(Case(skip.name, reason or skip.reason))
         if not tier.passed and not failures:
             failures.append(Case("the whole tier", "no test ran"))
-        lines.append(f"{tier.name:12} {tier.passed:7d} {len(failures):7d} {len(skips):8d} {tier.seconds:8.0f}")
+        counts = f"{tier.passed:7d} {len(failures):7d} {len(skips):8d}"
+        lines.append(f"{tier.name:15} {counts} {tier.seconds:8.0f} {tier.cpu_seconds:12.0f}")
         skip_lines += [f"SKIPPED  {tier.name}: {line}" for line in _group_by_reason(skips)]
         failure_lines += [f"FAILED   {tier.name}: {case.name}: {case.reason}" for case in failures]
         failed += len(failures)

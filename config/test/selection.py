@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from pathlib import Path
 
 MODULES = ("datanode", "operator")
 TIER_BY_SUFFIX = {"SimTest": "simulation", "Test": "unit", "IT": "integration", "E2E": "cluster"}
 CLASS_TAG = re.compile(r'^@Tag\("(\w+)"\)', re.MULTILINE)
+LONG_TAG = '@Tag("long")'
 
 
 class NoMatch(Exception):
@@ -23,6 +24,7 @@ class TestClass:
     path: str  # below src/test/java, without .java
     tier: str
     is_exclusive: bool = False
+    has_long_tests: bool = False
     methods: tuple[str, ...] = ()  # empty: all of them
 
     @property
@@ -41,11 +43,21 @@ def find_classes(project: Path) -> list[TestClass]:
         for source in sorted(root.rglob("*.java")):
             tier = next((tier for suffix, tier in TIER_BY_SUFFIX.items() if source.stem.endswith(suffix)), None)
             if tier:
-                tags = CLASS_TAG.findall(source.read_text(encoding="utf-8"))
+                text = source.read_text(encoding="utf-8")
+                tags = CLASS_TAG.findall(text)
                 tier = "smoke" if tier == "integration" and "smoke" in tags else tier
                 path = source.relative_to(root).with_suffix("").as_posix()
-                classes.append(TestClass(module, path, tier, "exclusive" in tags))
+                classes.append(TestClass(module, path, tier, "exclusive" in tags, LONG_TAG in text))
     return classes
+
+
+def matrices(classes: Sequence[TestClass]) -> list[TestClass]:
+    """The classes of the tier `matrices`. Some of them run a full build, so they run one at a time."""
+    return [
+        replace(each, tier="matrices", is_exclusive=True)
+        for each in classes
+        if each.tier == "integration" and each.has_long_tests
+    ]
 
 
 def select(project: Path, classes: Sequence[TestClass], patterns: Sequence[str]) -> list[TestClass]:
@@ -64,7 +76,7 @@ def select(project: Path, classes: Sequence[TestClass], patterns: Sequence[str])
         for match in matches:
             methods_by_class.setdefault(match, []).append(method_pattern)
     return [
-        TestClass(each.module, each.path, each.tier, each.is_exclusive, tuple(methods) if all(methods) else ())
+        replace(each, methods=tuple(methods) if all(methods) else ())
         for each, methods in methods_by_class.items()
     ]
 

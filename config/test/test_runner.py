@@ -78,6 +78,12 @@ class SummaryTest(InDirectory):
         self.report("", "unit.auth.Compat", 'tests="10" failures="1" skipped="2"')
         self.assertEqual(self.summarize(allowed="*.Compat see skips")[0][-1], "7 passed, 1 failed, 2 skipped")
 
+    def test_a_tier_shows_its_elapsed_and_cpu_time(self) -> None:
+        self.report(PASSED)
+        self.write("smoke/seconds", "10.2")
+        self.write("smoke/cpu-seconds", "17.0")
+        self.assertEqual(self.summarize()[0][2].split(), ["smoke", "1", "0", "0", "10", "17"])
+
     def test_the_slowest_class_comes_first(self) -> None:
         self.report(PASSED, "AIT", 'time="20.2"')
         self.report(PASSED, "BIT", 'time="1,200.0"')
@@ -110,7 +116,7 @@ class SelectionTest(InDirectory):
             "ATest": "void adds() {} void removes() {}",
             "BSimTest": "",
             "CIT": '@Tag("smoke")\nclass CIT {}',
-            "DIT": '@Tag("exclusive")\nclass DIT {}',
+            "DIT": '@Tag("exclusive")\nclass DIT {\n    @Tag("long") void slow() {} }',
             "EE2E": "",
             "Fixture": "",
         }.items():
@@ -131,6 +137,9 @@ class SelectionTest(InDirectory):
                 ("EE2E", "cluster", False),
             ],
         )
+
+    def test_a_class_with_a_long_test_is_also_in_the_matrices(self) -> None:
+        self.assertEqual([(each.name, each.tier) for each in selection.matrices(self.classes)], [("DIT", "matrices")])
 
     def test_patterns_select_classes_and_methods(self) -> None:
         self.assertEqual(self.select("*IT"), ["p/CIT", "p/DIT"])

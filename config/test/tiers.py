@@ -21,7 +21,19 @@ RESULTS = PROJECT / "target/test-results"
 EVERYDAY = ("lint", "unit", "simulation", "smoke")
 REMAINING = ("integration", "redis-suite", "fuzz", "frameworks", "cluster")
 ALL = EVERYDAY + REMAINING
-JUNIT = ("unit", "simulation", "smoke", "integration", "cluster")
+# Each of these tiers is the make target of the same name.
+MAKE_TARGETS = (
+    "compat",
+    "clients",
+    "clients-shards",
+    "torture",
+    "torture-shards",
+    "tree-kills",
+    "power-cuts",
+    "recovery-matrix",
+)
+LONG = ("matrices", *MAKE_TARGETS)
+JUNIT = ("unit", "simulation", "smoke", "integration", "cluster", "matrices")
 IN_PROCESS = ("unit", "simulation")
 
 MAX_FORKS = 4  # the tests divide their ports into this many ranges
@@ -34,7 +46,8 @@ MAVEN = ("mvn", "-B", "-ntp", "-q", "-Dstyle.color=never")
 def prepare_environment(java_home: str) -> None:
     cache = Path(os.environ.get("RRS_CLUSTER_HOME") or Path.home() / ".cache/rrs-cluster")
     extra_path = [cache / "minio/bin", cache / "bin", "/usr/sbin", "/sbin"]
-    os.environ["PATH"] = os.pathsep.join([os.environ["PATH"], *map(str, extra_path)])
+    toolchain = os.environ.get("RRS_TOOLCHAIN_HOME") or Path.home() / ".cache/rrs-toolchain"
+    os.environ["PATH"] = os.pathsep.join([f"{toolchain}/bin", os.environ["PATH"], *map(str, extra_path)])
     os.environ["JAVA_HOME"] = java_home
     # Valkey's directory stays off the PATH, because it also has programs named redis-*.
     os.environ.setdefault("RRS_VALKEY_SERVER", shutil.which("valkey-server") or f"{cache}/valkey/bin/valkey-server")
@@ -47,6 +60,15 @@ def prepare_environment(java_home: str) -> None:
         os.environ.pop(name, None)
 
 
+def cpu_seconds() -> float:
+    """The whole machine's CPU time on Linux, because pods and daemons are no children of this process."""
+    try:
+        user, nice, system, _, _, irq, softirq = map(int, Path("/proc/stat").read_text().split()[1:8])
+    except OSError:
+        return os.times().children_user + os.times().children_system
+    return (user + nice + system + irq + softirq) / os.sysconf("SC_CLK_TCK")
+
+
 @contextmanager
 def reporting(tier: str) -> Iterator[Path]:
     """Yields the tier's emptied report directory, and records how long the tier took."""
@@ -54,9 +76,10 @@ def reporting(tier: str) -> Iterator[Path]:
     shutil.rmtree(directory, ignore_errors=True)
     directory.mkdir(parents=True)
     print(f"{time.strftime('%H:%M:%S')} {tier}", flush=True)
-    start = time.monotonic()
+    start, cpu_start = time.monotonic(), cpu_seconds()
     yield directory
     (directory / results.SECONDS_FILE).write_text(f"{time.monotonic() - start:.1f}\n")
+    (directory / results.CPU_SECONDS_FILE).write_text(f"{cpu_seconds() - cpu_start:.1f}\n")
 
 
 def step(directory: Path, name: str, command: Sequence[str], missing_tool: int | None = None) -> bool:
@@ -156,6 +179,11 @@ def frameworks() -> None:
         options = ["--switchovers", "3", "--kills", "1", "--timeout", "15"]
         command = ["env", "RRS_NODE_JAVA_OPTS=-XX:TieredStopAtLevel=1", f"{FRAMEWORKS}/run", *options]
         check(directory, "frameworks", command, MISSING_TOOL)
+
+
+def make_target(name: str) -> None:
+    with reporting(name) as directory:
+        check(directory, name, ["make", "--assume-old=build", "--assume-old=operator/target/dist/built", name])
 
 
 def print_summary(names: Sequence[str], strict: bool) -> bool:

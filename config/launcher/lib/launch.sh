@@ -13,7 +13,8 @@ is_java_25() {
 
 find_java_25() {
   for java_home in "${JAVA25_HOME:-}" "${JAVA_HOME:-}" /usr/lib/jvm/*25* /opt/java/*25* \
-    "${HOME:-}"/.sdkman/candidates/java/25* /Library/Java/JavaVirtualMachines/*25*/Contents/Home; do
+    "${HOME:-}"/.sdkman/candidates/java/25* /Library/Java/JavaVirtualMachines/*25*/Contents/Home \
+    "${RRS_TOOLCHAIN_HOME:-${HOME:-}/.cache/rrs-toolchain}/jdk"; do
     is_java_25 "$java_home" && return 0
   done
   java_home=$(command -v java) && java_home=$(readlink -f "$java_home") || return 1
