@@ -12,21 +12,26 @@ COPY .mvn .mvn
 COPY config/launcher config/launcher
 COPY datanode datanode
 COPY operator operator
-RUN mvn -B -ntp -q package -Dmaven.test.skip -Drrs.unchecked
+RUN mvn -B -ntp -q package cyclonedx:makeBom -Dmaven.test.skip -Drrs.unchecked
 
 # An AOT cache works only with the JVM that made it, so it is trained on the image that it ships in.
 FROM ${JRE_IMAGE} AS training
 RUN apt-get update && apt-get install -y --no-install-recommends python3 openssl
+COPY LICENSE /src/LICENSE
 COPY config/image /src/config/image
 COPY config/bench/resp.py /src/config/bench/resp.py
 
 FROM training AS node-files
 COPY --from=compile /src/datanode/target/dist/lib /opt/rrs/lib
+COPY --from=compile /src/datanode/target/bom.json /src/bom.json
+RUN /src/config/image/notices /opt/rrs/lib/rrs-node.jar /opt/rrs /src/bom.json
 RUN /src/config/image/natives /opt/rrs/lib/native /opt/rrs/lib/*.jar \
     && /src/config/image/aot "$JAVA_HOME" /opt/rrs/lib rrs-node /src/config/image/training/rrs-node
 
 FROM training AS operator-files
 COPY --from=compile /src/operator/target/dist/lib /opt/rrs/lib
+COPY --from=compile /src/operator/target/bom.json /src/bom.json
+RUN /src/config/image/notices /opt/rrs/lib/rrs.jar /opt/rrs /src/bom.json
 RUN /src/config/image/aot "$JAVA_HOME" /opt/rrs/lib rrs /src/config/image/training/operator
 
 FROM ${JRE_IMAGE} AS node

@@ -40,6 +40,12 @@ final class ArchiveIT {
                 """);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"node", "operator"})
+    void the_notices_and_the_sbom_list_every_library(String program) throws Exception {
+        Installation.listsItsLibraries(directory.resolve("my programs/" + program));
+    }
+
     @Test
     void a_local_set_fails_over_on_a_read_only_installation() throws Exception {
         assumeTrue(

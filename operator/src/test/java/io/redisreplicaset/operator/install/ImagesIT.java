@@ -72,6 +72,12 @@ final class ImagesIT {
         assertThat(log).containsPattern("io\\.redisreplicaset\\.\\S+Main source: shared objects file");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"node", "operator"})
+    void the_notices_and_the_sbom_list_every_library(String image) throws Exception {
+        Installation.listsItsLibraries(directory.resolve(image + "/root/opt/rrs"));
+    }
+
     @Test
     void the_data_node_uses_epoll_and_saves_a_snapshot() throws Exception {
         int port = FreePorts.findConsecutive(1);

@@ -9,16 +9,21 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redisreplicaset.operator.FreePorts;
 import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 
-/// The acceptance check of an installation: its `rrs local` survives the loss of the master.
+/// The acceptance checks of an installation.
 final class Installation {
     private static final int PORTS = 130;
 
     private Installation() {}
 
+    /// Expects `rrs local` to survive the loss of the master.
+    ///
     /// @param rrsLocal a command that runs the set `cache` in the shell's `data` directory, on the port `$PORT`
     static void failsOver(Shell shell, String rrsLocal) throws Exception {
         int port = FreePorts.findConsecutive(PORTS);
@@ -41,6 +46,20 @@ final class Installation {
                     () -> TestNodeClient.ask(port, "SET", "after", "written").equals("OK"));
             assertThat(TestNodeClient.pid(port)).isNotEqualTo(master);
             assertThat(TestNodeClient.ask(port, "MGET", "before", "after")).isEqualTo("kept written");
+        }
+    }
+
+    /// Expects the notices and the SBOM in a program's directory to list every library in its `lib`.
+    static void listsItsLibraries(Path program) throws IOException {
+        try (Stream<Path> files = Files.list(program.resolve("lib"))) {
+            List<String> libraries = files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(".jar") && !name.startsWith("rrs"))
+                    .toList();
+            JsonNode sbom =
+                    new ObjectMapper().readTree(program.resolve("sbom.cdx.json").toFile());
+            assertThat(sbom.path("components")).isNotEmpty().hasSameSizeAs(libraries);
+            assertThat(Files.readString(program.resolve("THIRD-PARTY-NOTICES.txt")))
+                    .contains(libraries);
         }
     }
 
