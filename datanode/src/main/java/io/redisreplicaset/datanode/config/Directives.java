@@ -354,6 +354,9 @@ public final class Directives {
             integer("replicaset-busy-timeout", 30_000, 50, 3_600_000, Change.START);
     public static final Directive<Long> REPLICASET_QUORUM_MILLIS =
             integer("replicaset-quorum-timeout", 5000, 50, 600_000, Change.LIVE);
+    /// Whether a master confirms with a quorum that it is still the master before it sends a reply that reveals data.
+    /// Like the durability that it depends on, it is fixed at startup, so a pod always gets both changes together.
+    public static final Directive<Boolean> LINEARIZABLE_READS = yesNo("linearizable-reads", false, Change.START);
     /// A port that always leads to the current master; 0 disables it. Every data node listens on it, and replicas
     /// forward its traffic to the master.
     public static final Directive<Long> REPLICASET_MASTER_PORT =

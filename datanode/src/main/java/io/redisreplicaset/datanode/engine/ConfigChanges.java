@@ -81,6 +81,7 @@ public final class ConfigChanges implements ConfigControl {
         this.memoryUse = core.memoryLimits().use();
         this.clientState = core.clientState();
         this.file = file;
+        requireQuorumForLinearizableReads();
         applyAndWatch(
                 () -> clientState.events().configure(env.settings().get(Directives.NOTIFY_EVENTS)),
                 Directives.NOTIFY_EVENTS);
@@ -158,6 +159,17 @@ public final class ConfigChanges implements ConfigControl {
                         "this node is a member of a set, whose replicas must hold the same data as the master");
             }
         });
+    }
+
+    private void requireQuorumForLinearizableReads() throws ConfigException {
+        Settings settings = env.settings();
+        boolean isMember = !settings.get(Directives.REPLICASET_ID).isEmpty();
+        if (settings.isOn(Directives.LINEARIZABLE_READS)
+                && (!isMember || settings.get(Directives.REPLICASET_DURABILITY).equals("async"))) {
+            throw new ConfigException("linearizable-reads needs a member of a set with replicaset-durability quorum or"
+                    + " quorum-fsync, got " + (isMember ? "async" : "a standalone node")
+                    + ". Set spec.durability, or remove linearizable-reads");
+        }
     }
 
     private void requireNoReplicaEviction() throws ConfigException {

@@ -135,6 +135,10 @@ public final class Engine {
                 && !pause.isPaused(env.clock().unixMillis());
 
         core.dataset().runtimeState().streamIsHeldWhile(deletionsSuspended);
+        writePath
+                .readBarrier()
+                .suspendWhile(() ->
+                        ports.replication().isReplica() || ports.state().gate().relaysSource());
         ServerDeletions deletions = new ServerDeletions(env.settings(), writePath, memoryLimits.use(), clientState);
         Expiry expiry = new Expiry(
                 env,
@@ -289,6 +293,7 @@ public final class Engine {
     private void serveSetDuringScript() {
         long now = env.clock().nanos();
         diagnostics.busy().markResponsive(now);
+        writePath.readBarrier().appendIfDue();
         for (EventLoopTask part : ports.tasks()) {
             part.duringScript(now);
         }
@@ -357,6 +362,10 @@ public final class Engine {
     /// Prepares to run a batch of requests that arrived together from one client, such as a pipeline.
     public void beginBurst(Client client) {
         beginWork(false);
+        if (client.isControl()) {
+            // A switchover waits for the offset that the operator is given, so that must cover all held replies.
+            writePath.readBarrier().appendIfDue();
+        }
         dispatcher.beginBurst();
         dispatcher.maxOutput(
                 client.outputLimit(env.settings().get(Directives.OUTPUT_LIMITS)).hardBytes());
@@ -413,7 +422,7 @@ public final class Engine {
                         client,
                         replies,
                         dispatcher.touchedData(),
-                        writePath.stream().offset(),
+                        writePath.readBarrier().register(dispatcher.touchedData()),
                         dispatcher.burstNanos());
         replies.clear();
     }
@@ -443,6 +452,7 @@ public final class Engine {
         @Override
         public void answer(Client client, Consumer<RespWriter> answer) {
             beginBurst(client);
+            dispatcher.resumeCommandOf(client);
             dispatcher.answer(client, replies, answer);
             endBurst(client);
         }
@@ -539,6 +549,7 @@ public final class Engine {
         if (wantsToEvict()) {
             eviction.evictIfNeeded();
         }
+        writePath.readBarrier().appendIfDue();
         for (EventLoopTask part : ports.tasks()) {
             part.endOfIteration(now);
         }
@@ -612,7 +623,10 @@ public final class Engine {
     /// How many nanoseconds the event loop may wait for network I/O before a timer or background task is due.
     public long maySleepNanos() {
         long now = env.clock().nanos();
-        long nanos = parked.hasReadyClients() || wantsToEvict() ? 0 : Math.max(0, nextTickNanos - now);
+        boolean hasWork = parked.hasReadyClients()
+                || wantsToEvict()
+                || writePath.readBarrier().isDue();
+        long nanos = hasWork ? 0 : Math.max(0, nextTickNanos - now);
         nanos = Math.min(nanos, reclaimer.untilNextNanos(now));
         nanos = Math.min(nanos, sweeps.untilNextNanos(now));
         nanos = Math.min(nanos, blocked.nextEndNanos(now));

@@ -29,6 +29,7 @@ import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
 import io.redisreplicaset.datanode.engine.propagation.BackPressure;
 import io.redisreplicaset.datanode.engine.propagation.Mastership;
 import io.redisreplicaset.datanode.engine.propagation.Propagation;
+import io.redisreplicaset.datanode.engine.propagation.ReadBarrier;
 import io.redisreplicaset.datanode.engine.propagation.ReplyGate;
 import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.engine.state.BusyClock;
@@ -117,11 +118,13 @@ public final class EngineCore {
         ReplyGate replyGate = new ReplyGate();
         AofBuffer aofBuffer =
                 new AofBuffer(env.clock(), replyGate, clients.queryBufferBudget(), state::allowOverwritingFiles);
+        Propagation propagation = new Propagation(stream, aofBuffer);
         return new WritePath(
                 stream,
-                new Propagation(stream, aofBuffer),
+                propagation,
                 aofBuffer,
                 replyGate,
+                new ReadBarrier(env.settings().isOn(Directives.LINEARIZABLE_READS), stream, propagation),
                 new BackPressure(stream),
                 new Mastership(stream, replyGate, env.clock()));
     }

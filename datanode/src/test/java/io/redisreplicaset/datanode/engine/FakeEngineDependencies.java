@@ -36,6 +36,7 @@ public final class FakeEngineDependencies {
 
     public boolean isReplica;
     public boolean isMember;
+    public boolean relaysSource;
     public boolean failedToSave;
     public boolean hidesStaleData;
     public boolean isShuttingDown;
@@ -136,6 +137,11 @@ public final class FakeEngineDependencies {
         @Override
         public WriteVerdict readVerdict(long nowNanos) {
             return readsAreParked ? new WriteVerdict.Park() : new WriteVerdict.Execute();
+        }
+
+        @Override
+        public boolean relaysSource() {
+            return relaysSource;
         }
 
         @Override

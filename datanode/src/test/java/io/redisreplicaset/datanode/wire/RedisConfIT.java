@@ -25,8 +25,8 @@ final class RedisConfIT {
             Set.of("port", "dir", "save", "repl-diskless-sync-delay", "bind", "logfile");
 
     /// Directives that Redis lacks, apart from `replicaset-*`.
-    private static final Set<String> OUR_OWN =
-            Set.of("admin-bind", "admin-port", "exit-when-stdin-closes", "jit-warm-up", "transport");
+    private static final Set<String> OUR_OWN = Set.of(
+            "admin-bind", "admin-port", "exit-when-stdin-closes", "jit-warm-up", "linearizable-reads", "transport");
 
     /// The `redis.conf` from the Debian package.
     private static final Path STOCK = Path.of("/etc/redis/redis.conf");

@@ -72,6 +72,8 @@ public final class ConfigKeys {
     private static final Pattern KEY = Pattern.compile(KEY_REGEX);
     private static final Pattern VALUE = Pattern.compile(VALUE_REGEX);
 
+    static final String LINEARIZABLE_READS = "linearizable-reads";
+
     /// Directives that a managed data node reads only at startup. A test compares them with the data node's table.
     private static final Set<String> READ_AT_START = Set.of(
             "always-show-logo",
@@ -79,6 +81,7 @@ public final class ConfigKeys {
             "databases",
             "enable-debug-command",
             "io-threads",
+            LINEARIZABLE_READS,
             "rdbchecksum",
             "tcp-backlog",
             "transport");

@@ -116,6 +116,13 @@ public final class SpecRules {
         if (spec.durability() == Durability.QUORUM_FSYNC && !spec.persistence().enabled()) {
             problem("spec.durability", "Async or Quorum, or persistence.enabled", "QuorumFsync without volumes");
         }
+        if (!spec.durability().waitsForQuorum()
+                && "yes".equalsIgnoreCase(spec.config().get(ConfigKeys.LINEARIZABLE_READS))) {
+            problem(
+                    entry("spec.config", ConfigKeys.LINEARIZABLE_READS),
+                    "no, or spec.durability Quorum or QuorumFsync",
+                    "yes with Async");
+        }
         range(
                 "spec.terminationGracePeriodSeconds",
                 spec.terminationGracePeriodSeconds(),

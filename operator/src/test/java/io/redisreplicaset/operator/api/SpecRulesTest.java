@@ -48,6 +48,18 @@ final class SpecRulesTest {
     }
 
     @Test
+    void linearizable_reads_need_a_quorum() {
+        String config = "config: {linearizable-reads: 'yes'}";
+
+        assertThat(SpecRules.problems(spec(SpecYaml.tree(config + "\ndurability: Quorum")), null))
+                .isEmpty();
+        assertThat(SpecRules.problems(spec(SpecYaml.tree(config)), null))
+                .extracting(Problem::sentence)
+                .containsExactly("spec.config[linearizable-reads]: wanted no, or spec.durability Quorum or"
+                        + " QuorumFsync, got yes with Async");
+    }
+
+    @Test
     void reports_all_problems_and_not_only_the_first() {
         RedisReplicaSetSpec spec = spec(SpecYaml.tree("""
                 replicas: 12

@@ -154,7 +154,12 @@ public final class BlockedClients {
         stats.netOutputBytes += reply.length();
         writePath
                 .replyGate()
-                .pass(client, reply, revealsData, writePath.stream().offset(), dispatcher.burstNanos());
+                .pass(
+                        client,
+                        reply,
+                        revealsData,
+                        writePath.readBarrier().register(revealsData),
+                        dispatcher.burstNanos());
         reply.clear(); // frees the buffer if the reply was large
         if (client.isClosing()) {
             writePath.replyGate().closeAfterReplies(client);

@@ -357,6 +357,9 @@ public final class Admission {
         if (nowNanos < gate.writesOpenUntilNanos() || client.kind() != Client.Kind.NORMAL) {
             return false;
         }
+        if (needsReadBarrier(flags.spec()) && gate.verdict(nowNanos) instanceof WriteVerdict.Park) {
+            return true;
+        }
         boolean writes = flags.has(CommandFlag.WRITE) || addsToStream(flags);
         if (!writes && !isRead(flags)) {
             return false;
@@ -398,6 +401,11 @@ public final class Admission {
     /// Whether a non-write command such as PUBLISH may append to this master's replication stream.
     private boolean addsToStream(EffectiveFlags flags) {
         return !now.isReplica() && flags.has(CommandFlag.MAY_REPLICATE);
+    }
+
+    /// Whether the command is a linearizable read, or may turn out to be one. It then waits while writes are paused.
+    boolean needsReadBarrier(CommandSpec spec) {
+        return writePath.readBarrier().covers(spec);
     }
 
     /// Whether the command may return keyspace data.

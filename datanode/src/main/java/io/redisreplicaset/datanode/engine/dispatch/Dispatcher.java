@@ -147,6 +147,16 @@ public final class Dispatcher {
         return burst.touchedData;
     }
 
+    /// Counts the client's last command towards the current burst, which sends its deferred reply.
+    public void resumeCommandOf(Client client) {
+        CommandSpec waited = client.lastCommand();
+        burst.touchedData |= waited != null && revealsData(waited);
+    }
+
+    private boolean revealsData(CommandSpec spec) {
+        return spec.isData() || admission.needsReadBarrier(spec);
+    }
+
     public long nowMillis() {
         return burst.nowMillis;
     }
@@ -304,7 +314,7 @@ public final class Dispatcher {
             Client client, Command command, CommandSpec spec, Request request, RespWriter reply, Invocation in) {
         // Record whether the command accesses keys. This covers transactions too, because EXEC calls this method for
         // each queued command.
-        burst.touchedData |= spec.isData();
+        burst.touchedData |= revealsData(spec);
         CommandHandler handler = command.handler();
         if (handler == null) {
             throw ErrorReply.wrongArity(spec.name());

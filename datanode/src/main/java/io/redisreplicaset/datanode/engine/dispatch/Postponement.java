@@ -39,7 +39,9 @@ final class Postponement {
     BlockReason.@Nullable Until until(
             Client client, EffectiveFlags flags, Request request, long nowMillis, long nowNanos) {
         CommandSpec spec = flags.spec();
-        if (pause.holds(flags, nowMillis) && mayWait(client, spec) && !client.isControl()) {
+        boolean isPaused =
+                pause.isPaused(nowMillis) && (pause.holds(flags, nowMillis) || admission.needsReadBarrier(spec));
+        if (isPaused && mayWait(client, spec) && !client.isControl()) {
             return BlockReason.Until.END_OF_PAUSE;
         }
         if (scriptYield.holds(client, spec)) {

@@ -294,6 +294,12 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
     }
 
     @Override
+    public boolean relaysSource() {
+        NodeMembership membership = machine.membershipIfLoaded();
+        return membership != null && membership.source().isRelaying();
+    }
+
+    @Override
     public boolean holdsReplies() {
         return config.holdsReplies();
     }

@@ -24,6 +24,11 @@ public interface DataGate {
     /// Whether replies are held until a quorum has the writes that they depend on.
     boolean holdsReplies();
 
+    /// Whether this node's set copies the replication stream of an external server, and may add nothing to it.
+    default boolean relaysSource() {
+        return false;
+    }
+
     /// Gives access to the failover state that decides whether a long script is killed; empty on a standalone node.
     default Optional<ScriptMember> scriptMember() {
         return Optional.empty();

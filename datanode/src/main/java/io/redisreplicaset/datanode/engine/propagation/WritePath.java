@@ -9,5 +9,6 @@ public record WritePath(
         Propagation propagation,
         AofBuffer aofBuffer,
         ReplyGate replyGate,
+        ReadBarrier readBarrier,
         BackPressure backPressure,
         Mastership mastership) {}

@@ -5,6 +5,7 @@
 /// | [WritePath], [Mastership] | the stages after a write, as one group; the last promotion to master |
 /// | [BackPressure] | the offset at which writes wait for the replicas |
 /// | [ReplyGate] | holds replies and messages until a quorum, or the disk, has their writes |
+/// | [ReadBarrier] | makes reads wait for proof that this node is still the master |
 /// | [HeldAnnouncements], [Succession] | a subscriber's held messages at handoff; whether their writes survived |
 /// | [Propagation] | appends writes to the replication stream |
 /// | [AofBuffer] | buffers writes for the AOF |

@@ -1,0 +1,141 @@
+package io.redisreplicaset.datanode.engine.propagation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class ReadBarrierTest {
+    private final EngineUnderTest node =
+            new EngineUnderTest(true, "replicaset-id set", "replicaset-durability quorum", "linearizable-reads yes");
+    private final ReplyGate gate = node.core.writePath().replyGate();
+    private final ClientUnderTest client = node.client();
+
+    @BeforeEach
+    void commitOneKey() {
+        client.send("SET key old");
+        node.runIteration();
+        node.takePropagated();
+        gate.on(true);
+        commitAll();
+    }
+
+    private void commitAll() {
+        long offset = node.core.writePath().stream().offset();
+        gate.committed(offset, offset);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "GET key",
+                "GET missing",
+                "LLEN key",
+                "DBSIZE",
+                "SCAN 0",
+                "SET key new NX",
+                "DEL missing",
+                "BLPOP missing 0.001",
+                "EVAL return(redis.call('GET','key')) 0",
+                "EVAL_RO return(redis.call('GET','key')) 0",
+                "MULTI;GET key;EXEC",
+                "WATCH key;MULTI;EXEC",
+                "FUNCTION LIST",
+                "FUNCTION DUMP"
+            })
+    void a_reply_that_reveals_data_waits_for_a_later_commit(String commands) {
+        assertThat(client.sendPipeline(commands.split(";"))).isEmpty();
+        node.advanceTime(10);
+        node.runIteration();
+        assertThat(client.received()).isEmpty();
+
+        commitAll();
+
+        assertThat(client.received()).isNotEmpty();
+    }
+
+    @Test
+    void the_reads_of_one_iteration_share_one_ping() {
+        List<ClientUnderTest> readers = Stream.generate(node::client).limit(20).toList();
+        readers.forEach(reader -> reader.send("GET key"));
+        assertThat(node.engine.maySleepNanos()).isZero();
+        node.runIteration();
+        node.runIteration();
+        commitAll();
+
+        assertThat(node.takePropagated()).containsExactly("PING");
+        assertThat(readers).allSatisfy(reader -> assertThat(reader.received()).contains("old"));
+    }
+
+    @Test
+    void a_ping_from_before_a_read_does_not_confirm_it() {
+        ClientUnderTest later = node.client();
+        client.send("GET key");
+        node.runIteration();
+        later.send("GET key");
+
+        commitAll();
+
+        assertThat(client.received()).contains("old");
+        assertThat(later.received()).isEmpty();
+    }
+
+    @Test
+    void a_read_that_no_quorum_confirms_fails() {
+        client.send("GET key");
+        node.advanceTime(5001);
+
+        assertThat(client.received()).startsWith("-NOQUORUM");
+    }
+
+    @Test
+    void a_fenced_master_confirms_its_reads_only_after_it_resumes() {
+        client.send("GET key");
+        node.core.writePath().propagation().closedWhile(() -> true);
+        node.runIteration();
+        commitAll();
+        assertThat(client.received()).isEmpty();
+
+        node.core.writePath().propagation().closedWhile(() -> false);
+        node.runIteration();
+        commitAll();
+        assertThat(client.received()).contains("old");
+    }
+
+    @Test
+    void reads_do_not_advance_the_offset_while_writes_are_paused() {
+        assertThat(node.client().send("CLIENT PAUSE 1000 WRITE")).isEqualTo("+OK");
+        client.send("GET key");
+        node.advanceTime(999);
+        assertThat(node.takePropagated()).isEmpty();
+
+        node.advanceTime(1);
+        node.runIteration();
+        commitAll();
+        assertThat(client.received()).contains("old");
+    }
+
+    @Test
+    void a_master_that_relays_a_source_answers_at_once() {
+        node.dependencies.relaysSource = true;
+
+        assertThat(client.send("GET key")).contains("old");
+        node.runIteration();
+        assertThat(node.takePropagated()).isEmpty();
+    }
+
+    @Test
+    void a_data_node_without_a_quorum_refuses_the_directive() {
+        assertThatThrownBy(() -> new EngineUnderTest("replicaset-id set", "linearizable-reads yes"))
+                .hasMessageContaining("quorum or quorum-fsync, got async");
+        assertThatThrownBy(() -> new EngineUnderTest("replicaset-durability quorum", "linearizable-reads yes"))
+                .hasMessageContaining("got a standalone node");
+    }
+}
