@@ -189,7 +189,19 @@ public final class NodeConnection implements AutoCloseable {
     }
 
     public void send(List<String> words) throws IOException {
+        sendAll(List.of(words));
+    }
+
+    /// Sends commands as one pipeline.
+    public void sendAll(List<List<String>> commands) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream(128);
+        for (List<String> words : commands) {
+            encode(words, out);
+        }
+        wire.write(out.toByteArray());
+    }
+
+    private static void encode(List<String> words, ByteArrayOutputStream out) {
         out.writeBytes(("*" + words.size() + "\r\n").getBytes(StandardCharsets.US_ASCII));
         for (String word : words) {
             byte[] bytes = word.getBytes(StandardCharsets.UTF_8);
@@ -197,7 +209,6 @@ public final class NodeConnection implements AutoCloseable {
             out.writeBytes(bytes);
             out.writeBytes(new byte[] {'\r', '\n'});
         }
-        wire.write(out.toByteArray());
     }
 
     /// Reads the next push message. Returns empty if none starts in time, in which case the connection stays usable.

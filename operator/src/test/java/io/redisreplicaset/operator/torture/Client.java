@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 final class Client {
     private static final int PAUSE_AFTER_FAILURE_MILLIS = 20;
 
+    /// A client stops pipelining after this many operations, so that a long schedule's history fits in memory.
+    private static final int MAX_PIPELINED = 80_000;
+
     /// How a client chooses its data node.
     enum Routing {
         /// Connects through the master's port or Service.
@@ -30,6 +33,7 @@ final class Client {
     private final Masterships masterships;
     private final Work work;
     private final int pauseMicros;
+    private final int pipeline;
     /// Confined to this client's thread until that thread has ended.
     private final List<Operation> history = new ArrayList<>();
     private final Thread thread;
@@ -44,7 +48,8 @@ final class Client {
             SetAccess system,
             Masterships masterships,
             SplittableRandom random,
-            int pauseMicros) {
+            int pauseMicros,
+            int pipeline) {
         this.number = number;
         this.routing = routing;
         this.fixedNode = system.nodes().get(number % system.nodes().size());
@@ -52,6 +57,7 @@ final class Client {
         this.masterships = masterships;
         this.work = new Work(number, random);
         this.pauseMicros = pauseMicros;
+        this.pipeline = pipeline;
         this.contact = new ConnectionInfo(number, "", 0, false, false);
         this.thread = Thread.ofVirtual().name("client-" + number).unstarted(this::run);
     }
@@ -96,8 +102,9 @@ final class Client {
     }
 
     private void operate() throws InterruptedException {
-        Operation done = work.next(Objects.requireNonNull(connection), contact);
-        history.add(done);
+        history.addAll(
+                work.next(Objects.requireNonNull(connection), contact, history.size() < MAX_PIPELINED ? pipeline : 1));
+        Operation done = history.getLast();
         switch (done.outcome()) {
             case OK -> TimeUnit.MICROSECONDS.sleep(pauseMicros);
             // A late reply would be mistaken for the reply to the next command.

@@ -39,9 +39,9 @@ final class ClusterSystem implements SystemUnderTest {
     private volatile long changed = System.nanoTime();
     private volatile Optional<String> password = Optional.empty();
 
-    ClusterSystem(String name, Path directory, Mode mode) throws IOException {
+    ClusterSystem(String name, Path directory, Mode mode, boolean linearizableReads) throws IOException {
         file = Files.createDirectories(directory).resolve("set.yaml");
-        wanted = SetManifest.first(name, mode, true);
+        wanted = SetManifest.first(name, mode, linearizableReads, true);
     }
 
     @Override

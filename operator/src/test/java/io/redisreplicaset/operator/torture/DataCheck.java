@@ -25,9 +25,17 @@ final class DataCheck {
     }
 
     List<Violation> run(Checker checker) throws IOException, InterruptedException {
-        List<Violation> found = new ArrayList<>(checker.check(read(set::connectToMaster)));
+        return run(checker, readMaster());
+    }
+
+    Content readMaster() throws IOException, InterruptedException {
+        return read(set::connectToMaster);
+    }
+
+    List<Violation> run(Checker checker, Content master) throws IOException, InterruptedException {
+        List<Violation> found = new ArrayList<>(checker.check(master));
         for (String node : set.nodes()) {
-            found.addAll(compare(node));
+            found.addAll(compare(node, master));
         }
         return found;
     }
@@ -52,10 +60,10 @@ final class DataCheck {
     }
 
     /// Retries because a replica may lag, and a write delayed by a partition may arrive late. Divergence persists.
-    private List<Violation> compare(String node) throws IOException, InterruptedException {
+    private List<Violation> compare(String node, Content master) throws IOException, InterruptedException {
         List<Violation> differences = List.of();
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            differences = Checker.compare(node, read(() -> set.connectTo(node)), read(set::connectToMaster));
+            differences = Checker.compare(node, read(() -> set.connectTo(node)), attempt == 0 ? master : readMaster());
             if (differences.isEmpty()) {
                 break;
             }

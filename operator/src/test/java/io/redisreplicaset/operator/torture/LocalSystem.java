@@ -48,12 +48,12 @@ final class LocalSystem implements SystemUnderTest {
     private volatile long changed = System.nanoTime();
 
     /// @param directory an empty directory, in which the logs remain afterwards
-    LocalSystem(Sandbox sandbox, int lane, Path directory, Mode mode) throws IOException {
+    LocalSystem(Sandbox sandbox, int lane, Path directory, Mode mode, boolean linearizableReads) throws IOException {
         this.sandbox = sandbox;
         this.directory = Files.createDirectories(directory).toAbsolutePath();
         port = sandbox.portsOf(lane);
         firstGroup = GROUPS + lane * GROUPS_A_LANE;
-        wanted = SetManifest.first(SET, mode, false);
+        wanted = SetManifest.first(SET, mode, linearizableReads, false);
         pids = new NodePids(Files.createDirectories(this.directory.resolve("pids")));
         links = new Links(
                 "torture" + lane,

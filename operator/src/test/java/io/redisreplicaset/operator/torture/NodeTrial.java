@@ -70,7 +70,7 @@ final class NodeTrial {
     }
 
     private Workload startClients(ObservedSet set, Masterships masters) {
-        return Workload.start(set, masters, schedule.seed(), CLIENT_PAUSE_MICROS, MASTER_POLL_MILLIS);
+        return Workload.start(set, masters, schedule.seed(), CLIENT_PAUSE_MICROS, 1, MASTER_POLL_MILLIS);
     }
 
     private SetResult check(ObservedSet set, List<Operation> history, Masterships masters, NodeSchedulePlayer player)

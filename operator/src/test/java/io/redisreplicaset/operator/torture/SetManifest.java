@@ -12,6 +12,7 @@ import java.util.List;
 record SetManifest(
         String name,
         Mode mode,
+        boolean linearizableReads,
         boolean hasVolumes,
         int replicas,
         boolean isChain,
@@ -27,28 +28,33 @@ record SetManifest(
     /// The busy timeout, chosen so that some scripts of a schedule exceed it and some do not.
     static final int BUSY_MILLIS = 2_500;
 
-    static SetManifest first(String name, Mode mode, boolean hasVolumes) {
-        return new SetManifest(name, mode, hasVolumes, REPLICAS, false, 0, "", 0);
+    static SetManifest first(String name, Mode mode, boolean linearizableReads, boolean hasVolumes) {
+        return new SetManifest(name, mode, linearizableReads, hasVolumes, REPLICAS, false, 0, "", 0);
     }
 
     SetManifest withReplicas(int wanted) {
-        return new SetManifest(name, mode, hasVolumes, wanted, isChain, change, switchoverTo, allowDataLoss);
+        return new SetManifest(
+                name, mode, linearizableReads, hasVolumes, wanted, isChain, change, switchoverTo, allowDataLoss);
     }
 
     SetManifest withChain(boolean wanted) {
-        return new SetManifest(name, mode, hasVolumes, replicas, wanted, change, switchoverTo, allowDataLoss);
+        return new SetManifest(
+                name, mode, linearizableReads, hasVolumes, replicas, wanted, change, switchoverTo, allowDataLoss);
     }
 
     SetManifest changed() {
-        return new SetManifest(name, mode, hasVolumes, replicas, isChain, change + 1, switchoverTo, allowDataLoss);
+        return new SetManifest(
+                name, mode, linearizableReads, hasVolumes, replicas, isChain, change + 1, switchoverTo, allowDataLoss);
     }
 
     SetManifest withSwitchoverTo(String node) {
-        return new SetManifest(name, mode, hasVolumes, replicas, isChain, change, node, allowDataLoss);
+        return new SetManifest(
+                name, mode, linearizableReads, hasVolumes, replicas, isChain, change, node, allowDataLoss);
     }
 
     SetManifest withAllowedLoss(long epoch) {
-        return new SetManifest(name, mode, hasVolumes, replicas, isChain, change, switchoverTo, epoch);
+        return new SetManifest(
+                name, mode, linearizableReads, hasVolumes, replicas, isChain, change, switchoverTo, epoch);
     }
 
     /// Returns the manifest after the start or the end of a planned change (see [Fault#isPlanned()]).
@@ -108,7 +114,7 @@ record SetManifest(
                   topology: {type: %s}
                   persistence: {%s}
                   failover: {detectionTimeoutMillis: %d, busyTimeoutMillis: %d}
-                  config: {save: "2 1", shutdown-timeout: "2", tcp-backlog: "%d", notify-keyspace-events: "%s"}
+                  config: {save: "2 1", shutdown-timeout: "2", tcp-backlog: "%d", notify-keyspace-events: "%s"%s}
                 """.formatted(
                         name,
                         String.join(", ", annotations),
@@ -119,6 +125,7 @@ record SetManifest(
                         DETECTION_MILLIS,
                         BUSY_MILLIS,
                         511 + change,
-                        Subscribers.KEYSPACE_EVENTS);
+                        Subscribers.KEYSPACE_EVENTS,
+                        linearizableReads ? ", linearizable-reads: \"yes\"" : "");
     }
 }

@@ -10,6 +10,10 @@ final class Summary {
     private int strikes;
     private long acknowledged;
     private long lost;
+    private long guaranteed;
+    private long guaranteedLost;
+    private long porcupineWrites;
+    private long porcupineReads;
     private long unknown;
     private long messages;
     private long keyspaceEvents;
@@ -27,6 +31,12 @@ final class Summary {
         strikes += report.strikes().size();
         acknowledged += report.acknowledged();
         lost += report.lost();
+        if (!report.permitsLoss()) {
+            guaranteed += report.acknowledged();
+            guaranteedLost += report.lost();
+        }
+        porcupineWrites += report.porcupineWrites();
+        porcupineReads += report.porcupineReads();
         unknown += report.unknown();
         messages += report.messages();
         keyspaceEvents += report.keyspaceEvents();
@@ -48,6 +58,26 @@ final class Summary {
 
     synchronized long lost() {
         return lost;
+    }
+
+    /// The acknowledged writes of the schedules that may lose none.
+    synchronized long guaranteed() {
+        return guaranteed;
+    }
+
+    synchronized String describeGuaranteed(double seconds) {
+        return String.format(
+                Locale.ROOT,
+                "where no loss is allowed: %,d of %,d acknowledged writes lost, in %.0f s (%,.0f writes a second)",
+                guaranteedLost,
+                guaranteed,
+                seconds,
+                guaranteed / seconds);
+    }
+
+    synchronized String describePorcupine() {
+        return String.format(
+                Locale.ROOT, "Porcupine checked %,d writes and %,d reads", porcupineWrites, porcupineReads);
     }
 
     synchronized String describe() {

@@ -16,8 +16,9 @@ enum SystemKind {
         }
 
         @Override
-        SystemUnderTest create(Sandbox sandbox, int lane, Path directory, Mode mode) throws IOException {
-            return new LocalSystem(sandbox, lane, directory, mode);
+        SystemUnderTest create(Sandbox sandbox, int lane, Path directory, Mode mode, boolean linearizableReads)
+                throws IOException {
+            return new LocalSystem(sandbox, lane, directory, mode, linearizableReads);
         }
     },
     /// Sets on the cluster of `config/cluster/up`, with the operator in it.
@@ -30,8 +31,9 @@ enum SystemKind {
         }
 
         @Override
-        SystemUnderTest create(Sandbox sandbox, int lane, Path directory, Mode mode) throws IOException {
-            return new ClusterSystem("torture-" + lane, directory, mode);
+        SystemUnderTest create(Sandbox sandbox, int lane, Path directory, Mode mode, boolean linearizableReads)
+                throws IOException {
+            return new ClusterSystem("torture-" + lane, directory, mode, linearizableReads);
         }
     },
     /// redis-server with three Sentinels. The harness must find lost writes here, or it proves nothing.
@@ -42,7 +44,8 @@ enum SystemKind {
         }
 
         @Override
-        SystemUnderTest create(Sandbox sandbox, int lane, Path directory, Mode mode) throws IOException {
+        SystemUnderTest create(Sandbox sandbox, int lane, Path directory, Mode mode, boolean linearizableReads)
+                throws IOException {
             return new SentinelSystem(sandbox, lane, directory);
         }
     };
@@ -50,7 +53,8 @@ enum SystemKind {
     /// The faults that schedules for this system may contain. A machine may not support all of them.
     abstract EnumSet<Fault> faults();
 
-    abstract SystemUnderTest create(Sandbox sandbox, int lane, Path directory, Mode mode) throws IOException;
+    abstract SystemUnderTest create(Sandbox sandbox, int lane, Path directory, Mode mode, boolean linearizableReads)
+            throws IOException;
 
     private static EnumSet<Fault> without(Capability need) {
         EnumSet<Fault> faults = EnumSet.noneOf(Fault.class);

@@ -31,11 +31,20 @@ public final class Torture implements Callable<Integer> {
     /// The maximum number of failed schedules to shrink. Each takes minutes; the others can be rerun manually.
     private static final int MAX_SHRUNK = 3;
 
+    /// A pipeline must fit into the socket's buffers, or sending it to a frozen data node would block.
+    private static final int MAX_PIPELINE = 256;
+
     @Option(names = "--minutes", paramLabel = "N", description = "No schedule begins later. Default: ${DEFAULT-VALUE}")
     private double minutes = 15;
 
     @Option(names = "--schedules", paramLabel = "N", description = "So many at the most.")
     private int schedules = Integer.MAX_VALUE;
+
+    @Option(
+            names = "--writes",
+            paramLabel = "N",
+            description = "Stop after N acknowledged writes in schedules that may lose none. Fewer are a failure.")
+    private @Nullable Long writes;
 
     @Option(names = "--seed", paramLabel = "N", description = "Of the first schedule. Default: ${DEFAULT-VALUE}")
     private long firstSeed = 1;
@@ -71,6 +80,23 @@ public final class Torture implements Callable<Integer> {
     private int pauseMicros = 2_000;
 
     @Option(
+            names = "--pipeline",
+            paramLabel = "N",
+            description = "Elements that a client adds at once. Default: ${DEFAULT-VALUE}")
+    private int pipeline = 1;
+
+    @Option(
+            names = "--porcupine",
+            arity = "0",
+            description = "Also check histories for linearizability. Async ones only with --mode async. Needs Go.")
+    private boolean porcupine;
+
+    @Option(
+            names = "--linearizable-reads",
+            description = "Turn on linearizable-reads, except in Async sets. Porcupine then checks reads too.")
+    private boolean linearizableReads;
+
+    @Option(
             names = "--shrink",
             paramLabel = "MINUTES",
             description = "Time to look for the smallest schedule that still fails. Default: ${DEFAULT-VALUE}")
@@ -91,6 +117,10 @@ public final class Torture implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        if (pipeline < 1 || pipeline > MAX_PIPELINE) {
+            print("--pipeline: expected 1 to " + MAX_PIPELINE + ", got " + pipeline);
+            return CommandLine.ExitCode.USAGE;
+        }
         if (tormented == SystemKind.LOCAL && !sandbox.lacks().isEmpty()) {
             print("left out on this machine: " + sandbox.lacks()
                     + " (root, and the Debian packages nftables, iproute2 and e2fsprogs, are needed)");
@@ -104,7 +134,15 @@ public final class Torture implements Callable<Integer> {
         for (Thread thread : threads) {
             thread.join();
         }
+        if (porcupine) {
+            print(summary.describePorcupine());
+        }
+        print(summary.describeGuaranteed((System.nanoTime() - began) / 1e9));
         print(summary.describe());
+        if (writes != null && !hasEnoughWrites()) {
+            print("the run ended before " + writes + " writes that may not be lost: raise --minutes or --pipeline");
+            return FAILED;
+        }
         return foundWhatItMust() ? 0 : FAILED;
     }
 
@@ -122,7 +160,7 @@ public final class Torture implements Callable<Integer> {
 
     private void work(int lane) {
         try {
-            for (long number = summary.next(); number < max() && isTimeLeft(minutes, began); number = summary.next()) {
+            for (long number = summary.next(); mayBegin(number); number = summary.next()) {
                 long seed = firstSeed + number;
                 Schedule schedule = events == null ? ScheduleDraw.of(seed, tormented.faults()) : Schedule.of(events);
                 TrialReport report = run(lane, modeOf(seed), schedule, seed);
@@ -134,11 +172,19 @@ public final class Torture implements Callable<Integer> {
             }
         } catch (InterruptedException wanted) {
             Thread.currentThread().interrupt();
-        } catch (RuntimeException own) {
+        } catch (RuntimeException | OutOfMemoryError own) {
             summary.breakDown();
             print("the harness itself failed: " + own);
             own.printStackTrace();
         }
+    }
+
+    private boolean mayBegin(long number) {
+        return number < max() && isTimeLeft(minutes, began) && !hasEnoughWrites();
+    }
+
+    private boolean hasEnoughWrites() {
+        return writes != null && summary.guaranteed() >= writes;
     }
 
     private long max() {
@@ -153,6 +199,12 @@ public final class Torture implements Callable<Integer> {
         return Optional.ofNullable(mode).orElse(seed % 4 == 0 ? Mode.ASYNC : Mode.QUORUM);
     }
 
+    private TrialOptions optionsFor(Mode ofTrial) {
+        boolean hasQuorum = ofTrial != Mode.ASYNC;
+        return new TrialOptions(
+                pauseMicros, pipeline, linearizableReads && hasQuorum, porcupine && (hasQuorum || mode == Mode.ASYNC));
+    }
+
     private TrialReport run(int lane, Mode ofTrial, Schedule schedule, long seed) throws InterruptedException {
         String name = "seed-" + seed + "-" + trials.incrementAndGet();
         Path directory = sandbox.work().resolve(name);
@@ -160,8 +212,10 @@ public final class Torture implements Callable<Integer> {
                 .resolve(name);
         try {
             TrialReport report;
-            try (SystemUnderTest system = tormented.create(sandbox, lane, directory, ofTrial)) {
-                report = new Trial(system, ofTrial, schedule, seed, pauseMicros).run(logs.toString());
+            TrialOptions options = optionsFor(ofTrial);
+            try (SystemUnderTest system =
+                    tormented.create(sandbox, lane, directory, ofTrial, options.linearizableReads())) {
+                report = new Trial(system, ofTrial, schedule, seed, options).run(directory, logs.toString());
             }
             if (!report.hasPassed() || events != null) {
                 keepLogs(directory, logs);
@@ -177,7 +231,7 @@ public final class Torture implements Callable<Integer> {
         Files.createDirectories(logs);
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (file.toString().matches(".*\\.(log|json|yaml)")) {
+                if (file.toString().matches(".*\\.(log|json|yaml|tsv|html)")) {
                     Files.copy(file, logs.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
                 }
             }
@@ -207,10 +261,11 @@ public final class Torture implements Callable<Integer> {
         print(String.format(
                 Locale.ROOT,
                 "     seed %d: the smallest schedule found that fails; once more:%n"
-                        + "     make torture ARGS='--seed %d --mode %s --events \"%s\"'",
+                        + "     make torture ARGS='--seed %d --mode %s%s --events \"%s\"'",
                 failed.seed(),
                 failed.seed(),
                 failed.mode().name().toLowerCase(Locale.ROOT),
+                optionsFor(failed.mode()).arguments(),
                 smallest));
     }
 

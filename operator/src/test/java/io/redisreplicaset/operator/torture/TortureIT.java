@@ -15,11 +15,30 @@ import org.junit.jupiter.api.Test;
 final class TortureIT {
     @Test
     void sets_under_faults_keep_what_they_acknowledged() throws IOException, InterruptedException {
-        Run run = torture("--seed", "1001", "--schedules", "4", "--lanes", "2", "--shrink", "0");
+        Run run = torture("--seed", "1001", "--schedules", "4", "--lanes", "2", "--shrink", "0", "--porcupine");
 
         assertThat(run.code()).as(run.output()).isZero();
         assertThat(run.output()).contains("4 schedules", " 0 failed");
         assertThat(run.output()).containsPattern("; [1-9][\\d,]* messages and [1-9][\\d,]* keyspace events received");
+    }
+
+    @Test
+    void reads_stay_linearizable_through_a_switchover_and_a_partition() throws IOException, InterruptedException {
+        Run run = torture(
+                "--mode=quorum",
+                "--linearizable-reads",
+                "--porcupine",
+                "--pipeline=8",
+                "--writes=1",
+                "--schedules=2",
+                "--lanes=1",
+                "--shrink=0",
+                "--events=500 switch-over replica; 3000+3000 cut-off master");
+
+        assertThat(run.code()).as(run.output()).isZero();
+        assertThat(run.output())
+                .contains("1 schedules")
+                .containsPattern("Porcupine checked [1-9][\\d,]* writes and [1-9][\\d,]* reads");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.torture;
 import io.redisreplicaset.operator.torture.Operation.Outcome;
 import io.redisreplicaset.operator.torture.Violation.Kind;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -21,21 +22,24 @@ final class Trial {
     private final Mode mode;
     private final Schedule schedule;
     private final long seed;
-    private final int pauseMicros;
+    private final TrialOptions options;
     private final Masterships masterships = new Masterships();
     private final List<Violation> found = new ArrayList<>();
     private boolean wasDataLossApproved;
+    private long porcupineWrites;
+    private long porcupineReads;
 
-    /// @param pauseMicros the pause of each client after each operation
-    Trial(SystemUnderTest system, Mode mode, Schedule schedule, long seed, int pauseMicros) {
+    Trial(SystemUnderTest system, Mode mode, Schedule schedule, long seed, TrialOptions options) {
         this.system = system;
         this.mode = mode;
         this.schedule = schedule;
         this.seed = seed;
-        this.pauseMicros = pauseMicros;
+        this.options = options;
     }
 
-    TrialReport run(String logs) throws IOException, InterruptedException {
+    /// @param directory for the files of the checks
+    /// @param logs where the caller keeps the files of a failed trial
+    TrialReport run(Path directory, String logs) throws IOException, InterruptedException {
         system.start();
         SchedulePlayer player = new SchedulePlayer(system, mode);
         if (!await(START_MILLIS, system::isHealthy)) {
@@ -43,16 +47,33 @@ final class Trial {
             return report(List.of(), List.of(), List.of(), player, logs);
         }
         try (Subscribers subscribers = Subscribers.start(system);
-                Workload workload = Workload.start(system, masterships, seed, pauseMicros, POLL_MILLIS)) {
+                Workload workload = Workload.start(
+                        system, masterships, seed, options.pauseMicros(), options.pipeline(), POLL_MILLIS)) {
             player.play(schedule);
             boolean isWhole = awaitRecovery(player);
             TimeUnit.MILLISECONDS.sleep(AFTERMATH_MILLIS);
             List<Operation> history = workload.finish();
             List<Notice> notices = subscribers.finish();
             Checker checker = new Checker(history, notices, masterships, mode == Mode.ASYNC || wasDataLossApproved);
-            List<Violation> judged = isWhole ? new DataCheck(system, history).run(checker) : List.of();
+            List<Violation> judged = isWhole ? check(history, checker, directory) : List.of();
             return report(history, notices, judged, player, logs);
         }
+    }
+
+    private List<Violation> check(List<Operation> history, Checker checker, Path directory)
+            throws IOException, InterruptedException {
+        DataCheck data = new DataCheck(system, history);
+        Content master = data.readMaster();
+        List<Violation> violations = new ArrayList<>(data.run(checker, master));
+        if (options.porcupine() && !wasDataLossApproved) {
+            PorcupineHistory checked = new PorcupineHistory(history, master, options.linearizableReads());
+            violations.addAll(new Porcupine(directory).check(checked.lines()));
+            porcupineWrites =
+                    checked.operations().filter(Operation::isAcknowledgedWrite).count();
+            porcupineReads =
+                    checked.operations().filter(op -> op.verb().isRead()).count();
+        }
+        return violations;
     }
 
     /// Waits for the set to recover. Approves data loss only if more nodes were killed than the set tolerates.
@@ -119,6 +140,8 @@ final class Trial {
                 (int) unknown,
                 notices.size() - events,
                 events,
+                porcupineWrites,
+                porcupineReads,
                 Workload.longestGapMillis(acknowledged),
                 bound(bound, acknowledged),
                 new Explanation(history, masterships, player.strikes()).of(grave),

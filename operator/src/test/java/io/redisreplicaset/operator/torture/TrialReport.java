@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 /// @param lost the number of acknowledged writes that were lost, whether or not the mode permits it
 /// @param unknown the number of operations with an unknown outcome
 /// @param messages the total that all subscribers received; likewise `keyspaceEvents`
+/// @param porcupineWrites the acknowledged writes that Porcupine checked; likewise `porcupineReads`
 /// @param gapMillis the longest time without an acknowledged write
 /// @param bound describes the permitted loss; empty if none is permitted
 /// @param violations descriptions, the most severe first; empty if the trial passed
@@ -24,6 +25,8 @@ record TrialReport(
         int unknown,
         int messages,
         int keyspaceEvents,
+        long porcupineWrites,
+        long porcupineReads,
         long gapMillis,
         String bound,
         List<String> violations,
@@ -31,6 +34,10 @@ record TrialReport(
 
     boolean hasPassed() {
         return violations.isEmpty();
+    }
+
+    boolean permitsLoss() {
+        return mode == Mode.ASYNC || !bound.isEmpty();
     }
 
     String line() {

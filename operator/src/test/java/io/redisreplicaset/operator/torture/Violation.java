@@ -23,6 +23,10 @@ record Violation(Kind kind, String what, Optional<Operation> operation) {
         UNDONE,
         /// A script's first write took effect, but its last did not.
         TORN,
+        /// Porcupine found no sequential order that explains an object's history.
+        NOT_LINEARIZABLE,
+        /// Porcupine could not finish its search.
+        UNDECIDED,
         /// A connected replica holds different data than its master.
         DIVERGED,
         /// The set did not become healthy after the faults ended.

@@ -7,12 +7,15 @@ import io.redisreplicaset.operator.node.RespReply;
 import io.redisreplicaset.operator.torture.Operation.Outcome;
 import io.redisreplicaset.operator.torture.Operation.Verb;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// Generates and runs one client's operations. To cover another data type, add it to [ElementContainer], [Counter] or
@@ -60,15 +63,16 @@ final class Work {
         nextElement = (client + 1) * ELEMENTS_A_CLIENT;
     }
 
-    Operation next(NodeConnection connection, ConnectionInfo contact) {
+    /// Runs the next operation, or `pipeline` of them if it is an addition.
+    List<Operation> next(NodeConnection connection, ConnectionInfo contact, int pipeline) {
         Verb verb = oneOf(MIX);
         return switch (verb) {
-            case ADD -> add(connection, contact);
-            case REMOVE -> added.isEmpty() ? add(connection, contact) : remove(connection, contact);
-            case APPEND, READ_LENGTH -> grow(verb, connection, contact);
-            case PUSH, POP -> queue(verb, connection, contact);
-            case SWAP -> swap(connection, contact);
-            case COUNT, READ_COUNT -> count(verb, connection, contact);
+            case ADD -> add(connection, contact, pipeline);
+            case REMOVE -> added.isEmpty() ? add(connection, contact, 1) : List.of(remove(connection, contact));
+            case APPEND, READ_LENGTH -> List.of(grow(verb, connection, contact));
+            case PUSH, POP -> List.of(queue(verb, connection, contact));
+            case SWAP -> List.of(swap(connection, contact));
+            case COUNT, READ_COUNT -> List.of(count(verb, connection, contact));
         };
     }
 
@@ -76,17 +80,29 @@ final class Work {
         return all.get(random.nextInt(all.size()));
     }
 
-    private Operation add(NodeConnection connection, ConnectionInfo contact) {
+    private List<Operation> add(NodeConnection connection, ConnectionInfo contact, int count) {
         ElementContainer home = oneOf(List.of(ElementContainer.values()));
-        long element = nextElement++;
-        Operation done = timed(Verb.ADD, home.key, element, contact, () -> {
-            RespReply reply = connection.call(REPLY_TIMEOUT, home.adding(element));
-            return reply instanceof RespReply.IntegerReply(long count) && count == 0 ? Answer.REFUSED : classify(reply);
-        });
-        if (done.outcome() == Outcome.OK && added.size() < REMEMBERED) {
-            added.add(new Added(home, element));
+        long first = nextElement;
+        nextElement += count;
+        long began = System.nanoTime();
+        List<RespReply> replies = pipeline(
+                connection,
+                LongStream.range(first, nextElement).mapToObj(home::adding).toList());
+        long ended = System.nanoTime();
+        List<Operation> done = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            Answer answer = i < replies.size() ? classifyAddition(replies.get(i)) : Answer.NONE;
+            done.add(new Operation(
+                    Verb.ADD, home.key, first + i, answer.number(), answer.outcome(), began, ended, contact));
+        }
+        if (done.getFirst().outcome() == Outcome.OK && added.size() < REMEMBERED) {
+            added.add(new Added(home, first));
         }
         return done;
+    }
+
+    private static Answer classifyAddition(RespReply reply) {
+        return reply instanceof RespReply.IntegerReply(long count) && count == 0 ? Answer.REFUSED : classify(reply);
     }
 
     private Operation remove(NodeConnection connection, ConnectionInfo contact) {
@@ -172,6 +188,20 @@ final class Work {
 
     private static Answer execute(NodeConnection connection, List<String> words) throws IOException {
         return classify(connection.call(REPLY_TIMEOUT, words));
+    }
+
+    /// Sends all commands, and returns the replies that arrive before a timeout or a disconnect.
+    private static List<RespReply> pipeline(NodeConnection connection, List<List<String>> commands) {
+        List<RespReply> replies = new ArrayList<>();
+        try {
+            connection.sendAll(commands);
+            while (replies.size() < commands.size()) {
+                replies.add(connection.poll(REPLY_TIMEOUT, REPLY_TIMEOUT).orElseThrow(SocketTimeoutException::new));
+            }
+        } catch (IOException lost) {
+            // The remaining commands have an unknown outcome.
+        }
+        return replies;
     }
 
     /// Classifies a reply. Any error means "not executed", except NOQUORUM, which means an unknown outcome.

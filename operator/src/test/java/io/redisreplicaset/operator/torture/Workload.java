@@ -27,14 +27,16 @@ final class Workload implements AutoCloseable {
     private Workload() {}
 
     /// @param pauseMicros the pause of each client after each operation
+    /// @param pipeline the number of elements that a client adds at once
     /// @param pollMillis the interval at which the master is added to `masterships`
-    static Workload start(SetAccess set, Masterships masterships, long seed, int pauseMicros, int pollMillis) {
+    static Workload start(
+            SetAccess set, Masterships masterships, long seed, int pauseMicros, int pipeline, int pollMillis) {
         Workload workload = new Workload();
         Thread.ofVirtual().name("masterships").start(() -> workload.recordMasters(set, masterships, pollMillis));
         SplittableRandom random = new SplittableRandom(seed);
         for (Routing way : CLIENTS) {
             workload.clients.add(
-                    new Client(workload.clients.size(), way, set, masterships, random.split(), pauseMicros));
+                    new Client(workload.clients.size(), way, set, masterships, random.split(), pauseMicros, pipeline));
         }
         workload.clients.forEach(Client::start);
         return workload;

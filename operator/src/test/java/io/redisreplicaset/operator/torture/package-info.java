@@ -14,19 +14,20 @@
 /// | file | duty |
 /// |---|---|
 /// | `Torture`, `Summary` | the command: runs schedules on several sets in parallel |
-/// | `Trial`, `TrialReport` | one schedule on one new set, from startup to the data check |
+/// | `Trial`, `TrialOptions`, `TrialReport` | one schedule on one new set, from startup to the data check |
 /// | `Event`, `Fault`, `Target`, `Schedule`, `ScheduleDraw` | the faults and their times, generated from a seed |
-/// | `SchedulePlayer`, `Strike` | runs a schedule, and records the injected faults |
+/// | `SchedulePlayer`, `InjectedFault` | runs a schedule, and records the injected faults |
 /// | `SetAccess`, `Workload`, `DataCheck` | shared by both kinds of run: reach a set, load it, read its data back |
-/// | `Client`, `Work`, `Contact` | client connections and their commands |
+/// | `Client`, `Work`, `ConnectionInfo` | client connections and their commands |
 /// | `BusyClients` | the faults that a client causes: long and endless scripts, a paused replica |
 /// | `Subscribers`, `Notice` | subscribers on the master and the replicas; a message or keyspace event |
-/// | `Home`, `Counter`, `GrowingList` | the workload's commands for each data type; add new types here |
+/// | `ElementContainer`, `Counter`, `GrowingList` | the commands for each data type; add new types here |
 /// | `Operation`, `Masterships`, `Content` | the client history, the masters over time, the final data |
 /// | `Checker`, `Sequence`, and one `…Check` per kind of object | pure: the invariants |
+/// | `PorcupineHistory`, `Porcupine` | the input of the independent linearizability checker, and its process |
 /// | `Violation`, `Explanation`, `LossBound`, `Shrinker` | pure: violations, permitted losses, minimal schedules |
-/// | `SystemUnderTest`, `Tormented` | the systems that can be tested |
-/// | `SetManifest`, `Picture`, `Recoveries`, `Info` | the desired and the observed state of a set |
+/// | `SystemUnderTest`, `SystemKind` | the systems that can be tested |
+/// | `SetManifest`, `StatusView`, `Recoveries`, `Info` | the desired and the observed state of a set |
 /// | `LocalSystem`, `LocalCoordinator`, `NodePids` | a set in the local runtime |
 /// | `ClusterSystem` | a set on the development cluster |
 /// | `Links`, `NodeDisk`, `Sandbox`, `Shell` | partitions and disk faults, in the run's own Linux namespaces |
