@@ -219,6 +219,13 @@ power-cuts: toolchain ## Kill all nodes of a set at once under writers, 50 times
 	@$(MVN) -q verify -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Dit.test=LocalPowerCutIT -Dfailsafe.failIfNoSpecifiedTests=false -Dpowercut.rounds=50
 
+.PHONY: recovery-matrix
+recovery-matrix: image ## Check each cell of the recovery table in docs/durability.md on the local cluster, as root (CELLS='async/kill/*').
+	@rm -f */target/failsafe-reports/failsafe-summary.xml # Failsafe would count the failures of earlier runs
+	@set -o pipefail; eval "$$(config/cluster/env 2>/dev/null)"; $(MVN) -q test-compile failsafe:integration-test failsafe:verify \
+	  -Dit.test=RecoveryMatrixE2E -Dfailsafe.failIfNoSpecifiedTests=false '-Drrs.recovery.cells=$(or $(CELLS),*)' | \
+	  { ran=false; while IFS= read -r line; do echo "$$line"; [[ $$line != *'cell  '* ]] || ran=true; done; $$ran; } # a skip is a failure
+
 ##@ Source code
 
 .PHONY: lint

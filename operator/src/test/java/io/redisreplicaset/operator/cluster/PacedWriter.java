@@ -43,6 +43,7 @@ final class PacedWriter implements AutoCloseable {
     private final List<String> acknowledged = new ArrayList<>();
     private final AtomicBoolean isOpen = new AtomicBoolean(true);
     private final Thread thread;
+    private volatile Duration pace = PACE;
     private long lastAckNanos = System.nanoTime();
     private long longestGapNanos;
     private long longestGapEndNanos;
@@ -71,7 +72,7 @@ final class PacedWriter implements AutoCloseable {
                     connection = connection == null ? connect() : connection;
                     connection.set(key, String.valueOf(i));
                     acknowledge(key);
-                    Thread.sleep(PACE);
+                    Thread.sleep(pace);
                 } catch (JedisException failed) {
                     // The outcome of the write is unknown, so this key is not written again.
                     if (connection != null) {
@@ -143,6 +144,12 @@ final class PacedWriter implements AutoCloseable {
     /// The time from a [System#nanoTime] to the end of the longest gap; zero if that gap ended earlier.
     synchronized Duration resumedAfter(long nanos) {
         return Duration.ofNanos(Math.max(0, longestGapEndNanos - nanos));
+    }
+
+    /// Sets the pause after each acknowledged write.
+    PacedWriter pacedAt(Duration pause) {
+        pace = pause;
+        return this;
     }
 
     /// Waits until writes succeed, and discards the gaps measured so far.

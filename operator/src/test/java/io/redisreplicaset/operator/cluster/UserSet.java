@@ -45,6 +45,9 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 public final class UserSet {
     static final Duration TIMEOUT = Duration.ofMinutes(2);
 
+    /// For waits while pods start: faster polling would take their CPU time.
+    static final Duration SLOW_POLL = Duration.ofMillis(500);
+
     private static final int MAX_SWITCHOVER_TRIES = 3;
     private static final String SWITCHOVER = "redisreplicaset.io/switchover-to";
     private static final int REDIS = 6379;
@@ -158,10 +161,13 @@ public final class UserSet {
 
     /// Waits until every member is a ready and intact voter, so that the set tolerates its next fault.
     UserSet awaitIntactVoters(int nodes) {
-        await(name + " has " + nodes + " intact voters").atMost(TIMEOUT).untilAsserted(() -> {
-            assertReadyVoters(nodes);
-            assertThat(status().nodes()).allMatch(DataNodeStatus::intact, "is intact");
-        });
+        await(name + " has " + nodes + " intact voters")
+                .pollInterval(SLOW_POLL)
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> {
+                    assertReadyVoters(nodes);
+                    assertThat(status().nodes()).allMatch(DataNodeStatus::intact, "is intact");
+                });
         return this;
     }
 

@@ -8,6 +8,9 @@
 /// | [GivenCluster] | `RRS_KUBECONFIG` names one | it has or pulls `RRS_OPERATOR_IMAGE` and `RRS_NODE_IMAGE` |
 /// | [K3sCluster] | Docker is running and has the k3s image | the tars that `make image` writes |
 /// | [DevelopmentCluster] | `config/cluster/up` can start one | the same tars |
+///
+/// [RecoveryMatrixE2E] checks each [RecoveryCell] of the manual's [RecoveryTable]: a [RecoveryColumn] owns a set, and a
+/// [RecoveryTrial] injects one fault and returns the [RecoveryOutcome].
 @NullMarked
 package io.redisreplicaset.operator.cluster;
 
