@@ -172,11 +172,17 @@ groups:
           summary: No operator pod is the leader, so no set can fail over.
           runbook_url: RUNBOOK.md#rrsnooperator
       - alert: RrsDataLost
-        expr: sum(increase(rrs_operator_events_total{reason="DataLost"}[15m])) > 0
+        expr: sum(increase(rrs_operator_events_total{reason="ReplicatedDataLost"}[15m])) > 0
         labels: {severity: critical}
         annotations:
           summary: A set has lost data. See the DataLost Events.
           runbook_url: RUNBOOK.md#rrsdatalost
+      - alert: RrsWritesMayBeLost
+        expr: sum(increase(rrs_operator_events_total{reason="DataLost"}[15m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: A failover may have lost acknowledged writes. See the DataLost Events.
+          runbook_url: RUNBOOK.md#rrswritesmaybelost
       - alert: RrsDiskTrouble
         expr: sum by (reason) (increase(rrs_operator_events_total{reason=~"DiskFailing|DiskFilling"}[30m])) > 0
         labels: {severity: warning}

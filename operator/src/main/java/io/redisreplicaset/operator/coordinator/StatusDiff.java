@@ -10,10 +10,10 @@ import java.util.Optional;
 
 /// Decides whether a node's status has changed enough to trigger a reconcile. Replication offsets and elapsed times
 /// change constantly, so they trigger none; a reconcile simply reads their latest values.
-final class StatusDiff {
+public final class StatusDiff {
     private StatusDiff() {}
 
-    static boolean differ(Observation<NodeStatus> before, Observation<NodeStatus> after) {
+    public static boolean differ(Observation<NodeStatus> before, Observation<NodeStatus> after) {
         return !stablePart(before).equals(stablePart(after)) || !loading(before).equals(loading(after));
     }
 

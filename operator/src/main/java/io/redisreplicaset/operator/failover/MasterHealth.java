@@ -143,7 +143,9 @@ final class MasterHealth {
         boolean isDead = switch (others) {
             case 0 -> readiness.isPresent() && probeFails;
             case 1 -> votedDown && readiness.isPresent() && probeFails;
-            default -> votedDownForLong || (votedDown && (readiness.isPresent() || probeFails));
+            default ->
+                votedDownForLong
+                        || (votedDown && (readiness.filter(this::isIndependent).isPresent() || probeFails));
         };
         List<String> witnesses = new ArrayList<>();
         if (!downMillis.isEmpty()) {
@@ -160,6 +162,13 @@ final class MasterHealth {
         return witnesses.isEmpty()
                 ? new Verdict.Healthy()
                 : new Verdict.Suspected(why, witnesses.equals(List.of(NOT_READY)));
+    }
+
+    /// A master without a majority fails its readiness probe, which only repeats what its peers report. Counting both
+    /// would start an election before it counts as partitioned, and it would win one after another.
+    private boolean isIndependent(String readinessFault) {
+        return !readinessFault.equals(NOT_READY)
+                || view.servingMaster().filter(NodeStatus::lacksMajority).isEmpty();
     }
 
     private Optional<String> deniesMastership(NodeStatus status) {

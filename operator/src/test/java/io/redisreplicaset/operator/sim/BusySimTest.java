@@ -182,9 +182,8 @@ final class BusySimTest {
         at.pod("n-1").priority(0);
         at.writeWithout("n-0", "n-2");
 
-        at.loseDisk("n-0");
+        at.immediatelyWhen(() -> at.isMasterOf("n-1", 2), () -> {}, () -> at.loseDisk("n-0"));
 
-        at.until(() -> at.isMasterOf("n-1", 2));
         at.until(() -> !master(at).equals("n-1") && at.sim().store().record().epoch() > 2);
         at.awaitConvergence();
         assertThat(at.sim().events()).containsKey(Reason.SWITCHOVER_COMPLETED);
@@ -196,9 +195,8 @@ final class BusySimTest {
         at.pod("n-2").priority(10);
         at.writeWithout("n-0", "n-2");
 
-        at.loseDisk("n-0");
+        at.immediatelyWhen(() -> at.isMasterOf("n-1", 2), () -> {}, () -> at.loseDisk("n-0"));
 
-        at.until(() -> at.isMasterOf("n-1", 2));
         at.until(() -> master(at).equals("n-2"));
     }
 }

@@ -216,10 +216,15 @@ final class Coordinator {
 
     void learn(String node, String host, Observation<NodeStatus> fact, Optional<RejectedCommand> refusal) {
         seenAt(node, host, seen -> {
+            // As in production, a status that repeats the last one causes no step.
+            if (seen.isChangedBy(fact)
+                    || refusal.isPresent()
+                    || known().record.flatMap(SetRecord::attempt).isPresent()) {
+                scheduleStep();
+            }
             seen.learn(fact);
             refusal.ifPresent(seen::learn);
         });
-        scheduleStep();
     }
 
     private void seenAt(String node, String host, Consumer<PodObservations> learning) {
@@ -234,7 +239,10 @@ final class Coordinator {
     }
 
     private void poll(int mine) {
-        runAs(mine, () -> known().seen.keySet().forEach(known().hands::ask));
+        runAs(mine, () -> {
+            known().seen.keySet().forEach(known().hands::ask);
+            scheduleStep();
+        });
         if (isAlive && mine == incarnation) {
             long period = sim.settings().detectionMillis() * VirtualTime.MS / 4;
             sim.time().after(period, () -> poll(mine));

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 ///
 /// @param meanMillis the mean time between two faults of a kind; absent kinds never occur
 /// @param aimed the fault that may strike at each transition
-/// @param hasStandby whether only one coordinator at a time reaches the API server, as with leader election
+/// @param hasStandby whether there are two coordinators, of which one at a time reaches the API server
 /// @param isGentle whether simultaneous node failures stay within the number that the set tolerates
 record FaultMix(
         Map<Kind, Long> meanMillis,
@@ -104,8 +104,7 @@ record FaultMix(
         List<Kind> others =
                 Stream.of(Kind.values()).filter(kind -> !RARE.contains(kind)).toList();
         List<Kind> kinds = List.of(Kind.SPLIT, Kind.TAKEOVER, others.get(random.nextInt(others.size())));
-        return new FaultMix(
-                means, aim(random, kinds, 60), random.nextInt(4) > 0, random.nextBoolean(), network(random));
+        return new FaultMix(means, aim(random, kinds, 50), true, random.nextBoolean(), network(random));
     }
 
     private static Map<Transition, Kind> aim(SplittableRandom random, List<Kind> kinds, int percent) {
@@ -135,7 +134,7 @@ record FaultMix(
             means.remove(Kind.HURT_SEVERAL);
         }
         Map<Transition, Kind> aimed = aim(random, List.copyOf(means.keySet()), 25);
-        return new FaultMix(means, aimed, random.nextInt(3) == 0, random.nextInt(3) > 0, network(random));
+        return new FaultMix(means, aimed, random.nextInt(8) == 0, random.nextInt(3) > 0, network(random));
     }
 
     private static Network.Conditions network(SplittableRandom random) {

@@ -78,14 +78,9 @@ final class MutationSimTest {
     }
 
     private static Optional<Rule> brokenRule(long seed, ProtocolBug wrong) {
-        try {
-            SimRun run = new SimRun(seed, wrong);
-            // A lost write may violate this invariant just before the expected one.
-            run.sim().rules().ignore(Rule.NO_MESSAGE_IS_UNDONE);
-            run.run();
-            return Optional.empty();
-        } catch (SimRun.Failure failure) {
-            return failure.getCause() instanceof Violation violation ? Optional.of(violation.rule()) : Optional.empty();
-        }
+        SimRun run = new SimRun(seed, wrong);
+        // A lost write may violate this invariant just before the expected one.
+        run.sim().rules().ignore(Rule.NO_MESSAGE_IS_UNDONE);
+        return run.brokenRule();
     }
 }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.sim;
 
+import io.redisreplicaset.operator.coordinator.StatusDiff;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Observation;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
@@ -45,6 +46,10 @@ final class PodObservations {
         if (!fact.at().isBefore(status.at())) {
             status = fact;
         }
+    }
+
+    boolean isChangedBy(Observation<NodeStatus> fact) {
+        return StatusDiff.differ(status, fact);
     }
 
     void learn(RejectedCommand newer) {

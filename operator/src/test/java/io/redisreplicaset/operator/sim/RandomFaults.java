@@ -62,8 +62,8 @@ final class RandomFaults implements Faults {
     @Override
     public void reached(Transition transition) {
         FaultMix.Kind kind = mix.aimed().get(transition);
-        if (kind != null && random.nextInt(3) > 0) {
-            sim.time().after(random.nextBoolean() ? 0 : sim.network().latency() * 2, () -> {
+        if (kind != null && random.nextInt(5) > 0) {
+            sim.time().after(random.nextInt(4) > 0 ? 0 : sim.network().latency() * 2, () -> {
                 if (!isOver) {
                     sim.trace().add("-", "AT", transition);
                     happen(kind);
@@ -264,7 +264,7 @@ final class RandomFaults implements Faults {
         List<String> near = new ArrayList<>();
         List<String> far = new ArrayList<>();
         for (NodeProcess process : sim.cluster().processes()) {
-            (process.isMaster() || random.nextInt(6) == 0 ? near : far)
+            (process.isMaster() || random.nextInt(4) == 0 ? near : far)
                     .add(process.pod().host());
         }
         boolean isNear = random.nextBoolean();
@@ -273,7 +273,8 @@ final class RandomFaults implements Faults {
             isNear = !isNear;
         }
         sim.trace().add("-", "SPLIT", near, far);
-        long nanos = 2 * duration();
+        // Long enough for the far side to elect.
+        long nanos = 3 * sim.settings().detectionMillis() * VirtualTime.MS;
         for (String one : near) {
             for (String other : far) {
                 sim.network().cutBothWays(one, other);

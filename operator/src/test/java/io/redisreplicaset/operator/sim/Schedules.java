@@ -105,6 +105,8 @@ final class Schedules {
         at.until(() -> at.isMasterOf(ONE, 2));
         at.until(() -> at.node(TWO).membership().heartbeatAnswer().epoch() == 2);
         at.kill(ONE);
+        // The coordinator notices first, or it would order n-0 to follow n-1 too.
+        at.advance(1_000);
         at.healAll();
     }
 

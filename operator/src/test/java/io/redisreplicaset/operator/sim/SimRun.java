@@ -55,8 +55,9 @@ final class SimRun {
     SimRun(long seed, Mutation mutation, UnaryOperator<SimSettings> kind) {
         this.seed = seed;
         SplittableRandom random = new SplittableRandom(seed);
-        settings = kind.apply(SimSettings.drawn(random.split()));
+        SimSettings drawn = SimSettings.drawn(random.split());
         mix = FaultMix.drawn(random.split());
+        settings = kind.apply(mix.hasStandby() ? drawn.withCoordinators(2) : drawn);
         faultNanos = random.nextLong(10, 30) * VirtualTime.SECOND;
         sim = new Sim(settings, mutation, random.split());
         convergence = new Convergence(sim);
@@ -95,6 +96,16 @@ final class SimRun {
             return end;
         } catch (Violation | IllegalStateException | IllegalArgumentException | UnsupportedOperationException broken) {
             throw new Failure(seed, settings, mix, sim, broken);
+        }
+    }
+
+    /// Runs the seed, and returns the invariant that it violates.
+    Optional<Rule> brokenRule() {
+        try {
+            run();
+            return Optional.empty();
+        } catch (Failure failure) {
+            return failure.getCause() instanceof Violation violation ? Optional.of(violation.rule()) : Optional.empty();
         }
     }
 

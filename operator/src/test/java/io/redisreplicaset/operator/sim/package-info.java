@@ -14,11 +14,12 @@
 /// ```
 ///
 /// - One seed determines a [SimRun]: the set, the faults and every delay. The same seed reproduces the run.
-/// - After the faults stop, the set must recover by itself ([Wholeness]), unless it has lost more than it can tolerate
-///   ([Prospects]).
-/// - For cases that random faults miss, [EveryStepSimTest] injects each [Mishap] into the coordinator after each action
-///   of each [Undertaking].
-/// - [Wrong] lists deliberate bugs that must be detected. For each, a scenario in [Schedules] shows the damage.
+/// - After the faults stop, the set must recover by itself ([Convergence]), unless it has lost more than it can
+///   tolerate ([RecoveryOracle]).
+/// - Some faults are aimed at a [Transition]. [EveryStepSimTest] also injects each [OperatorFault] after each action of
+///   each [CoordinatorOperation].
+/// - [ProtocolBug] lists deliberate bugs that a scenario in [Schedules] exposes. Random seeds must find each
+///   [RecoveryBug].
 ///
 /// The simulated parts are the wire format, the data (numbers instead of keys), and the I/O layers around both state
 /// machines. [NodeProcess] stands in for the engine's `SetMember`, and [DiskSide] for its `MetaWriter`.

@@ -35,7 +35,12 @@ public record ObservedSet(List<ObservedNode> nodes, Optional<MasterEndpoint> end
     }
 
     public Optional<ObservedNode> node(String name) {
-        return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
+        for (ObservedNode node : nodes) {
+            if (node.name().equals(name)) {
+                return Optional.of(node);
+            }
+        }
+        return Optional.empty();
     }
 
     /// Returns the name of the data node at `host:port`, or the address itself if no data node has it.

@@ -117,7 +117,12 @@ public record SetIntent(
     }
 
     public boolean wants(String name) {
-        return names().contains(name);
+        for (int ordinal = 0; ordinal < replicas; ordinal++) {
+            if (name(ordinal).equals(name)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Returns how many of the given number of voting nodes must hold a write to commit it. With asynchronous

@@ -241,6 +241,7 @@ final class RollingUpdate {
         return !node.isReady()
                 && node.failure().isPresent()
                 && status.intact()
+                && !status.awaitsSave()
                 && !node.revision().equals(view.intent().revision());
     }
 

@@ -44,6 +44,15 @@ public final class TopologyPlanner {
     /// Returns a reduced plan for when the master is still serving but may be failing. It deletes no replica, but
     /// may request a switchover. A master without a majority also gets new voters, since nothing else can help it.
     public static Plan carefulPlan(ClusterView view, ObservedNode master) {
+        boolean lacksMajority =
+                view.fresh(master).filter(NodeStatus::lacksMajority).isPresent();
+        Optional<EpochChangeRequest> repair =
+                lacksMajority ? renewal(view).or(() -> VoterPlan.nextChange(view)) : Optional.empty();
+        return new Plan(routing(view, master), neededSwitchover(view, master).or(() -> repair));
+    }
+
+    /// Returns the [#alwaysSafeActions], and those that lead replicas and clients to the master.
+    private static List<Action> routing(ClusterView view, ObservedNode master) {
         List<Action> actions = new ArrayList<>(alwaysSafeActions(view));
         actions.addAll(follows(view, master));
         Upstreams upstreams = new Upstreams(view, master);
@@ -51,19 +60,13 @@ public final class TopologyPlanner {
         actions.addAll(upstreams.reattachChecks());
         actions.addAll(labels(view, master));
         actions.addAll(routeTo(view, master.name()));
-        boolean lacksMajority =
-                view.fresh(master).filter(NodeStatus::lacksMajority).isPresent();
-        return new Plan(
-                actions,
-                neededSwitchover(view, master)
-                        .or(() ->
-                                lacksMajority ? renewal(view).or(() -> VoterPlan.nextChange(view)) : Optional.empty()));
+        return actions;
     }
 
     /// Returns all actions needed to reach the desired state. Call only while the master is serving and no election
     /// is in progress.
     public static Plan plan(ClusterView view, ObservedNode master) {
-        List<Action> actions = new ArrayList<>(carefulPlan(view, master).actions());
+        List<Action> actions = new ArrayList<>(routing(view, master));
         actions.addAll(departures(view));
         // Re-electing the current master requires it to write its vote to disk. If it cannot, try a switchover to
         // another node first.
@@ -246,11 +249,7 @@ public final class TopologyPlanner {
                     .map(target ->
                             new EpochChangeRequest.Switchover(Optional.empty(), master.name() + " is shutting down"));
         }
-        if (view.intent().fences(master.name())
-                && SwitchoverTargets.best(view)
-                        .flatMap(view::fresh)
-                        .filter(NodeStatus::hasHealthyDisk)
-                        .isPresent()) {
+        if (view.intent().fences(master.name()) && hasSuccessorWithHealthyDisk(view)) {
             return Optional.of(
                     new EpochChangeRequest.Switchover(Optional.empty(), master.name() + " is named in fenced-nodes"));
         }
@@ -286,6 +285,13 @@ public final class TopologyPlanner {
                 .map(name -> new EpochChangeRequest.Switchover(Optional.of(name), "asked for by switchover-to"));
     }
 
+    private static boolean hasSuccessorWithHealthyDisk(ClusterView view) {
+        return SwitchoverTargets.best(view)
+                .flatMap(view::fresh)
+                .filter(NodeStatus::hasHealthyDisk)
+                .isPresent();
+    }
+
     private static boolean allAreLastResorts(ClusterView view) {
         return view.wantedNodes().stream()
                 .flatMap(node -> view.fresh(node).stream())
@@ -295,12 +301,8 @@ public final class TopologyPlanner {
     /// Requests a switchover from a master that cannot save and so rejects writes, if a target has a healthy disk. This
     /// cannot loop: a node reports its disk error until a save succeeds, so each becomes master at most once.
     private static Optional<EpochChangeRequest> switchoverFromBadDisk(ClusterView view, ObservedNode master) {
-        boolean isBetterElsewhere = SwitchoverTargets.best(view)
-                .flatMap(view::fresh)
-                .filter(NodeStatus::hasHealthyDisk)
-                .isPresent();
         return view.fresh(master)
-                .filter(status -> !status.hasHealthyDisk() && isBetterElsewhere)
+                .filter(status -> !status.hasHealthyDisk() && hasSuccessorWithHealthyDisk(view))
                 .map(status -> new EpochChangeRequest.Switchover(
                         Optional.empty(),
                         "the disk of " + master.name() + " fails: "
@@ -312,9 +314,12 @@ public final class TopologyPlanner {
     /// the rolling update would reverse that.
     private static Optional<EpochChangeRequest> switchoverFromLeavingHost(ClusterView view, ObservedNode master) {
         KubernetesNodes hosts = view.observed().hosts();
+        if (!hosts.isLeaving(master.name())) {
+            return Optional.empty();
+        }
         String revision = view.intent().revision();
         return SwitchoverTargets.best(view)
-                .filter(target -> hosts.isLeaving(master.name()) && !hosts.isLeaving(target.name()))
+                .filter(target -> !hosts.isLeaving(target.name()))
                 .filter(target ->
                         view.fresh(target).filter(NodeStatus::hasHealthyDisk).isPresent())
                 .flatMap(view.observed()::disk)

@@ -130,6 +130,9 @@ final class Upstreams {
     /// Returns the polls and timers that detect when a replica may move back to its recovered parent in the
     /// replication tree.
     List<Action> reattachChecks() {
+        if (view.intent().topology() == TopologyType.STAR) {
+            return List.of();
+        }
         TreeLayout layout = layout();
         return view.observed().nodes().stream()
                 .flatMap(node ->
