@@ -47,6 +47,11 @@ public final class FullDisk implements AutoCloseable {
         }
     }
 
+    /// Frees the space that [#fill] used.
+    void free() throws IOException {
+        Files.delete(directory.resolve("ballast"));
+    }
+
     @Override
     public void close() throws IOException {
         // A lazy unmount succeeds even if an exiting process still has a file open.

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.UnixSignal;
+import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -62,6 +63,15 @@ final class LocalFullDiskIT {
 
                 set.awaitThat("another master", () -> !set.master().equals("cache-0"));
                 write(set, "other");
+
+                String unsaved = "cache-0: its full sync is not on disk yet (No space left on device)";
+                set.awaitThat(
+                        unsaved,
+                        () -> set.status().phase() == Phase.DEGRADED
+                                && String.valueOf(set.status().phaseReason()).contains(unsaved));
+                write(set, "meanwhile");
+
+                disk.free();
                 set.awaitHealthy(3);
             } finally {
                 set.stop();
