@@ -2945,7 +2945,7 @@ spec:
                       maxLength: 40
                       type: string
                     ready:
-                      description: "Whether its pod is ready: it knows its role, is not busy and, as a replica, is synced."
+                      description: "Whether its pod is ready: it knows its role, is not busy and, as a replica, is a synced, intact voter."
                       type: boolean
                     revision:
                       description: Spec revision that its pod was created from.

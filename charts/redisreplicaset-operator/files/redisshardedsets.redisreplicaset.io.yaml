@@ -3035,6 +3035,10 @@ spec:
                     maxLength: 256
                     minLength: 1
                     type: string
+                  replicatedLossEpoch:
+                    description: "The last epoch that may have begun without writes that a majority had, or 0. Set only if this loss is limited to writes that an Async master had not replicated."
+                    format: int64
+                    type: integer
                 required:
                 - at
                 - epoch

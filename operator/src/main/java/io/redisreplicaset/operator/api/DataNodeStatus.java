@@ -28,7 +28,7 @@ public record DataNodeStatus(
         String upstream,
 
         @JsonPropertyDescription(
-                "Whether its pod is ready: it knows its role, is not busy and, as a replica, is synced.")
+                "Whether its pod is ready: it knows its role, is not busy and, as a replica, is a synced, intact voter.")
         boolean ready,
 
         @JsonPropertyDescription("State of its replication link.")

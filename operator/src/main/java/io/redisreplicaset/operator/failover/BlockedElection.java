@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.failover;
 
+import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.model.Action;
@@ -9,6 +10,7 @@ import io.redisreplicaset.operator.topology.model.Reachability;
 import io.redisreplicaset.operator.topology.model.Voter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Reports an election that cannot be held: the cause, the missing voters, and the command that continues without them.
 final class BlockedElection {
@@ -23,7 +25,8 @@ final class BlockedElection {
                 .map(Voter::name)
                 .distinct()
                 .toList();
-        boolean needsDecision = isRisk || missing.stream().anyMatch(name -> isOverdue(view, memory, name));
+        boolean needsDecision =
+                isRisk || (missing.stream().anyMatch(name -> isOverdue(view, memory, name)) && !endsByItself(view));
         String advice = why + (missing.isEmpty() ? "" : ". Wait for or restore " + String.join(", ", missing))
                 + ". To accept data loss and continue with the reachable nodes, " + approval(view);
         List<Action> all = new ArrayList<>();
@@ -39,6 +42,12 @@ final class BlockedElection {
     private static boolean isOverdue(ClusterView view, CoordinatorState memory, String voter) {
         return memory.outage().hasLasted(Deadlines.MISSING_VOTER, view.now())
                 && !new Reachability(view).isLoading(voter);
+    }
+
+    /// Whether there are enough votes, so that only the limited wait for a [StoppedMaster] is left.
+    private static boolean endsByItself(ClusterView view) {
+        return new Election(view, FailoverKind.FAILOVER, Optional.empty(), Optional.empty(), true).forecast()
+                instanceof ElectionResult.Won;
     }
 
     private static String approval(ClusterView view) {

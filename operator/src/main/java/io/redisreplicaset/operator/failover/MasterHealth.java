@@ -3,11 +3,13 @@ package io.redisreplicaset.operator.failover;
 import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.LastFailover;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.PeerReport;
+import io.redisreplicaset.operator.topology.model.Reachability;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
@@ -35,6 +37,9 @@ import java.util.Set;
 ///   since no replica can replicate from such a master.
 /// - Two: all three signals.
 /// - One: readiness and probe.
+///
+/// If too many peers are down themselves, readiness and probe suffice after [Deadlines#MISSING_WITNESSES], provided
+/// that no data node hears the master. The set is then blocked, and the user can approve an election.
 ///
 /// So readiness never removes a master that its replicas still reach. The doubled timeout restarts when a master is
 /// re-elected, which prevents back-to-back elections.
@@ -81,7 +86,19 @@ final class MasterHealth {
     }
 
     static Verdict judge(ClusterView view, CoordinatorState memory) {
-        return judge(view, memory.mastershipAge(view.now()), memory.recentlyBusy());
+        Verdict verdict = judge(view, memory.mastershipAge(view.now()), memory.recentlyBusy());
+        return verdict instanceof Verdict.Suspected suspected
+                        && memory.outage().hasLasted(Deadlines.MISSING_WITNESSES, view.now())
+                        && showsNoSignOfLife(view)
+                ? new Verdict.Dead(suspected.why(), LastFailover.UNKNOWN)
+                : verdict;
+    }
+
+    private static boolean showsNoSignOfLife(ClusterView view) {
+        return view.observed()
+                .node(view.record().master().orElseThrow().node().name())
+                .map(node -> (!node.isReady() || node.deleting()) && new Reachability(view).isUnreachable(node))
+                .orElse(true);
     }
 
     /// Decides whether the master is healthy, suspected to be down, or gone.

@@ -19,14 +19,17 @@ import java.util.Optional;
 /// @param promoting the last election that chose a winner; that node may become master even after the election is
 ///     aborted
 /// @param masterlessSince since when no master has served; empty while one does
+/// @param halfAnswerSince since when, in that outage, at least half of the data nodes have answered
 /// @param noSuccessorEpoch the epoch of the last master that began to shut down without a successor; 0 for none
 public record OutageMemory(
         Optional<MasterSign> masterSign,
         long hibernatedEpoch,
         Optional<Attempt> promoting,
         Optional<Instant> masterlessSince,
+        Optional<Instant> halfAnswerSince,
         long noSuccessorEpoch) {
-    static final OutageMemory NONE = new OutageMemory(Optional.empty(), 0, Optional.empty(), Optional.empty(), 0);
+    static final OutageMemory NONE =
+            new OutageMemory(Optional.empty(), 0, Optional.empty(), Optional.empty(), Optional.empty(), 0);
 
     static OutageMemory hibernated(SetRecord record) {
         return new OutageMemory(
@@ -34,27 +37,53 @@ public record OutageMemory(
                 record.master().map(MasterRecord::epoch).orElse(0L),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 0);
     }
 
     OutageMemory with(Optional<MasterSign> sign) {
-        return new OutageMemory(sign, hibernatedEpoch, promoting, masterlessSince, noSuccessorEpoch);
+        return new OutageMemory(sign, hibernatedEpoch, promoting, masterlessSince, halfAnswerSince, noSuccessorEpoch);
     }
 
     OutageMemory observing(SetRecord record) {
         Optional<Attempt> open = record.attempt().filter(attempt -> attempt.stage() == FailoverStage.PROMOTING);
         return new OutageMemory(
-                masterSign, hibernatedEpoch, open.or(() -> promoting), masterlessSince, noSuccessorEpoch);
+                masterSign,
+                hibernatedEpoch,
+                open.or(() -> promoting),
+                masterlessSince,
+                halfAnswerSince,
+                noSuccessorEpoch);
     }
 
     OutageMemory observingMaster(ClusterView view) {
         Optional<NodeStatus> master = view.servingMaster();
+        if (master.isPresent()) {
+            boolean isStranded = master.get().shuttingDown()
+                    && (stoppedWithoutSuccessor(view.record()) || StoppedMaster.lacksSuccessor(view));
+            return new OutageMemory(
+                    masterSign,
+                    hibernatedEpoch,
+                    promoting,
+                    Optional.empty(),
+                    Optional.empty(),
+                    isStranded ? master.get().epoch() : 0);
+        }
+        long answering = view.observed().nodes().stream()
+                .filter(node -> view.fresh(node).isPresent())
+                .count();
         return new OutageMemory(
                 masterSign,
                 hibernatedEpoch,
                 promoting,
-                master.isPresent() ? Optional.empty() : Optional.of(masterlessSince.orElse(view.now())),
-                StoppedMaster.lacksSuccessor(view) ? master.orElseThrow().epoch() : noSuccessorEpoch);
+                Optional.of(masterlessSince.orElse(view.now())),
+                Optional.of(halfAnswerSince.orElse(view.now()))
+                        .filter(_ -> 2 * answering
+                                >= Math.min(
+                                        view.intent().replicas(),
+                                        view.record().config().size()))
+                        .filter(_ -> answering > 0),
+                noSuccessorEpoch);
     }
 
     boolean hasLasted(Duration duration, Instant now) {

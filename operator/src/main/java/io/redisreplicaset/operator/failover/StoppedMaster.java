@@ -2,7 +2,6 @@ package io.redisreplicaset.operator.failover;
 
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
-import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Reachability;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.plan.SwitchoverTargets;
@@ -32,11 +31,9 @@ final class StoppedMaster {
                 : result;
     }
 
-    /// Whether the serving master is shutting down, and no replica can take over.
+    /// Whether no replica can take over from the serving master.
     static boolean lacksSuccessor(ClusterView view) {
-        return view.record().attempt().isEmpty()
-                && view.servingMaster().filter(NodeStatus::shuttingDown).isPresent()
-                && SwitchoverTargets.all(view).isEmpty();
+        return view.record().attempt().isEmpty() && SwitchoverTargets.all(view).isEmpty();
     }
 
     private static boolean anyVoterStayedInService(ClusterView view) {
@@ -48,7 +45,12 @@ final class StoppedMaster {
 
     /// A voter that is known only by its disk may return as any data node that has not answered.
     private static boolean mayReturn(Voter writer, ClusterView view, CoordinatorState memory) {
-        boolean isInTime = !memory.outage().hasLasted(Deadlines.STOPPED_MASTER, view.now());
+        // The wait begins when the others are back, however long all were stopped.
+        boolean isInTime = memory.outage()
+                .halfAnswerSince()
+                .orElse(view.now())
+                .plus(Deadlines.STOPPED_MASTER)
+                .isAfter(view.now());
         return view.intent().names().stream()
                 .filter(name -> writer.isNamed()
                         ? name.equals(writer.name())

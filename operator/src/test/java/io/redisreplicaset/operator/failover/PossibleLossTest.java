@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.operator.topology.model.Deadlines;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -104,5 +105,19 @@ final class PossibleLossTest {
         set.allowDataLoss = OptionalLong.of(1);
 
         assertThat(elected(set).events()).contains(Reason.DATA_LOST);
+    }
+
+    @Test
+    void the_wait_begins_when_the_replicas_are_back_and_asks_for_no_decision() {
+        SetFixture set = withLateMaster().with(1, NodeFixture::silent).with(2, NodeFixture::silent);
+        CoordinatorState allStopped = StepUnderTest.of(set).step().memory();
+
+        set.later(Duration.ofHours(1));
+        for (NodeFixture replica : List.of(set.node(1), set.node(2))) {
+            replica.answers = true;
+            replica.askedAt = set.now;
+        }
+
+        assertThat(StepUnderTest.of(set, allStopped).events()).containsExactly(Reason.FAILOVER_BLOCKED);
     }
 }

@@ -14,6 +14,7 @@ import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.NodeFailure;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -147,5 +148,22 @@ final class RecoveryTest {
         set.node(2).crashLooping("bad value").revision = "r2";
 
         assertThat(deleted(set)).isEmpty();
+    }
+
+    @Test
+    void a_set_that_lost_its_master_and_a_replica_for_good_is_blocked_and_obeys_an_approval() {
+        SetFixture set =
+                SetFixture.running(3).with(0, NodeFixture::unschedulable).with(1, NodeFixture::unschedulable);
+        set.node(2).reportsPeer(0, false, 5_000);
+        FailoverStep first = StepUnderTest.of(set).step();
+        assertThat(first.phase()).isEqualTo(Phase.DEGRADED);
+
+        set.later(Deadlines.MISSING_WITNESSES).node(2).askedAt = set.now;
+        assertThat(StepUnderTest.of(set, first.memory()).step().phaseReason())
+                .contains("restore cache-0, cache-1", "allow-data-loss=1");
+
+        set.allowDataLoss = OptionalLong.of(1);
+        assertThat(StepUnderTest.of(set, first.memory()).requireSaved().attempt())
+                .isPresent();
     }
 }

@@ -55,6 +55,7 @@ public final class PodFailureReason {
                         .filter(node -> Boolean.FALSE.equals(node.getStarted()))
                         .flatMap(PodFailureReason::lastRefusal))
                 .or(() -> ofOthers(status))
+                .or(() -> unreadySidecar(status))
                 .map(why -> new NodeFailure(
                         name + " " + why.sentence(), why.isRefusal(), why.isRefusal() || waitsToStart(status)));
     }
@@ -95,13 +96,27 @@ public final class PodFailureReason {
     /// Reports a failing sidecar or init container from `spec.podTemplate`. Such a failure is never blamed on the
     /// Redis configuration.
     private static Optional<NodeFailure> ofOthers(PodStatus status) {
-        return Stream.concat(status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
-                .filter(container -> !NodeContainer.NAME.equals(container.getName()) && !isDone(container))
+        return others(status)
                 .flatMap(container -> notRunning(container)
                         .map(why -> new NodeFailure(
                                 "has a container " + container.getName() + " that " + why.sentence(), false))
                         .stream())
                 .findFirst();
+    }
+
+    /// Reports a running sidecar that alone keeps the pod from being ready.
+    private static Optional<NodeFailure> unreadySidecar(PodStatus status) {
+        boolean isNodeReady = node(status).map(ContainerStatus::getReady).orElse(false);
+        return others(status)
+                .filter(container -> isNodeReady && Boolean.FALSE.equals(container.getReady()))
+                .map(container ->
+                        new NodeFailure("has a container " + container.getName() + " that is not ready", false))
+                .findFirst();
+    }
+
+    private static Stream<ContainerStatus> others(PodStatus status) {
+        return Stream.concat(status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
+                .filter(container -> !NodeContainer.NAME.equals(container.getName()) && !isDone(container));
     }
 
     private static boolean isDone(ContainerStatus container) {

@@ -39,6 +39,9 @@ public final class Deadlines {
     /// How long an `Async` election waits for a master that shut down without a successor, unless it is loading.
     public static final Duration STOPPED_MASTER = Duration.ofMinutes(5);
 
+    /// How long a silent master stays merely suspected while too few voters are left to report it down.
+    public static final Duration MISSING_WITNESSES = Duration.ofSeconds(30);
+
     /// How long a blocked election waits for a missing voter before the status asks for the user's decision.
     public static final Duration MISSING_VOTER = Duration.ofMinutes(1);
 

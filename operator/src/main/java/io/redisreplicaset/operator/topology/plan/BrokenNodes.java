@@ -10,7 +10,7 @@ import java.util.List;
 /// Gives a changed spec to the outdated data nodes that cannot run, all at once and also without a master. A
 /// [RollingUpdate] would wait for the others to serve, so two broken pods would wait for each other.
 ///
-/// This costs no copy of the data: no process runs, and a volume outlives its pod.
+/// No process runs, and a volume outlives its pod. Only the emptyDir of a cache is lost, which its pod could not serve.
 public final class BrokenNodes {
     private BrokenNodes() {}
 

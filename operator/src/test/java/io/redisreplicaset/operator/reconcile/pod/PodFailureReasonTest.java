@@ -189,4 +189,27 @@ final class PodFailureReasonTest {
                 .endStatus()
                 .build();
     }
+
+    @Test
+    void a_sidecar_that_alone_keeps_the_pod_unready_is_named() {
+        Pod pod = waiting("PodInitializing", null);
+        ContainerStatus node = new ContainerStatusBuilder(
+                        pod.getStatus().getContainerStatuses().getFirst())
+                .withNewState()
+                .withNewRunning()
+                .endRunning()
+                .endState()
+                .withReady(true)
+                .build();
+        pod.getStatus()
+                .setContainerStatuses(List.of(
+                        node,
+                        new ContainerStatusBuilder(node)
+                                .withName("exporter")
+                                .withReady(false)
+                                .build()));
+
+        assertThat(PodFailureReason.of(pod))
+                .contains(new NodeFailure("cache-1 has a container exporter that is not ready", false, false));
+    }
 }
