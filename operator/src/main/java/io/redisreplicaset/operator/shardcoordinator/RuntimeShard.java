@@ -118,7 +118,7 @@ public record RuntimeShard(
     /// Comes from the same view as [#master], because the cached resource may be older than that master's election.
     Optional<ShardLoss> lastLoss() {
         return monitor.flatMap(known -> known.view.record().lastDataLoss())
-                .map(loss -> new ShardLoss(loss.epoch(), loss.how()));
+                .map(loss -> new ShardLoss(loss.epoch(), loss.how(), loss.replicatedLossEpoch()));
     }
 
     private long recordedEpoch() {

@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.clusterimport.ImportPlan;
 import io.redisreplicaset.operator.resource.IntentReader;
+import io.redisreplicaset.operator.sharding.ShardLoss;
 import io.redisreplicaset.operator.sharding.ShardingAction;
 import io.redisreplicaset.operator.sharding.ShardingMachine;
 import io.redisreplicaset.operator.sharding.ShardingState;
@@ -209,13 +210,19 @@ public final class ShardedSetCoordinator implements AutoCloseable {
         }
         statusCurrentAt = set.view().now();
         save.ifPresent(saved -> {
-            saved.losses()
-                    .forEach(loss -> runtime.emit(
-                            Action.emit(Reason.DATA_LOST, "The set continues after losing data. " + loss.how())));
+            saved.losses().forEach(this::report);
             saved.events().forEach(this::emit);
             wake.run();
         });
         return true;
+    }
+
+    private void report(ShardLoss loss) {
+        runtime.emit(Action.emit(Reason.DATA_LOST, "Acknowledged writes may be lost: " + loss.how()));
+        if (loss.isReplicated()) {
+            runtime.emit(Action.emit(
+                    Reason.REPLICATED_DATA_LOST, loss.how() + ". Check the data, and refill it or restore a backup"));
+        }
     }
 
     private void emit(ShardingAction.Emit event) {

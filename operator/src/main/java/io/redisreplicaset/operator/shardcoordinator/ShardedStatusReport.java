@@ -70,10 +70,14 @@ record ShardedStatusReport(
         if (losses.isEmpty()) {
             return set.resource().getStatus().lastDataLoss();
         }
-        ShardLoss first = losses.getFirst();
+        ShardLoss worst =
+                losses.stream().filter(ShardLoss::isReplicated).findFirst().orElse(losses.getFirst());
         String count = losses.size() > 1 ? losses.size() + " shards lost data; " : "";
         return new LastDataLossStatus(
-                first.epoch(), count + first.how(), set.view().now().truncatedTo(ChronoUnit.SECONDS));
+                worst.epoch(),
+                count + worst.how(),
+                set.view().now().truncatedTo(ChronoUnit.SECONDS),
+                worst.isReplicated() ? null : worst.replicatedLossEpoch());
     }
 
     private List<SetCondition> withSourceLinked(List<SetCondition> conditions) {

@@ -9,8 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Finds the data that a new round would give up. A shard that may have lost data is unconfirmed, and serves again only
-/// after a round, so no loss passes unchecked.
+/// Finds the losses of shards that own slots, each once: the write that records them also admits the new masters.
 ///
 /// A replica set that an earlier round admitted judges its own losses, by the rules of failover. Any other one cannot
 /// know what its predecessor held, so its record is compared with the owners that the status and all shards know.
@@ -23,17 +22,37 @@ final class LossCheck {
     private final List<ShardLoss> losses = new ArrayList<>();
     private final List<String> missingData = new ArrayList<>();
 
-    /// @param members the round's participants, which must all have reported
+    /// @param members the shards to check, which must all have reported
     LossCheck(ShardingView view, Collection<Integer> members) {
         this.view = view;
         this.known = view.latestClaims();
         Set<Integer> owners = (known.isAssigned() ? known : view.intent().initialLayout()).shards();
         for (int index : members) {
             ShardReport report = view.report(index).orElseThrow();
-            if (owners.contains(index) && !report.record().isConfirmed()) {
+            if (owners.contains(index)) {
                 check(index, view.shard(index).orElseThrow(), report);
             }
         }
+    }
+
+    /// Records the losses of admitted shards without a round, which an ordinary failover does not need.
+    static Optional<ShardingAction.Save> afterFailovers(ShardingView view) {
+        List<ShardingState.Participant> admitted = new ArrayList<>(view.state().admitted());
+        List<Integer> affected = admitted.stream()
+                .filter(master -> view.shard(master.shard())
+                        .filter(shard -> shard.uid().equals(master.uid()))
+                        .flatMap(shard -> shard.lossAfter(master.epoch()))
+                        .isPresent())
+                .map(ShardingState.Participant::shard)
+                .filter(index -> view.report(index).isPresent())
+                .toList();
+        if (affected.isEmpty()) {
+            return Optional.empty();
+        }
+        admitted.removeIf(master -> affected.contains(master.shard()));
+        admitted.addAll(view.mastersOf(affected));
+        return Optional.of(new ShardingAction.Save(
+                view.state().withAdmitted(admitted), List.of(), new LossCheck(view, affected).losses()));
     }
 
     private void check(int index, ObservedShard shard, ShardReport report) {
@@ -41,15 +60,21 @@ final class LossCheck {
                 .filter(master -> master.shard() == index && master.uid().equals(shard.uid()))
                 .map(ShardingState.Participant::epoch)
                 .findFirst();
+        if (admittedEpoch.isEmpty() && report.record().isConfirmed()) {
+            // The status was lost after a round had checked this shard.
+            return;
+        }
         long missing = admittedEpoch.isPresent() ? 0 : slotsWithoutData(report);
         if (missing > 0) {
             String how = view.name(index) + " lacks the data of " + missing + (missing == 1 ? " slot" : " slots");
             missingData.add(how);
-            losses.add(new ShardLoss(report.epoch(), how));
+            losses.add(new ShardLoss(report.epoch(), how, report.epoch()));
         } else {
-            shard.lastLoss()
-                    .filter(loss -> loss.epoch() > admittedEpoch.orElse(0L))
-                    .ifPresent(loss -> losses.add(new ShardLoss(loss.epoch(), view.name(index) + ": " + loss.how())));
+            // Before the first round, no client's write was acknowledged.
+            shard.lossAfter(admittedEpoch.orElse(0L))
+                    .filter(loss -> known.isAssigned() || loss.replicatedLossEpoch() > 0)
+                    .ifPresent(loss -> losses.add(new ShardLoss(
+                            loss.epoch(), view.name(index) + ": " + loss.how(), loss.replicatedLossEpoch())));
         }
     }
 
@@ -67,7 +92,7 @@ final class LossCheck {
                 .count();
     }
 
-    /// The losses that no earlier round has reported.
+    /// The losses that have not been reported yet.
     List<ShardLoss> losses() {
         return List.copyOf(losses);
     }

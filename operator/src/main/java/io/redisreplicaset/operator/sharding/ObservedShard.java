@@ -9,4 +9,9 @@ import java.util.Optional;
 /// @param report the latest report of its master; empty if that does not answer, or the set is being deleted
 /// @param lastLoss the last loss that its failovers recorded, as of the report's epoch or later
 public record ObservedShard(
-        String uid, boolean hasHadMaster, Optional<ShardReport> report, Optional<ShardLoss> lastLoss) {}
+        String uid, boolean hasHadMaster, Optional<ShardReport> report, Optional<ShardLoss> lastLoss) {
+    /// The loss between `epoch` and the reporting master's election, if any.
+    Optional<ShardLoss> lossAfter(long epoch) {
+        return report.flatMap(known -> lastLoss.filter(loss -> loss.epoch() > epoch && loss.epoch() <= known.epoch()));
+    }
+}

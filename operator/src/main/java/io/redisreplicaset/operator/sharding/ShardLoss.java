@@ -3,4 +3,10 @@ package io.redisreplicaset.operator.sharding;
 /// Data that a shard has lost, or may have.
 ///
 /// @param epoch the epoch of the shard's first master without that data
-public record ShardLoss(long epoch, String how) {}
+/// @param replicatedLossEpoch the shard's last epoch that may have begun without writes that a majority had, or 0
+public record ShardLoss(long epoch, String how, long replicatedLossEpoch) {
+    /// Whether more may be missing than the writes that an `Async` master had not replicated.
+    public boolean isReplicated() {
+        return replicatedLossEpoch == epoch;
+    }
+}

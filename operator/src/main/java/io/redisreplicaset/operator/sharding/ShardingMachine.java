@@ -36,11 +36,14 @@ public final class ShardingMachine {
                 routine.add(new ShardingAction.Delete(index, shard.uid()));
             }
         });
-        return view.state()
+        ShardingStep step = view.state()
                 .round()
                 .map(round -> new OpenRound(view, round).step())
-                .orElseGet(() -> betweenRounds(view))
-                .with(routine);
+                .orElseGet(() -> betweenRounds(view));
+        if (step.actions().stream().noneMatch(ShardingAction.Save.class::isInstance)) {
+            LossCheck.afterFailovers(view).ifPresent(routine::add);
+        }
+        return step.with(routine);
     }
 
     private ShardingStep betweenRounds(ShardingView view) {
@@ -71,9 +74,8 @@ public final class ShardingMachine {
         }
         SlotLayout layout = view.layout();
         ShardingStep step = reshard(view, layout);
-        // The state of an earlier release names no admitted masters. All members are confirmed here, so they qualify.
-        ShardingState next = state.withLayout(layout)
-                .withAdmitted(state.admitted().isEmpty() ? view.mastersOf(state.members()) : state.admitted());
+        // A confirmed member needs no round to be admitted, as after an upgrade or a restore of its resource.
+        ShardingState next = state.withLayout(layout).admitting(view.mastersOf(state.members()));
         return step.activity() == ShardingStep.Activity.ASSIGNING || next.equals(state)
                 ? step
                 : step.with(List.of(new ShardingAction.Save(next, List.of(), List.of())));

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.sharding;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ import java.util.TreeSet;
 /// @param layout the last known owners; the round's result while that is being assigned
 /// @param retired by index, the UID of the last replica set that was released for deletion. It never joins again,
 ///     so a delayed deletion is harmless.
-/// @param admitted the participants of the latest round. Their losses up to these epochs have been reported
+/// @param admitted the replica sets of the latest round, each with the epoch up to which its losses are reported
 public record ShardingState(
         long term,
         Set<Integer> members,
@@ -108,6 +109,18 @@ public record ShardingState(
 
     ShardingState withAdmitted(List<Participant> masters) {
         return new ShardingState(term, members, layout, retired, round, masters);
+    }
+
+    /// Admits those of `masters` whose replica sets are not admitted yet.
+    ShardingState admitting(List<Participant> masters) {
+        List<Participant> next = new ArrayList<>(admitted);
+        for (Participant master : masters) {
+            if (admitted.stream().noneMatch(known -> known.uid.equals(master.uid))) {
+                next.removeIf(known -> known.shard == master.shard);
+                next.add(master);
+            }
+        }
+        return withAdmitted(next);
     }
 
     ShardingState withoutRound() {

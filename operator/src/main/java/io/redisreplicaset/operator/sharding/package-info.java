@@ -18,7 +18,7 @@
 /// | [ShardingStep], [ShardingAction] | its output |
 /// | [ShardingState] | what is stored in the status |
 /// | `OpenRound`, `RoundResult` | the steps of a round; the owners that it chooses |
-/// | `LossCheck`, [ShardLoss], [LossApproval] | the data that a round gives up; one loss; the user's consent |
+/// | `LossCheck`, [ShardLoss], [LossApproval] | finds the shards' data losses; one loss; the user's consent |
 /// | `Rebalancer`, `Balance` | when to order migrations; which ones |
 /// | `MigrationHistory` | Events and backoff for migrations |
 /// | `CrossSlotWatch` | whether clients of a single shard still send cross-slot requests |

@@ -97,6 +97,12 @@ final class FakeShard extends FakeRuntime {
         failOver(false);
     }
 
+    /// Fails over as an `Async` shard does whose master was killed.
+    void loseUnreplicatedWrites(String how) {
+        fixture.record(record -> record.withLastDataLoss(new DataLoss(2, how, Instant.EPOCH, 0)));
+        failOver(true);
+    }
+
     void restart(int ordinal) {
         fixture.node(ordinal).runId += "-again";
         maps.remove(ordinal);

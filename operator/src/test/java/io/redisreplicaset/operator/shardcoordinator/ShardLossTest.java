@@ -7,6 +7,7 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.resource.IntentReader;
+import io.redisreplicaset.operator.topology.NodeFixture;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ final class ShardLossTest {
         set.runUntil(Phase.RUNNING);
 
         assertReportedOnce("catalog-s1 lacks the data of 8192 slots");
+        assertThat(set.events).containsOnlyOnce(Reason.REPLICATED_DATA_LOST);
         assertThat(set.resource().getMetadata().getAnnotations()).isEmpty();
     }
 
@@ -101,6 +103,21 @@ final class ShardLossTest {
         start("shards: 3, " + VOLUMES);
 
         assertReportedOnce("catalog-s1: all data nodes were killed");
+    }
+
+    @Test
+    void an_ordinary_async_failover_is_reported_without_a_round_although_another_shard_is_down() {
+        start("shards: 2");
+        set.shard(0).fixture.with(0, NodeFixture::silent);
+
+        set.shard(1).loseUnreplicatedWrites("the master was killed");
+        set.signalChange();
+        set.restartOperator();
+        set.run(A_WHILE);
+
+        assertReportedOnce("catalog-s1: the master was killed");
+        assertThat(set.events).doesNotContain(Reason.REPLICATED_DATA_LOST);
+        assertThat(set.status.term()).isOne();
     }
 
     @Test

@@ -84,7 +84,7 @@ sealed interface RetainedVolumes {
             return new Nothing();
         }
         if (data.usablePvcs().isEmpty()) {
-            return hasOtherStart(data.set()) ? new StaleIdentity() : withoutPvcs();
+            return hasOtherStart(data.set()) ? new StaleIdentity() : withoutPvcs(data.set());
         }
         return data.memberPvcs().isEmpty()
                 ? beyondReplicas(data)
@@ -100,7 +100,7 @@ sealed interface RetainedVolumes {
             if (snapshot != null) {
                 return new Snapshot(snapshot);
             }
-            return hasOrphanedSecrets && !hasOtherStart(set) ? withoutPvcs() : new Nothing();
+            return hasOrphanedSecrets && !hasOtherStart(set) ? withoutPvcs(set) : new Nothing();
         }
         Set<String> ids = new TreeSet<>(StoredData.idsOn(data.usablePvcs()));
         if (ids.isEmpty()) {
@@ -136,10 +136,11 @@ sealed interface RetainedVolumes {
                         .equals(Optional.of("0"));
     }
 
-    private static Blocked withoutPvcs() {
+    private static Blocked withoutPvcs(RedisReplicaSet set) {
         return new Blocked("This set continues an earlier one, but none of its PVCs exists. Restore them, or create"
-                + " the set again with spec.bootstrap. To start empty, annotate it with "
-                + IntentReader.ALLOW_DATA_LOSS + "=0.");
+                + " the set again with spec.bootstrap. To start empty, run: kubectl annotate --overwrite -n "
+                + set.getMetadata().getNamespace() + " rrs " + set.getMetadata().getName() + " "
+                + IntentReader.ALLOW_DATA_LOSS + "=0");
     }
 
     private static Blocked beyondReplicas(StoredData data) {
