@@ -1,12 +1,13 @@
 package io.redisreplicaset.datanode.membership;
 
-/// A node's reply to `REPLICASET HEARTBEAT`. Older releases omit the last three fields, or only the last.
+/// A node's reply to `REPLICASET HEARTBEAT`. Older releases omit the last four fields, or the last two.
 ///
 /// @param role the node's role name; an unknown name counts as no role
 /// @param busyMillis how long the node's main thread has been busy; 0 if it is not
 /// @param stalledMillis how long the node has lagged without applying any replicated data; 0 if it is not stuck
 /// @param committedEpoch the highest epoch whose marker the node knows to be committed. Replicas pass it on, for a
 ///     peer that cannot reach the master
+/// @param savedSlots a digest of the hash slots on its disk; -1 until they are saved, and 0 if it saves none
 public record HeartbeatAnswer(
         String nodeId,
         String name,
@@ -16,7 +17,8 @@ public record HeartbeatAnswer(
         long offset,
         long busyMillis,
         long stalledMillis,
-        long committedEpoch) {
+        long committedEpoch,
+        long savedSlots) {
 
     /// Creates the reply of a release that reports no `committedEpoch`. Its master's epoch counts as committed.
     public HeartbeatAnswer(
@@ -37,7 +39,8 @@ public record HeartbeatAnswer(
                 offset,
                 busyMillis,
                 stalledMillis,
-                role.equals(Role.MASTER.word()) ? epoch : 0);
+                role.equals(Role.MASTER.word()) ? epoch : 0,
+                0);
     }
 
     /// Creates a heartbeat reply with `busyMillis` and `stalledMillis` set to 0.
@@ -47,7 +50,12 @@ public record HeartbeatAnswer(
 
     public HeartbeatAnswer withCommittedEpoch(long reported) {
         return new HeartbeatAnswer(
-                nodeId, name, promisedEpoch, role, epoch, offset, busyMillis, stalledMillis, reported);
+                nodeId, name, promisedEpoch, role, epoch, offset, busyMillis, stalledMillis, reported, savedSlots);
+    }
+
+    public HeartbeatAnswer withSavedSlots(long digest) {
+        return new HeartbeatAnswer(
+                nodeId, name, promisedEpoch, role, epoch, offset, busyMillis, stalledMillis, committedEpoch, digest);
     }
 
     public boolean isOfMaster() {

@@ -116,7 +116,8 @@ public final class NodeMembership {
                 node.history.offset(),
                 0,
                 0,
-                node.knownCommittedEpoch());
+                node.knownCommittedEpoch(),
+                0);
     }
 
     /// A peer answered the heartbeat that was sent to it at `askedAtNanos`.

@@ -115,6 +115,7 @@ record DataServices(
                 member,
                 replication,
                 scheduler,
+                snapshots,
                 loop.tasks());
         InternalPassword password = member.control().password().orElseThrow();
         ShardLink.Connector connector = ShardChannel.connector(loop, password);

@@ -20,7 +20,8 @@ public final class HandoverRehearsal {
     }
 
     private static SlotMaster newMaster(int shard) {
-        return new SlotMaster(1, SlotRecord.parse(shard + " 1 1 0 0-16383:0:1.0:0.0.0.0 - - -"), new NoKeys(), 0, 0);
+        return new SlotMaster(
+                1, SlotRecord.parse(shard + " 1 1 0 0-16383:0:1.0:0.0.0.0 - - -"), new NoKeys(), ShardDisks.NONE, 0, 0);
     }
 
     private void execute(SlotMaster master, List<SlotEffect> effects) {
@@ -41,6 +42,9 @@ public final class HandoverRehearsal {
     private void commit(SlotMaster master, SlotRecord record) {
         var _ = master.waiting();
         var _ = record.garbage();
+        SlotHoldings holdings = SlotHoldings.of(record);
+        var _ = holdings.covers(SlotHoldings.of(master.record()));
+        var _ = holdings.digest();
         List<SlotEffect> effects = master.committed(SlotRecord.parse(record.toString()), 0);
         var _ = master.report(new SlotReport("", 0, 0, 0), 0);
         execute(master, effects);

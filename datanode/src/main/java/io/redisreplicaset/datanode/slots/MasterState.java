@@ -7,15 +7,17 @@ import java.util.Optional;
 /// The state that the parts of a [SlotMaster] share, and the effects that they have produced.
 final class MasterState {
     private final long epoch;
+    private final ShardDisks disks;
     private final long soleMasterAtNanos;
     private final List<SlotEffect> effects = new ArrayList<>();
 
     private SlotRecord record;
     private Optional<SlotRecord> committed = Optional.empty();
 
-    MasterState(long epoch, SlotRecord record, long soleMasterAtNanos) {
+    MasterState(long epoch, SlotRecord record, ShardDisks disks, long soleMasterAtNanos) {
         this.epoch = epoch;
         this.record = record;
+        this.disks = disks;
         this.soleMasterAtNanos = soleMasterAtNanos;
     }
 
@@ -39,6 +41,11 @@ final class MasterState {
 
     boolean hasCommitted(SlotRecord.Stage stage, Migration migration) {
         return committed.filter(known -> known.has(stage, migration)).isPresent();
+    }
+
+    /// Whether the keys that came with the shard's slots would survive a kill of all its data nodes.
+    boolean isSaved() {
+        return disks.haveSaved(record);
     }
 
     /// Whether the leases of all earlier masters of this shard have expired.

@@ -64,6 +64,8 @@ final class MigrationSource {
 
     /// Each slot's version must rise by exactly one. After a larger step, a `GIVEN` that was never committed
     /// could outrank the slot's later migrations in a round.
+    ///
+    /// Unsaved slots are not passed on, or their previous owner would get `OWNED` before another disk has them.
     private boolean mayGive(Migration migration) {
         SlotRecord record = state.record();
         SlotSet current =
@@ -71,6 +73,7 @@ final class MigrationSource {
         return migration.source() == record.shard()
                 && record.isActiveIn(migration.id().term())
                 && record.pending().isEmpty()
+                && state.isSaved()
                 && record.served().intersection(current).containsAll(migration.slots());
     }
 

@@ -72,15 +72,17 @@ final class MigrationTarget {
         if (record.has(SlotRecord.Stage.READY, migration)) {
             state.append(record.withOwners(record.owners().after(migration)).withoutPending());
             unacknowledged = Optional.of(migration);
-        } else if (isOwnershipCommitted(migration)) {
+        } else if (isOwnershipDurable(migration)) {
             state.send(SlotMessage.Kind.OWNED, migration);
         }
     }
 
-    private boolean isOwnershipCommitted(Migration migration) {
+    /// `OWNED` lets the source delete the keys, and its next save then drops them from its disks.
+    private boolean isOwnershipDurable(Migration migration) {
         return state.committed()
-                .filter(record -> olderSlots(record, migration).isEmpty())
-                .isPresent();
+                        .filter(record -> olderSlots(record, migration).isEmpty())
+                        .isPresent()
+                && state.isSaved();
     }
 
     void onAbort(Migration migration) {
@@ -111,7 +113,7 @@ final class MigrationTarget {
                 .at(SlotRecord.Stage.READY)
                 .filter(migration -> state.hasCommitted(SlotRecord.Stage.READY, migration))
                 .ifPresent(migration -> state.send(SlotMessage.Kind.READY, migration));
-        unacknowledged.filter(this::isOwnershipCommitted).ifPresent(migration -> {
+        unacknowledged.filter(this::isOwnershipDurable).ifPresent(migration -> {
             unacknowledged = Optional.empty();
             state.send(SlotMessage.Kind.OWNED, migration);
         });

@@ -27,8 +27,14 @@ public final class SlotMaster {
     ///
     /// @param record the result of [SlotRecord#atPromotion]
     /// @param isolationTimeoutNanos how long an earlier master may still accept writes
-    public SlotMaster(long epoch, SlotRecord record, ShardData data, long isolationTimeoutNanos, long nowNanos) {
-        this.state = new MasterState(epoch, record, nowNanos + isolationTimeoutNanos);
+    public SlotMaster(
+            long epoch,
+            SlotRecord record,
+            ShardData data,
+            ShardDisks disks,
+            long isolationTimeoutNanos,
+            long nowNanos) {
+        this.state = new MasterState(epoch, record, disks, nowNanos + isolationTimeoutNanos);
         this.data = data;
         this.source = new MigrationSource(state, data);
         this.target = new MigrationTarget(state, data);
@@ -190,6 +196,7 @@ public final class SlotMaster {
             fields.put("epoch", String.valueOf(epoch()));
             fields.put("record", committed.toString());
             fields.put("settled", committed.equals(record()) ? "1" : "0");
+            fields.put("unsaved", state.isSaved() ? "0" : "1");
             fields.put("soleMaster", state.isSoleMaster(nowNanos) ? "1" : "0");
             fields.put("keys", String.valueOf(data.keyCount(hidden.complement())));
             fields.put("hiddenKeys", String.valueOf(data.keyCount(hidden)));

@@ -28,7 +28,7 @@ public record SlotRecord(
         IMPORTING,
         /// The target has all keys, and keeps them until the source has decided.
         READY,
-        /// The source has given up the slots, and keeps the keys until the target has committed its ownership.
+        /// The source has given up the slots, and keeps the keys until the target has saved its ownership.
         GIVEN
     }
 

@@ -8,7 +8,7 @@
 ///   HOLDING    ──────────── END ────────────────► record: READY
 ///   record: GIVEN ◄──────── READY ─────────────── once committed
 ///   once committed ──────── GIVEN ──────────────► record: owns the slots
-///   record: cleanup ◄────── OWNED ─────────────── once committed
+///   record: cleanup ◄────── OWNED ─────────────── once committed and saved
 /// ```
 ///
 /// `docs/shard-protocol.md` specifies the text forms, and `docs/sharding-proof.md` gives the reasons for the rules.
@@ -19,7 +19,7 @@
 /// | `MigrationSource`, `MigrationTarget` | the two sides of a slot migration |
 /// | `MasterState` | the state that those three share |
 /// | [SlotCommand], [SlotMessage] | input from the operator; from another shard's master |
-/// | [ShardData] | what the state machine reads of the keyspace |
+/// | [ShardData], [ShardDisks] | what the state machine reads of the keyspace; of the voters' disks |
 /// | [SlotEffect], [SlotReport] | what the caller must execute; the reply to the operator |
 /// | [HandoverRehearsal] | runs a migration on scratch state at startup, to shorten the first real one |
 ///
@@ -27,7 +27,7 @@
 /// |---|---|
 /// | [HashSlot], [SlotSet] | the hash slot of a key; a set of hash slots |
 /// | [SlotOwners], [SlotVersion] | the owner of each slot; the order of claims to a slot |
-/// | [SlotRecord] | a shard's replicated state |
+/// | [SlotRecord], [SlotHoldings] | a shard's replicated state; the part of it that must be on disk |
 /// | [Migration], [MigrationFailure] | one attempt to migrate slots; why it ended early |
 /// | [RoutingMap] | the addresses and slots of all shards |
 /// | `SlotSyntax` | parsing that the text forms share |

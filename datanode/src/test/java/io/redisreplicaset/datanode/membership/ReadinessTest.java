@@ -21,7 +21,7 @@ final class ReadinessTest {
     }
 
     private void heartbeat(String role, long epoch, long committedEpoch) {
-        var answer = new HeartbeatAnswer(ONE, "cache-1", epoch, role, epoch, 1000, 0, 0, committedEpoch);
+        var answer = new HeartbeatAnswer(ONE, "cache-1", epoch, role, epoch, 1000, 0, 0, committedEpoch, 0);
         replica.execute(replica.node.heartbeatAnswered("cache-1", replica.now, answer, replica.now));
     }
 

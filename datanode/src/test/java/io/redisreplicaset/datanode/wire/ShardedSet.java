@@ -79,6 +79,15 @@ final class ShardedSet implements AutoCloseable {
         pushMap();
     }
 
+    /// Kills all data nodes of a shard and starts them again, without a master.
+    void killAndRestart(int shard) throws IOException {
+        nodes(shard).forEach(node -> node.process().killAtOnce());
+        for (Member node : nodes(shard)) {
+            node.startAgain();
+        }
+        shards.get(shard).updatePeers();
+    }
+
     private void promote(int shard, Member winner, boolean isProven) {
         MemberSet set = shards.get(shard);
         List<String> words = new ArrayList<>(set.voters());
@@ -166,17 +175,29 @@ final class ShardedSet implements AutoCloseable {
         return owners.slotsOf(migration.target()).containsAll(migration.slots());
     }
 
-    /// Migrates slots. It retries only after the failures that a starved CPU or an earlier attempt can cause.
     void migrate(SlotSet slots, int target) {
-        await().atMost(TIMEOUT).pollInSameThread().until(() -> {
-            Migration migration = startMigration(slots, target);
-            if (awaitOutcome(migration)) {
-                return true;
-            }
-            assertThat(report(migration.source()).get("failure"))
-                    .containsAnyOf("while writes were held", "another migration", "still deleting");
-            return false;
-        });
+        assertThat(awaitOutcome(handOver(slots, target))).isTrue();
+    }
+
+    /// Migrates slots until the target serves them. It retries only after the failures that a starved CPU or an earlier
+    /// attempt can cause.
+    Migration handOver(SlotSet slots, int target) {
+        Migration given =
+                await().atMost(TIMEOUT).pollInSameThread().until(() -> startMigration(slots, target), this::isGiven);
+        awaitReport(target, report -> recordIn(report).served().containsAll(slots));
+        return given;
+    }
+
+    private boolean isGiven(Migration migration) {
+        Map<String, String> decided = awaitReport(
+                migration.source(),
+                report -> report.getOrDefault("progress", "").matches("GIVEN|FAILED"));
+        if (!decided.containsKey("failure")) {
+            return true;
+        }
+        assertThat(decided.get("failure"))
+                .containsAnyOf("while writes were held", "another migration", "still deleting");
+        return awaitOutcome(migration);
     }
 
     Map<String, String> report(int shard) {

@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.clusterimport.ImportShard;
 import io.redisreplicaset.operator.clusterimport.ImportView;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.coordinator.SourceSync;
+import io.redisreplicaset.operator.sharding.ShardReport;
 import io.redisreplicaset.operator.sharding.ShardingIntent;
 import io.redisreplicaset.operator.sharding.ShardingState;
 import io.redisreplicaset.operator.sharding.ShardingStep;
@@ -104,7 +105,8 @@ final class ClusterImport implements AutoCloseable {
 
     private static ImportView.Slots slots(ShardedSetSnapshot set) {
         ShardingState state = set.view().state();
-        if (set.servedSlots() == SlotRanges.SLOT_COUNT) {
+        // The user may shut the source down once the import is over, so its keys must be on disk by then.
+        if (set.servedSlots() == SlotRanges.SLOT_COUNT && set.reports().allMatch(ShardReport::isSaved)) {
             return ImportView.Slots.SERVED;
         }
         if (state.layout().isAssigned()

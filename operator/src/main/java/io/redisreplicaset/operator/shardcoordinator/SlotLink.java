@@ -33,6 +33,7 @@ final class SlotLink implements AutoCloseable {
                             known.epoch(),
                             known.record(),
                             known.isSettled(),
+                            known.isSaved(),
                             known.isSoleMaster(),
                             known.isIdle(),
                             known.outgoing().map(ShardReport.Outgoing::migration),

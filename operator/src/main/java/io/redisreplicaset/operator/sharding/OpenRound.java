@@ -66,18 +66,23 @@ final class OpenRound {
                         .flatMap(participant -> command(participant).stream())
                         .toList(),
                 ShardingStep.Activity.ASSIGNING,
-                REASON + ": waiting for " + view.namesOf(shards));
+                REASON + ": waiting for " + view.namesOf(shards) + view.pendingSaves());
     }
 
+    /// A report counts only once its slots are saved: the result makes other shards delete their copies, and the end
+    /// of the round deletes whole shards.
     private boolean hasAnswered(ShardingState.Participant participant) {
-        Optional<ShardReport> report = reportOf(participant);
+        Optional<ShardReport> report = reportOf(participant).filter(ShardReport::isSaved);
         if (round.isDecided()) {
             return round.leaving().contains(participant.shard())
-                    || report.filter(known -> known.record().isActiveIn(state.term()))
-                            .isPresent();
+                    || report.filter(this::hasAdoptedResult).isPresent();
         }
         return report.filter(known -> known.epoch() == participant.epoch() && known.isSoleMaster() && isFrozen(known))
                 .isPresent();
+    }
+
+    private boolean hasAdoptedResult(ShardReport report) {
+        return round.isDecided() && report.record().isActiveIn(state.term());
     }
 
     private boolean isFrozen(ShardReport report) {
@@ -98,14 +103,15 @@ final class OpenRound {
         // A master is past an undecided round if the status was restored from a backup.
         return reportOf(participant)
                 .filter(report -> report.epoch() == participant.epoch())
-                .filter(report -> report.record().term() < state.term() || isFrozen(report))
+                .filter(report -> report.record().term() < state.term() || isFrozen(report) || hasAdoptedResult(report))
                 .isEmpty();
     }
 
     private Optional<ShardingAction> command(ShardingState.Participant participant) {
         int shard = participant.shard();
         return reportOf(participant)
-                .filter(report -> report.isSettled() && (round.isDecided() || !isFrozen(report)))
+                .filter(report ->
+                        report.isSettled() && !(round.isDecided() ? hasAdoptedResult(report) : isFrozen(report)))
                 .map(_ -> round.isDecided()
                         ? ShardingAction.Send.of(shard, "ASSIGN", participant.epoch(), state.term(), state.layout())
                         : ShardingAction.Send.of(shard, "FREEZE", participant.epoch(), state.term()));

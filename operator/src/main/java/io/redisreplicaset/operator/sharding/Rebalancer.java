@@ -42,7 +42,7 @@ record Rebalancer(ShardingView view, MigrationHistory history) {
         }
         if (!busy.isEmpty()) {
             String reason = all.isEmpty()
-                    ? "finishing a migration in " + view.namesOf(busy)
+                    ? "finishing a migration in " + view.namesOf(busy) + view.pendingSaves()
                     : all.stream().map(view::describe).collect(Collectors.joining(", ", "migrating ", ""));
             return Optional.of(new ShardingStep(orders, ShardingStep.Activity.MIGRATING, reason));
         }

@@ -6,6 +6,7 @@ import java.util.Optional;
 /// A master's reply to `REPLICASET SLOTS`. See `docs/shard-protocol.md`.
 ///
 /// @param isSettled whether the master has written no record after `record`
+/// @param isSaved false until most voters have the shard's slots on disk, if it has persistence
 /// @param isSoleMaster whether the leases of the shard's earlier masters have expired
 /// @param populated the slots that have keys; reported only before the shard's first round
 /// @param outgoing the last migration that this master started as the source
@@ -13,6 +14,7 @@ public record ShardReport(
         long epoch,
         ShardRecord record,
         boolean isSettled,
+        boolean isSaved,
         boolean isSoleMaster,
         Usage usage,
         SlotRanges populated,
@@ -68,6 +70,7 @@ public record ShardReport(
                         number(fields, "epoch"),
                         ShardRecord.parse(record),
                         number(fields, "settled") == 1,
+                        number(fields, "unsaved") == 0,
                         number(fields, "soleMaster") == 1,
                         new Usage(
                                 number(fields, "keys"),
@@ -106,8 +109,8 @@ public record ShardReport(
         return outgoing.filter(Outgoing::isRunning).map(Outgoing::migration);
     }
 
-    /// Whether the shard takes part in no migration and has no keys to clean up.
+    /// Whether the shard takes part in no migration and has no keys to save or clean up.
     public boolean isIdle() {
-        return isSettled && running().isEmpty() && record.pending().isEmpty() && usage.hiddenKeys == 0;
+        return isSettled && isSaved && running().isEmpty() && record.pending().isEmpty() && usage.hiddenKeys == 0;
     }
 }

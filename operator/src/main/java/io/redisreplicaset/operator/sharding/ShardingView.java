@@ -76,6 +76,15 @@ public record ShardingView(
         return indexes.stream().sorted().map(this::name).collect(Collectors.joining(", "));
     }
 
+    /// A clause for the status that names the shards with unsaved slots; empty if there are none.
+    String pendingSaves() {
+        List<Integer> unsaved = reports()
+                .filter(report -> !report.isSaved())
+                .map(report -> report.record().shard())
+                .toList();
+        return unsaved.isEmpty() ? "" : "; most voters of " + namesOf(unsaved) + " must first save their new slots";
+    }
+
     String describe(SlotMigration migration) {
         int count = migration.slots().size();
         return count + (count == 1 ? " slot" : " slots") + " from " + name(migration.source()) + " to "

@@ -107,6 +107,22 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
+    void the_first_round_and_a_scale_in_end_only_when_the_slots_are_saved() {
+        FakeShardedSet set = new FakeShardedSet();
+        for (int shards : List.of(2, 1)) {
+            set.masters.stallsSaves.add(0);
+            set.apply("shards: " + shards);
+            set.run(A_WHILE);
+
+            assertThat(set.status.phaseReason()).endsWith("most voters of catalog-s0 must first save their new slots");
+            assertThat(set.status.servedSlots()).isEqualTo(16_384);
+            assertThat(set.status.term()).isOne();
+            set.masters.stallsSaves.clear();
+            set.runUntil(Phase.RUNNING);
+        }
+    }
+
+    @Test
     void after_an_unproven_election_the_slots_are_unserved_until_a_round_despite_conflicts() {
         FakeShardedSet set = FakeShardedSet.running(2);
         set.conflicts = 5;

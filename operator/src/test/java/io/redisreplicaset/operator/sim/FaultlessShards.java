@@ -2,17 +2,21 @@ package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.datanode.slots.RoutingMap;
 import io.redisreplicaset.datanode.slots.ShardData;
+import io.redisreplicaset.datanode.slots.ShardDisks;
 import io.redisreplicaset.datanode.slots.SlotCommand;
 import io.redisreplicaset.datanode.slots.SlotEffect;
+import io.redisreplicaset.datanode.slots.SlotHoldings;
 import io.redisreplicaset.datanode.slots.SlotMaster;
 import io.redisreplicaset.datanode.slots.SlotRecord;
 import io.redisreplicaset.datanode.slots.SlotReport;
 import io.redisreplicaset.datanode.slots.SlotSet;
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// The data node's slot state machine for each master of a sharded set, without faults: records commit and messages
@@ -26,6 +30,9 @@ public final class FaultlessShards {
 
     /// While true, migrations stay in their copy stage.
     public boolean stallsCopies;
+
+    /// The shards that cannot save any slots.
+    public final Set<Integer> stallsSaves = new HashSet<>();
 
     public long freeBytes = Long.MAX_VALUE;
 
@@ -51,7 +58,9 @@ public final class FaultlessShards {
     public void promote(int shard, long epoch, boolean isProven) {
         SlotRecord before =
                 epoch == 1 ? SlotRecord.absent(shard) : master(shard).record();
-        SlotMaster master = new SlotMaster(epoch, before.atPromotion(isProven), new Data(), 0, now);
+        ShardDisks disks = record ->
+                !stallsSaves.contains(shard) || SlotHoldings.of(record).equals(SlotHoldings.NONE);
+        SlotMaster master = new SlotMaster(epoch, before.atPromotion(isProven), new Data(), disks, 0, now);
         masters.put(shard, master);
         schedule(master, master.committed(master.record(), now));
     }

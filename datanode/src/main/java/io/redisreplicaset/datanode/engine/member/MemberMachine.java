@@ -15,6 +15,7 @@ import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.engine.state.Diagnostics;
 import io.redisreplicaset.datanode.membership.ClientStatusMessage;
 import io.redisreplicaset.datanode.membership.Effect;
+import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.MembershipConfig;
 import io.redisreplicaset.datanode.membership.MembershipStatus;
@@ -217,10 +218,16 @@ final class MemberMachine {
         var taken = new StatusSnapshot(
                 scratch,
                 status.setId(),
-                membership().heartbeatAnswer(),
+                heartbeatAnswer(),
                 ports().replication().link());
         snapshot = hasStopped ? null : taken;
         return taken;
+    }
+
+    HeartbeatAnswer heartbeatAnswer() {
+        return membership()
+                .heartbeatAnswer()
+                .withSavedSlots(shard.map(ShardControl::savedSlots).orElse(0L));
     }
 
     private boolean lacksBase() {

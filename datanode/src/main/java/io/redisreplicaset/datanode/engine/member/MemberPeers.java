@@ -42,6 +42,7 @@ final class MemberPeers implements Heartbeats.Listener {
                     machine.ports().replication().peerIsBack(peer, lostAt);
                 }
                 machine.ports().replication().peerAnswered(peer, answer);
+                machine.shard().ifPresent(shard -> shard.peerAnswered(answer));
             }
         }
         if (answer.isBusy()) {

@@ -300,7 +300,7 @@ final class ReplicasetCommand implements MembershipControl {
         long promised = in.longArgument(
                 5, 0, Long.MAX_VALUE, "ERR promisedEpoch: expected a non-negative integer, got '" + in.text(5) + "'");
         machine.applyOrThrow(machine.membership().heartbeat(in.text(2), promised, nowNanos));
-        HeartbeatAnswer answer = machine.membership().heartbeatAnswer();
+        HeartbeatAnswer answer = machine.heartbeatAnswer();
         StatusSnapshot.writeHeartbeat(in.reply(), answer, answer.offset(), machine.activity(nowNanos));
     }
 

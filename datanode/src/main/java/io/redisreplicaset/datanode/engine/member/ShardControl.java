@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine.member;
 
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 
 /// What a member in cluster mode delegates to the sharding protocol.
 public interface ShardControl {
@@ -28,6 +29,11 @@ public interface ShardControl {
     void promoted(long epoch);
 
     void replicaAttached();
+
+    /// The value of [HeartbeatAnswer#savedSlots] for this node's replies.
+    long savedSlots();
+
+    void peerAnswered(HeartbeatAnswer answer);
 
     /// Runs REPLICASET SLOTS, MIGRATION or IMPORT.
     void run(Invocation in);

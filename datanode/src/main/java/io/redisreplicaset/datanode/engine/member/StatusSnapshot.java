@@ -52,7 +52,7 @@ final class StatusSnapshot {
     }
 
     static void writeHeartbeat(RespWriter reply, HeartbeatAnswer answer, long offset, Activity activity) {
-        reply.array(9);
+        reply.array(10);
         reply.bulk(answer.nodeId());
         reply.bulk(answer.name());
         reply.integer(answer.promisedEpoch());
@@ -62,5 +62,6 @@ final class StatusSnapshot {
         reply.integer(activity.busyMillis());
         reply.integer(activity.stalledMillis());
         reply.integer(answer.committedEpoch());
+        reply.integer(answer.savedSlots());
     }
 }

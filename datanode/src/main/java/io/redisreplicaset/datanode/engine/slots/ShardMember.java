@@ -12,6 +12,7 @@ import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.port.InfoSource;
 import io.redisreplicaset.datanode.engine.state.SlotRecordStore;
 import io.redisreplicaset.datanode.login.InternalPassword;
+import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 import io.redisreplicaset.datanode.membership.NodeMembership;
 import io.redisreplicaset.datanode.resp.MapWriter;
 import io.redisreplicaset.datanode.slots.HandoverRehearsal;
@@ -41,6 +42,7 @@ public final class ShardMember implements ShardControl, EventLoopTask, InfoSourc
     private final ShardStream stream;
     private final MasterLinks links;
     private final MigrationLog log;
+    private final SlotSaves saves;
     private @Nullable MasterSession session;
     private boolean repeatsRecord;
 
@@ -53,6 +55,7 @@ public final class ShardMember implements ShardControl, EventLoopTask, InfoSourc
         this.stream = new ShardStream(parts);
         this.links = new MasterLinks(connector, parts.env().log());
         this.log = new MigrationLog(parts.env());
+        this.saves = new SlotSaves(parts);
         store.connect(this::updateClientView, this::isOrWasMaster);
     }
 
@@ -66,6 +69,7 @@ public final class ShardMember implements ShardControl, EventLoopTask, InfoSourc
     @Override
     public void booted(String nodeId) {
         cluster.nodeId(nodeId);
+        saves.booted();
         updateClientView();
     }
 
@@ -88,6 +92,7 @@ public final class ShardMember implements ShardControl, EventLoopTask, InfoSourc
                 epoch,
                 record,
                 new KeyspaceSizes(parts),
+                saves,
                 TimeUnit.MILLISECONDS.toNanos(isolationMillis),
                 parts.env().clock().nanos());
         session = new MasterSession(parts, links, log, machine, this::updateClientView);
@@ -104,6 +109,16 @@ public final class ShardMember implements ShardControl, EventLoopTask, InfoSourc
     @Override
     public void replicaAttached() {
         repeatsRecord = store.current().served().equals(SlotSet.ALL);
+    }
+
+    @Override
+    public long savedSlots() {
+        return saves.announcement();
+    }
+
+    @Override
+    public void peerAnswered(HeartbeatAnswer answer) {
+        saves.peerAnswered(answer);
     }
 
     /// A fenced master keeps its session, because it may resume its epoch.
@@ -200,6 +215,7 @@ public final class ShardMember implements ShardControl, EventLoopTask, InfoSourc
 
     @Override
     public void tick(long nowNanos) {
+        saves.tick();
         if (session == null) {
             return;
         }

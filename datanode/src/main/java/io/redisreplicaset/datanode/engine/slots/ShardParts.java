@@ -8,6 +8,7 @@ import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.member.ReplicaSetMember;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.engine.snapshot.Saves;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import java.util.concurrent.Executor;
@@ -28,4 +29,5 @@ public record ShardParts(
         ReplicaSetMember member,
         ReplicationControl replication,
         SnapshotScheduler snapshots,
+        Saves saves,
         Executor mainThread) {}

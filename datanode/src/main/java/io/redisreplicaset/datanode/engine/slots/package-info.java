@@ -18,6 +18,7 @@
 /// | `WriteFilter`, `ChangeQueue`, `ChangeThrottle` | select, buffer and slow the writes to migrating slots |
 /// | `CatchUp` | when the target is close enough for the source to hold writes |
 /// | `StringBatchImport`, `TableGrowth` | the target's fast path for small strings; presizes its hash table |
+/// | `SlotSaves` | saves the slots that the shard gains, and counts the voters that have |
 /// | `SlotCleanup` | deletes the keys of slots that the shard does not serve |
 /// | `KeyspaceSizes` | whether slots fit their target |
 /// | `MigrationLog` | log lines and counters |

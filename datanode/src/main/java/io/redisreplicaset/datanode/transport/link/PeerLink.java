@@ -41,6 +41,7 @@ final class PeerLink {
 
     private static final int ANSWER_FIELDS = 6;
     private static final int COMMITTED_EPOCH_FIELD = 8;
+    private static final int SAVED_SLOTS_FIELD = 9;
 
     private final PeerAddress address;
     private final MainEventLoop mainLoop;
@@ -237,6 +238,7 @@ final class PeerLink {
                     longOrZero(fields, ANSWER_FIELDS + 1));
             return fields.size() > COMMITTED_EPOCH_FIELD
                     ? answer.withCommittedEpoch(asLong(fields.get(COMMITTED_EPOCH_FIELD)))
+                            .withSavedSlots(longOrZero(fields, SAVED_SLOTS_FIELD))
                     : answer;
         }
 

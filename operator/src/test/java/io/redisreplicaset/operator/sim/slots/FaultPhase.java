@@ -71,6 +71,7 @@ final class FaultPhase {
     private final Aim aim;
     private final String slowKind;
     private final double slowness;
+    private final double saveShare;
 
     FaultPhase(World world) {
         this.world = world;
@@ -85,6 +86,7 @@ final class FaultPhase {
         aim = world.pick(List.of(Aim.values()));
         slowness = world.pick(List.of(0.9, 0.995));
         slowKind = world.pick(List.of("", "", "COPY", "READY", "GIVEN", "GIVEN", "ABORT", "OWNED", "FREEZE", "ASSIGN"));
+        saveShare = world.hasVolumes ? world.pick(List.of(0.005, 0.02, 0.1)) : 0;
     }
 
     void run(int steps) {
@@ -92,6 +94,9 @@ final class FaultPhase {
             world.nowNanos += STEP_NANOS;
             Shard shard = world.pick(world.scheduled());
             execute(world.pick(lottery), shard);
+            if (world.hasVolumes && world.chance(saveShare)) {
+                shard.save();
+            }
             if (world.chance(aimedShare)) {
                 aimAt(shard);
             }

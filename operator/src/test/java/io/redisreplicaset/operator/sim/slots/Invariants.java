@@ -12,6 +12,7 @@ import java.util.Map;
 /// - `ONE_WRITER`: no two shards would execute a write for the same slot. Deposed masters count.
 /// - `NO_LOSS`: an owner holds exactly the committed writes of its slots, each once and in order. Only an unproven
 ///   election in the slot's own shard is excused.
+/// - `ON_DISK`: with volumes, every later owner of a slot holds the writes that one of its owners has saved.
 final class Invariants {
     /// A broken rule, whose name begins the message.
     static final class Violation extends RuntimeException {
@@ -27,6 +28,9 @@ final class Invariants {
     private final World world;
     /// The committed value of each key. A key is missing from its owner's data loss until it is served again.
     private final Map<Integer, String> expected = new HashMap<>();
+
+    /// The value of each key when an owner last saved it.
+    private final Map<Integer, String> saved = new HashMap<>();
 
     private final int[] owners = new int[World.KEYS];
     /// The writes that an unproven election kept. Those that were never acknowledged may reappear.
@@ -77,7 +81,20 @@ final class Invariants {
         }
     }
 
+    void onSave(StreamEntry entry) {
+        for (int key = 0; key < World.KEYS; key++) {
+            if (entry.served.contains(world.slotOf(key))) {
+                saved.put(key, entry.values.get(key));
+            }
+        }
+    }
+
     private void checkValue(int shard, int key, String actual) {
+        String onDisk = saved.getOrDefault(key, "");
+        if (!actual.startsWith(onDisk)) {
+            throw new Violation("ON_DISK: shard " + shard + " has " + writesOf(actual) + " in slot " + world.slotOf(key)
+                    + ", but " + writesOf(onDisk) + " was saved");
+        }
         String committed = expected.getOrDefault(key, actual);
         if (!actual.equals(committed) && !addsOnlyUnknownOutcomes(committed, actual)) {
             throw new Violation("NO_LOSS: shard " + shard + " has " + writesOf(actual) + " in slot " + world.slotOf(key)

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.sim.slots;
 import io.redisreplicaset.datanode.slots.Migration;
 import io.redisreplicaset.datanode.slots.MigrationFailure;
 import io.redisreplicaset.datanode.slots.ShardData;
+import io.redisreplicaset.datanode.slots.ShardDisks;
 import io.redisreplicaset.datanode.slots.SlotCommand;
 import io.redisreplicaset.datanode.slots.SlotEffect;
 import io.redisreplicaset.datanode.slots.SlotMaster;
@@ -33,6 +34,7 @@ final class Master implements ShardData {
     Optional<SlotRecord> committed = Optional.empty();
     long leaseEndNanos = Long.MAX_VALUE;
 
+    private final ShardDisks disks;
     private final long promotedAtNanos;
     private final Map<Map<String, String>, Optional<ShardReport>> parsedReports = new HashMap<>();
     /// How much of each key's value the current import has applied.
@@ -41,18 +43,19 @@ final class Master implements ShardData {
     private Optional<Packet.Copy> outgoing = Optional.empty();
     private SlotSet lastWritable = SlotSet.EMPTY;
 
-    Master(World world, long epoch, StreamEntry marker) {
+    Master(World world, long epoch, StreamEntry marker, ShardDisks disks) {
         this.world = world;
         this.epoch = epoch;
         this.marker = marker;
         this.head = marker;
+        this.disks = disks;
         this.promotedAtNanos = world.nowNanos;
         this.machine = newMachine();
     }
 
     private SlotMaster newMachine() {
         long timeoutNanos = world.bug.waitsForLeases() ? world.isolationTimeoutNanos : 0;
-        return new SlotMaster(epoch, head.record, this, timeoutNanos, promotedAtNanos);
+        return new SlotMaster(epoch, head.record, this, disks, timeoutNanos, promotedAtNanos);
     }
 
     SlotRecord record() {
@@ -154,6 +157,7 @@ final class Master implements ShardData {
 
     Optional<ShardReport> report() {
         Map<String, String> fields = machine.report(new SlotReport("", 0, 0, 0), world.nowNanos);
+        world.bug.beforeReport(fields);
         return parsedReports.computeIfAbsent(fields, ShardReport::parse);
     }
 

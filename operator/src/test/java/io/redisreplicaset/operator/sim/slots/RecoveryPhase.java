@@ -47,6 +47,7 @@ final class RecoveryPhase {
         for (Shard shard : world.shards.values()) {
             IntStream.range(0, World.KEYS).forEach(shard.master()::write);
             shard.commit(false);
+            shard.save();
         }
     }
 
@@ -75,6 +76,7 @@ final class RecoveryPhase {
         deliverAll();
         for (Shard shard : world.scheduled()) {
             shard.commit(false);
+            shard.saveGainedSlots();
             shard.master().tick(true);
             deliverAll();
         }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.sim.slots;
 
+import io.redisreplicaset.datanode.slots.SlotHoldings;
 import io.redisreplicaset.datanode.slots.SlotRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +9,8 @@ import java.util.List;
 ///
 /// - Only the latest master commits, and only from its own marker on.
 /// - A proven election takes any stream that holds all that is committed, even the tail of an earlier master.
-/// - An unproven election takes any stream that ever existed, down to the empty one.
+/// - An unproven election takes any stream that ever existed, down to the empty one. With volumes it follows a kill
+///   of all data nodes, and takes any stream that holds what a majority has saved.
 /// - A deposed master keeps running, and accepts writes for up to the isolation timeout.
 final class Shard {
     private static final int RECENT_MASTERS = 3;
@@ -22,6 +24,7 @@ final class Shard {
     private final World world;
     private final StreamEntry start;
     private StreamEntry committed;
+    private StreamEntry saved;
 
     Shard(World world, int index, String uid) {
         this.world = world;
@@ -29,6 +32,7 @@ final class Shard {
         this.uid = uid;
         this.start = StreamEntry.empty(index);
         this.committed = start;
+        this.saved = start;
     }
 
     boolean isScheduled() {
@@ -70,6 +74,27 @@ final class Shard {
         master.onCommit(committed.record);
     }
 
+    /// A majority writes the committed data to its disks.
+    void save() {
+        if (world.hasVolumes) {
+            saved = committed;
+            world.invariants.onSave(saved);
+        }
+    }
+
+    /// Saves only if the data nodes would without a save point.
+    void saveGainedSlots() {
+        if (!hasSaved(committed.record)) {
+            save();
+        }
+    }
+
+    private boolean hasSaved(SlotRecord record) {
+        return !world.hasVolumes
+                || !world.bug.waitsForSaves(record)
+                || SlotHoldings.of(saved.record).covers(SlotHoldings.of(record));
+    }
+
     void failOver() {
         world.count("failovers");
         List<StreamEntry> path = world.pick(recentMasters().stream()
@@ -81,9 +106,12 @@ final class Shard {
 
     void loseData() {
         world.count("unproven elections");
-        List<StreamEntry> path = world.pick(masters).head.backTo(start);
+        List<StreamEntry> path = world.pick(masters.stream()
+                .map(master -> master.head.backTo(saved))
+                .filter(entries -> !entries.isEmpty())
+                .toList());
         List<StreamEntry> recent = path.subList(0, Math.min(RECENT_ENTRIES, path.size()));
-        StreamEntry base = world.pick(List.of(world.pick(path), world.pick(recent), start));
+        StreamEntry base = world.pick(List.of(world.pick(path), world.pick(recent), saved));
         world.invariants.onDataLoss(index, base.backTo(start));
         promote(base, false);
     }
@@ -97,7 +125,7 @@ final class Shard {
         if (!isProven) {
             committed = marker;
         }
-        masters.add(new Master(world, masters.size() + 1, marker));
+        masters.add(new Master(world, masters.size() + 1, marker, this::hasSaved));
         world.log(() -> master() + " is promoted with " + marker.record);
     }
 }

@@ -19,8 +19,8 @@ final class ShardingSimTest {
     private static final long MAX_SEARCH = 20_000;
 
     /// Returns the counts of the events up to the end of the faults.
-    private static Map<String, Long> run(long seed, Tampering bug) {
-        World world = new World(seed, bug);
+    private static Map<String, Long> run(long seed, Tampering bug, boolean hasVolumes) {
+        World world = new World(seed, bug, hasVolumes);
         world.create(0);
         if (world.chance(0.1)) {
             world.shards.values().forEach(Shard::adopt);
@@ -38,10 +38,19 @@ final class ShardingSimTest {
 
     @Test
     void random_faults_break_no_rule() {
+        runSeeds(false);
+    }
+
+    @Test
+    void with_volumes_no_saved_write_is_lost() {
+        runSeeds(true);
+    }
+
+    private static void runSeeds(boolean hasVolumes) {
         Map<String, Long> totals = new TreeMap<>();
         for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
             try {
-                run(seed, Tampering.NONE).forEach((event, count) -> totals.merge(event, count, Long::sum));
+                run(seed, Tampering.NONE, hasVolumes).forEach((event, count) -> totals.merge(event, count, Long::sum));
             } catch (RuntimeException e) {
                 throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
             }
@@ -51,7 +60,7 @@ final class ShardingSimTest {
 
     @Test
     void a_seed_reproduces_its_run() {
-        assertThat(run(FIRST, Tampering.NONE)).isEqualTo(run(FIRST, Tampering.NONE));
+        assertThat(run(FIRST, Tampering.NONE, true)).isEqualTo(run(FIRST, Tampering.NONE, true));
     }
 
     @ParameterizedTest
@@ -63,12 +72,12 @@ final class ShardingSimTest {
                 .orElseThrow(() -> new AssertionError("no seed exposes " + bug));
         System.out.println(bug + " is exposed by seed " + seed);
 
-        assertThat(run(seed, Tampering.NONE)).isNotNull();
+        assertThat(run(seed, Tampering.NONE, bug.needsVolumes())).isNotNull();
     }
 
     private static boolean exposes(long seed, SlotBug bug) {
         try {
-            run(seed, bug);
+            run(seed, bug, bug.needsVolumes());
             return false;
         } catch (Invariants.Violation violation) {
             return bug.onlyStalls() || !String.valueOf(violation.getMessage()).startsWith("PROGRESS");

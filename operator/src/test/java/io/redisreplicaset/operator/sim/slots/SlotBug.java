@@ -14,6 +14,7 @@ import io.redisreplicaset.operator.sharding.ShardingAction;
 import io.redisreplicaset.operator.sharding.ShardingView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Deliberate bugs that the simulation must find. Each removes one rule of the protocol, and names a seed that exposes
@@ -177,6 +178,18 @@ enum SlotBug implements Tampering {
             return actions;
         }
     },
+    NOTHING_WAITS_FOR_A_SAVE(58) {
+        @Override
+        public boolean waitsForSaves(SlotRecord record) {
+            return false;
+        }
+    },
+    THE_OPERATOR_WAITS_FOR_NO_SAVE(2741) {
+        @Override
+        public void beforeReport(Map<String, String> fields) {
+            fields.remove("unsaved");
+        }
+    },
     READY_IS_SENT_ONLY_ONCE(5) {
         @Override
         public boolean repeats(Kind kind) {
@@ -188,6 +201,10 @@ enum SlotBug implements Tampering {
 
     SlotBug(long seed) {
         this.seed = seed;
+    }
+
+    boolean needsVolumes() {
+        return this == NOTHING_WAITS_FOR_A_SAVE || this == THE_OPERATOR_WAITS_FOR_NO_SAVE;
     }
 
     /// Whether this bug can only stall the protocol. Every other bug must break a safety rule.

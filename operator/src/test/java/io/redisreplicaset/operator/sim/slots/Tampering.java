@@ -8,6 +8,7 @@ import io.redisreplicaset.datanode.slots.SlotSet;
 import io.redisreplicaset.operator.sharding.ShardingAction;
 import io.redisreplicaset.operator.sharding.ShardingView;
 import java.util.List;
+import java.util.Map;
 
 /// The points between a state machine and its environment at which a bug can be injected. The default methods behave
 /// correctly, and the state machines themselves are never modified.
@@ -36,6 +37,11 @@ interface Tampering {
         return record.garbage();
     }
 
+    /// Whether a master whose latest record is `record` waits for its shard's disks.
+    default boolean waitsForSaves(SlotRecord record) {
+        return true;
+    }
+
     default boolean repeats(SlotMessage.Kind kind) {
         return true;
     }
@@ -45,6 +51,8 @@ interface Tampering {
     }
 
     default void beforeMessage(Master master, SlotMessage.Kind kind, Migration migration) {}
+
+    default void beforeReport(Map<String, String> fields) {}
 
     default void beforeTick(Master master) {}
 

@@ -28,6 +28,7 @@ final class World {
 
     final SplittableRandom random;
     final Tampering bug;
+    final boolean hasVolumes;
     final long isolationTimeoutNanos;
     final Invariants invariants;
     final Map<Integer, Shard> shards = new TreeMap<>();
@@ -47,9 +48,10 @@ final class World {
     private final int[] slots = new int[KEYS];
     private int serial;
 
-    World(long seed, Tampering bug) {
+    World(long seed, Tampering bug, boolean hasVolumes) {
         this.random = new SplittableRandom(seed);
         this.bug = bug;
+        this.hasVolumes = hasVolumes;
         this.isolationTimeoutNanos = pick(List.of(20, 150, 1_000)) * MILLISECOND;
         this.intent = ShardingIntent.even(random.nextInt(2, MAX_SHARDS), ShardingIntent.Migrations.ALLOWED);
         this.invariants = new Invariants(this);
