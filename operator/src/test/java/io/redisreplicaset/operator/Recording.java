@@ -15,7 +15,6 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /// The recorded output of one release, and the state it left in clusters and on disks. `make release` writes it with
 /// `-Drrs.record=VERSION`. It never changes afterwards, so a failing test means that the code has broken upgrades.
-/// Until the first release, the recording of a SNAPSHOT version is used and may be regenerated.
 @NullMarked
 public record Recording(Path directory) {
     private static final Path ALL = new CommittedFile("operator/src/test/resources/releases").path();

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The upgrade from commit 3b9a05b0, which cannot be rolling. That release's operator and data nodes create one set for
+/// The upgrade from release 0.1.0, which cannot be rolling. That release's operator and data nodes create one set for
 /// each test; then the current CRDs and operator are installed, and each test follows `docs/upgrading.md`.
 final class FirstReleaseUpgradeIT {
     private static final String PERSISTENCE = "persistence: {enabled: true, size: 1Gi}";
@@ -70,7 +70,7 @@ final class FirstReleaseUpgradeIT {
 
     @BeforeAll
     static void upgradeTheOperator(@TempDir Path directory) throws Exception {
-        Release first = Release.ofCommit("3b9a05b0");
+        Release first = ReleasedVersion.V0_1_0.build();
         cluster = new UpgradeCluster(directory);
         cluster.install(first);
         List<OperatedSet> sets = List.of(

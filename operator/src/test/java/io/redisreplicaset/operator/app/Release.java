@@ -43,6 +43,10 @@ record Release(Path operator, Path node, Path crds, String image) {
                 directory.resolve("operator/bin/rrs"), directory.resolve("node/bin/rrs-node"), crds, OLD_IMAGE);
     }
 
+    Release withCrds(Path other) {
+        return new Release(operator, node, other, image);
+    }
+
     Release withImage(String other) {
         return new Release(operator, node, crds, other);
     }

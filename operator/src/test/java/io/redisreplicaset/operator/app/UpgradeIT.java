@@ -14,10 +14,16 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redisreplicaset.operator.ApiServer;
 import io.redisreplicaset.operator.RealNode;
 import io.redisreplicaset.operator.Recording;
+import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.api.VoterGroupStatus;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// instead, with `-Drrs.previous=DIRECTORY`.
 final class UpgradeIT {
     /// The oldest release that supports a rolling upgrade. [FirstReleaseUpgradeIT] covers the one before.
-    private static final String RELEASED_COMMIT = "22403a76";
+    private static final ReleasedVersion OLDEST = ReleasedVersion.V0_2_0;
 
     private static final String PERSISTENCE = "persistence: {enabled: true, size: 1Gi}";
     private static final String RESOURCES = "resources: {requests: {cpu: 100m}, limits: {memory: 1Gi}}";
@@ -76,7 +82,7 @@ final class UpgradeIT {
     @Test
     void a_new_operator_restarts_no_pod_and_a_new_image_rolls_out_without_losing_a_write() throws Exception {
         String archive = System.getProperty("rrs.previous");
-        Release previous = archive == null ? Release.ofCommit(RELEASED_COMMIT) : Release.ofArchive(Path.of(archive));
+        Release previous = archive == null ? OLDEST.build() : Release.ofArchive(Path.of(archive));
         try (UpgradeCluster cluster = new UpgradeCluster(directory)) {
             cluster.install(previous);
             OperatedSet durable = cluster.create("durable", DURABLE_SPEC);
@@ -119,9 +125,60 @@ final class UpgradeIT {
     }
 
     @Test
+    void a_sharded_set_keeps_its_pods_under_a_new_operator_and_its_writes_under_a_new_image() throws Exception {
+        Release previous = ReleasedVersion.V0_3_0.build();
+        try (UpgradeCluster cluster = new UpgradeCluster(directory)) {
+            cluster.install(previous);
+            cluster.create(
+                    RedisShardedSet.class,
+                    "orders",
+                    "{shards: 2, template: {replicas: 2, failover: {detectionTimeoutMillis: 30000}, %s}}"
+                            .formatted(PERSISTENCE));
+            var orders = cluster.client()
+                    .resources(RedisShardedSet.class)
+                    .inNamespace(UpgradeCluster.NAMESPACE)
+                    .withName("orders");
+            OperatedSet low = new OperatedSet(cluster.client(), UpgradeCluster.NAMESPACE, "orders-s0");
+            OperatedSet high = new OperatedSet(cluster.client(), UpgradeCluster.NAMESPACE, "orders-s1");
+            List<OperatedSet> shards = List.of(low, high);
+            awaitAllSlots(orders);
+            shards.forEach(UpgradeCluster::awaitRunning);
+            shards.forEach(cluster::bindPods);
+            assertThat(call(low, "SET", "bar", "slot 5061")).isEqualTo("OK");
+            assertThat(call(high, "SET", "foo", "slot 12182")).isEqualTo("OK");
+            List<Unchanged> before = snapshot(shards);
+
+            cluster.install(Release.CURRENT.withImage(previous.image()).withCrds(previous.crds()));
+            orders.patch(PatchContext.of(PatchType.JSON_MERGE), """
+                    {"spec": {"template": {"podLabels": {"seen": "by-the-new-operator"}}}}""");
+            shards.forEach(shard -> awaitLabel(shard, "by-the-new-operator"));
+            awaitAllSlots(orders);
+            assertThat(snapshot(shards)).isEqualTo(before);
+
+            try (CountingWriter writer = new CountingWriter(() -> call(high, "INCR", "{foo}counter"))) {
+                writer.assertNoneIsLost();
+                cluster.install(Release.CURRENT);
+                shards.forEach(UpgradeIT::awaitCurrentImage);
+                writer.assertNoneIsLost();
+            }
+            awaitAllSlots(orders);
+            assertThat(call(low, "GET", "bar")).isEqualTo("slot 5061");
+            assertThat(call(low, "GET", "foo")).startsWith("-MOVED 12182 ");
+            assertThat(call(high, "GET", "foo")).isEqualTo("slot 12182");
+        }
+    }
+
+    private static void awaitAllSlots(Resource<RedisShardedSet> set) {
+        await().atMost(UPGRADE_TIMEOUT).untilAsserted(() -> {
+            RedisShardedSetStatus status = set.require().getStatus();
+            assertThat(status.phase()).as(status.phaseReason()).isEqualTo(Phase.RUNNING);
+        });
+    }
+
+    @Test
     void a_long_script_on_a_released_data_node_is_recognised_by_its_busy_replies() throws Exception {
         try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), "released-script", directory)) {
-            here.kubelet().useProgram(Release.ofCommit(RELEASED_COMMIT).node());
+            here.kubelet().useProgram(OLDEST.build().node());
             OperatedSet set = here.set();
             set.create("{replicas: 2, config: {busy-reply-threshold: '100'}}");
             set.awaitRunning();
@@ -197,9 +254,13 @@ final class UpgradeIT {
     private static void awaitReconcile(OperatedSet set) {
         String label = UUID.randomUUID().toString();
         set.patch("{podLabels: {seen: '" + label + "'}}");
-        Long generation = set.set().require().getMetadata().getGeneration();
+        awaitLabel(set, label);
+    }
+
+    private static void awaitLabel(OperatedSet set, String label) {
         await().atMost(UPGRADE_TIMEOUT).untilAsserted(() -> {
-            assertThat(set.status().observedGeneration()).isEqualTo(generation);
+            assertThat(set.status().observedGeneration())
+                    .isEqualTo(set.set().require().getMetadata().getGeneration());
             assertThat(pods(set))
                     .allSatisfy(pod -> assertThat(pod.getMetadata().getLabels()).containsEntry("seen", label));
         });
@@ -210,7 +271,7 @@ final class UpgradeIT {
         await().atMost(UPGRADE_TIMEOUT.multipliedBy(2))
                 .untilAsserted(() -> assertThat(pods(set))
                         .map(pod -> pod.getSpec().getContainers().getFirst().getImage())
-                        .hasSize(3)
+                        .hasSize(set.set().require().getSpec().replicas())
                         .containsOnly(Release.CURRENT.image()));
         awaitRunning(set);
     }

@@ -70,6 +70,45 @@ final class StoredDataIT {
         }
     }
 
+    static Stream<String> releasesWithShards() throws IOException {
+        return releases().stream()
+                .filter(release -> Files.exists(FIXTURES.resolve(release).resolve("sharded")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasesWithShards")
+    void a_sharded_set_starts_with_its_slots_and_its_runtime_and_stream_state(String release) throws Exception {
+        List<String> digests = copyFixture(release, "sharded").lines().toList();
+        RunningSet set = RunningSet.startOn(directory, FreePorts.findConsecutive(3 * LocalOptions.SHARD_OFFSET));
+        try {
+            int first = set.port() + LocalOptions.SHARD_OFFSET;
+            int second = first + LocalOptions.SHARD_OFFSET;
+            await().atMost(RunningSet.TIMEOUT).ignoreExceptions().untilAsserted(() -> {
+                assertThat(TestNodeClient.ask(first, "GET", "bar")).isEqualTo("stays");
+                assertThat(TestNodeClient.ask(first, "GET", "foo"))
+                        .startsWith("-MOVED ")
+                        .endsWith(":" + second);
+                assertThat(TestNodeClient.ask(second, "GET", "foo")).isEqualTo("migrates");
+            });
+            assertShard(first, digests.getFirst(), "{bar}stream");
+            assertShard(second, digests.getLast(), "{foo}stream");
+        } finally {
+            set.stop();
+        }
+    }
+
+    private static void assertShard(int port, String digest, String stream) throws IOException {
+        String sha1OfReturnOne = "e0e1f9fabfc9d4800c877a703b823ac0578ff8db";
+        assertThat(TestNodeClient.ask(port, "DEBUG", "DIGEST")).isEqualTo(digest);
+        assertThat(TestNodeClient.ask(port, "EVALSHA", sha1OfReturnOne, "0")).isEqualTo("1");
+        assertThat(TestNodeClient.ask(port, "CONFIG", "GET", "notify-keyspace-events"))
+                .contains("xE");
+        assertThat(TestNodeClient.ask(port, "XINFO", "STREAM", stream)).contains("idmp-duration 4321", "iids-added 1");
+        assertThat(TestNodeClient.ask(port, "XPENDING", stream, "group", "-", "+", "1"))
+                .startsWith("1-1 ")
+                .endsWith(" " + Long.MAX_VALUE);
+    }
+
     /// Checks the identity and the data of the started set, and returns its status.
     private RedisReplicaSetStatus startLocalSet(String release, String scenario) throws Exception {
         String digest = copyFixture(release, scenario);
