@@ -13,6 +13,6 @@ updates:
     schedule:
       interval: monthly
   - package-ecosystem: gomod
-    directories: [/config/gitops/health, /config/release/validator]
+    directories: [/config/gitops/health, /config/release/validator, /config/torture/porcupine]
     schedule:
       interval: monthly
