@@ -1,4 +1,4 @@
-"""Data nodes played by one process: they say to the operator what docs/node-protocol.md has, and hold no data.
+"""Data nodes played by one process: they say to the operator what docs/development/node-protocol.md has, and hold no data.
 
 Within a set all is known at once: a replica has its upstream's marker as soon as it is told to follow, and a death is
 noticed by the peers when it happens.

@@ -1,4 +1,4 @@
-"""A data node of a sharded set, and its report as docs/shard-protocol.md defines it."""
+"""A data node of a sharded set, and its report as docs/development/shard-protocol.md defines it."""
 
 from dataclasses import dataclass, field
 from functools import cached_property

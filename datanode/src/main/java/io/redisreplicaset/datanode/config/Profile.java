@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /// The settings, ACL users and passwords that the operator (or `rrs local`) sends to running data nodes. The format is
-/// in `docs/node-protocol.md`.
+/// in `docs/development/node-protocol.md`.
 ///
 /// @param serial a version number, which increases with each change
 /// @param users the ACL rules of each user, including passwords

@@ -23,7 +23,7 @@
 ///   a different address, so the proofs do not match.
 ///
 /// The login does not encrypt later traffic or protect it from an on-path attacker: the network must do that.
-/// `docs/node-protocol.md` is the specification.
+/// `docs/development/node-protocol.md` is the specification.
 ///
 /// | file | duty |
 /// |---|---|

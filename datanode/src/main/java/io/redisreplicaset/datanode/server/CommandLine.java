@@ -47,7 +47,7 @@ record CommandLine(
                    rrs-node --port 7778 --replicaof 127.0.0.1 7777
 
             The directives are those of redis.conf; CONFIG GET * lists the ones that this server knows.
-            For replica set members and the replicaset-* directives, see docs/node-protocol.md.""";
+            For replica set members and the replicaset-* directives, see docs/development/node-protocol.md.""";
 
     private static final String SENTINEL_USAGE = """
             Usage: rrs-sentinel sentinel.conf [--directive value ...]

@@ -11,7 +11,8 @@
 ///   record: cleanup ◄────── OWNED ─────────────── once committed and saved
 /// ```
 ///
-/// `docs/shard-protocol.md` specifies the text forms, and `docs/sharding-proof.md` gives the reasons for the rules.
+/// `docs/development/shard-protocol.md` specifies the text forms, and `docs/development/sharding-proof.md` gives the
+/// reasons for the rules.
 ///
 /// | state machine | duty |
 /// |---|---|

@@ -16,7 +16,7 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /// Mutual challenge-response authentication with a data node. The password is never sent, because a cached IP address
-/// may now belong to an unrelated pod. The node proves its knowledge first. See `docs/node-protocol.md`.
+/// may now belong to an unrelated pod. The node proves its knowledge first. See `docs/development/node-protocol.md`.
 ///
 /// @param password the user's password
 /// @param address the node's `ip:port`

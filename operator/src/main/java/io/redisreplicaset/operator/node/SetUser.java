@@ -2,8 +2,8 @@ package io.redisreplicaset.operator.node;
 
 import java.util.HexFormat;
 
-/// The internal users with which this program authenticates to a data node. See `docs/node-protocol.md` for their
-/// permissions.
+/// The internal users with which this program authenticates to a data node. See `docs/development/node-protocol.md` for
+/// their permissions.
 public enum SetUser {
     /// May control the data nodes, but not read their data.
     OPERATOR("replicaset"),

@@ -1,8 +1,8 @@
 /// A small blocking RESP2 client for data nodes, and the parser of their status reply.
 ///
-/// The wire protocol (`docs/node-protocol.md`) is the only contract, so one operator works with older and newer nodes:
-/// unknown fields are ignored, and missing ones are reported. Every call has a timeout, after which the connection must
-/// be closed, since the reply may still arrive. Retries are up to the caller.
+/// The wire protocol (`docs/development/node-protocol.md`) is the only contract, so one operator works with older and
+/// newer nodes: unknown fields are ignored, and missing ones are reported. Every call has a timeout, after which the
+/// connection must be closed, since the reply may still arrive. Retries are up to the caller.
 ///
 /// | file | purpose |
 /// |---|---|

@@ -12,7 +12,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Encodes and parses the text form of the runtime configuration. See `docs/node-protocol.md` for the format.
+/// Encodes and parses the text form of the runtime configuration. See `docs/development/node-protocol.md` for the
+/// format.
 public final class ProfileText {
     private static final String NO_PASSWORD = "nopass";
 

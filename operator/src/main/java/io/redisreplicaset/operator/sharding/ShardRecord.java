@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.sharding;
 import java.util.List;
 import java.util.Optional;
 
-/// A shard's committed slot record. See `docs/shard-protocol.md`.
+/// A shard's committed slot record. See `docs/development/shard-protocol.md`.
 ///
 /// @param isConfirmed false if the shard may have lost a record; it then serves no slot until a round
 /// @param isFrozen whether the shard waits for the result of the round of `term`

@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.sharding;
 import java.util.Map;
 import java.util.Optional;
 
-/// A master's reply to `REPLICASET SLOTS`. See `docs/shard-protocol.md`.
+/// A master's reply to `REPLICASET SLOTS`. See `docs/development/shard-protocol.md`.
 ///
 /// @param isSettled whether the master has written no record after `record`
 /// @param isSaved false until most voters have the shard's slots on disk, if it has persistence

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.function.Function;
 
-/// Splits and joins the text forms of `docs/shard-protocol.md`.
+/// Splits and joins the text forms of `docs/development/shard-protocol.md`.
 final class ShardSyntax {
     /// Stands for an empty or missing value.
     static final String NONE = "-";

@@ -8,8 +8,8 @@
 ///   the masters' epochs ─► master        ─► owners    ─► master that stays ─► retire the empty shards
 /// ```
 ///
-/// Each save is a compare-and-swap, so any operator process can continue a round. `docs/sharding-proof.md` gives the
-/// reasons for the rules.
+/// Each save is a compare-and-swap, so any operator process can continue a round. `docs/development/sharding-proof.md`
+/// gives the reasons for the rules.
 ///
 /// | decision | duty |
 /// |---|---|

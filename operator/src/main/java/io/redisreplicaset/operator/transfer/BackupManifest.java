@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// The list of the RDB files in a sharded set's backup. See `docs/shard-protocol.md` for the format.
+/// The list of the RDB files in a sharded set's backup. See `docs/development/shard-protocol.md` for the format.
 record BackupManifest(List<Entry> entries) {
     /// More than the manifest of the most fragmented layout needs.
     static final int MAX_BYTES = 1 << 20;

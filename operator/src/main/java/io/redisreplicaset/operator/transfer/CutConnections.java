@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Speaks `REPLICASET CUT` with one shard. See `docs/shard-protocol.md`.
+/// Speaks `REPLICASET CUT` with one shard. See `docs/development/shard-protocol.md`.
 final class CutConnections implements CutShard {
     private static final String TRY_AGAIN = "TRYAGAIN ";
 

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// Restores a backup to the disk of a data node that has never run. See `docs/node-protocol.md` for how the node loads
-/// it.
+/// Restores a backup to the disk of a data node that has never run. See `docs/development/node-protocol.md` for how the
+/// node loads it.
 final class RestoreToDisk {
     static final String SNAPSHOT = "dump.rdb";
 

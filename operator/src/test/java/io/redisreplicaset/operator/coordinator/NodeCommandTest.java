@@ -7,7 +7,7 @@ import io.redisreplicaset.operator.topology.model.Address;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Checks that the commands match docs/node-protocol.md exactly.
+/// Checks that the commands match docs/development/node-protocol.md exactly.
 final class NodeCommandTest {
     private static final String SET_ID = "2f6c0f3e";
     private static final Address ADDRESS = new Address("10.0.0.1", 6379);

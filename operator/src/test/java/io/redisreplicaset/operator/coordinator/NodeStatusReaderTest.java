@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Tests parsing of the status fields defined in docs/node-protocol.md.
+/// Tests parsing of the status fields defined in docs/development/node-protocol.md.
 final class NodeStatusReaderTest {
     private static final String SET_ID = "2f6c0f3e";
 

@@ -32,7 +32,7 @@ final class MarkdownLinksTest {
         List<String> links = MarkdownPage.read(ROOT.resolve("README.md")).localLinks();
 
         assertThat(markdownFiles(ROOT.resolve("docs")).stream()
-                        .map(page -> "docs/" + page.getFileName())
+                        .map(page -> ROOT.relativize(page).toString())
                         .filter(page -> !links.contains(page)))
                 .as("pages to add to the table under Documentation in README.md")
                 .isEmpty();

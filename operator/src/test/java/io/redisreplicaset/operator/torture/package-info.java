@@ -1,5 +1,5 @@
 /// Injects faults into a set under load, and checks every acknowledged write. `make torture` is the long run, and
-/// [TortureIT] a short one. docs/torture.md explains the output.
+/// [TortureIT] a short one. docs/development/torture.md explains the output.
 ///
 /// ```
 ///   Torture ── seed ──► ScheduleDraw ──► Trial ──► SystemUnderTest: LocalSystem, ClusterSystem, SentinelSystem

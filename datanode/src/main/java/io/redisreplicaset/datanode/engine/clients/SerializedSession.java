@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// over.
 ///
 /// Each field is a RESP array of name and value. The commands of an open transaction follow the field `multi`. See
-/// `docs/node-protocol.md`.
+/// `docs/development/node-protocol.md`.
 final class SerializedSession {
     private final ServerContext node;
     private final Client client;

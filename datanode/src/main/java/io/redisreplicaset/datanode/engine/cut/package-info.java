@@ -1,4 +1,4 @@
-/// A shard's part in the backup of a sharded set. See `docs/shard-protocol.md`.
+/// A shard's part in the backup of a sharded set. See `docs/development/shard-protocol.md`.
 ///
 /// | file | what |
 /// |---|---|

@@ -22,7 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Builds the reply to REPLICASET STATUS: this node's role, replication state and health. See `docs/node-protocol.md`.
+/// Builds the reply to REPLICASET STATUS: this node's role, replication state and health. See
+/// `docs/development/node-protocol.md`.
 final class MemberStatus {
     private MemberStatus() {}
 

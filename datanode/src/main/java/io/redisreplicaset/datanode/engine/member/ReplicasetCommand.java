@@ -30,7 +30,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The REPLICASET command: permission checks, argument parsing and deferred replies. See `docs/node-protocol.md`.
+/// The REPLICASET command: permission checks, argument parsing and deferred replies. See
+/// `docs/development/node-protocol.md`.
 final class ReplicasetCommand implements MembershipControl {
     private final Clock clock;
     private final InternalPassword password;

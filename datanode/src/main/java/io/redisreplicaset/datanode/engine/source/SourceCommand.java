@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 
 /// Handles the commands that control a live import from another Redis server: `REPLICASET SOURCE` and `REPLICASET
-/// YIELD`. See `docs/node-protocol.md`.
+/// YIELD`. See `docs/development/node-protocol.md`.
 public final class SourceCommand {
     private static final int VERB = 4;
     private static final int ARGUMENT = 5;

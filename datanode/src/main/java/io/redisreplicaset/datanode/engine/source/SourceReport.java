@@ -5,7 +5,7 @@ import io.redisreplicaset.datanode.membership.SourceStage;
 import io.redisreplicaset.datanode.resp.MapWriter;
 
 /// The status of an import from an external Redis server. See the `source…` and `cutover…` fields in
-/// `docs/node-protocol.md`.
+/// `docs/development/node-protocol.md`.
 ///
 /// @param token identifies the connection settings that the node was given; empty if none
 /// @param cutover the progress of moving writes from that server to this replica set, in lower case; or `none`

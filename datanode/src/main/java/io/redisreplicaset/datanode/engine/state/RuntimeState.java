@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /// SET.
 ///
 /// Each change is a name-value pair, which is the same in the replication stream, the AOF and RDB aux fields. The
-/// format is in `docs/node-protocol.md`.
+/// format is in `docs/development/node-protocol.md`.
 public final class RuntimeState {
     static final String EVENTS = "replicaset-events";
     static final String SCRIPT_LOAD = "replicaset-script-load";

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.LongPredicate;
 
-/// The fields of a data node's `REPLICASET STATUS` reply that the operator uses. See `docs/node-protocol.md` for their
-/// meaning, and `NodeStatusReader` for the defaults of missing fields.
+/// The fields of a data node's `REPLICASET STATUS` reply that the operator uses. See
+/// `docs/development/node-protocol.md` for their meaning, and `NodeStatusReader` for the defaults of missing fields.
 ///
 /// @param epoch the election number under which the node is master or replicates
 /// @param shuttingDown whether it is requesting a switchover in order to shut down, or has stopped

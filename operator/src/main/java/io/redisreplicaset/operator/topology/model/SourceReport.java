@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.topology.model;
 
 /// The master's report on importing data from an external Redis server. The cut-over is the final step, which moves
-/// writes to this replica set. See `docs/node-protocol.md` for the values.
+/// writes to this replica set. See `docs/development/node-protocol.md` for the values.
 ///
 /// @param isSettled whether `stage` would survive a failover
 /// @param token identifies the external server's address and credentials that the master has; empty for none
