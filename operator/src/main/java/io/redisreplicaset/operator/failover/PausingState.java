@@ -44,7 +44,7 @@ final class PausingState {
                 .orElse(attempt.startedAt());
         Optional<NodeStatus> master = view.servingMaster();
         boolean isFar = master.filter(status -> isWaitedFor(target, status)).isPresent();
-        Instant deadline = deadline(isFar && !endpointRoutesTo(target) ? attempt.startedAt() : closeSince);
+        Instant deadline = deadline(open, isFar && !endpointRoutesTo(target) ? attempt.startedAt() : closeSince);
         if (isLost(open)) {
             return open.abort("the master is no longer serving", open.memory());
         }
@@ -93,9 +93,16 @@ final class PausingState {
                         "waiting for " + target.name() + " to catch up");
     }
 
-    private Instant deadline(Instant begin) {
+    /// The status write that began the switchover does not use up the target's time: a terminating master may have no
+    /// time for a second attempt.
+    private Instant deadline(OpenAttempt open, Instant begin) {
         Instant latest = attempt.startedAt().plus(Deadlines.LATE_SWITCHOVER);
-        Instant end = begin.plus(Deadlines.SWITCHOVER);
+        Instant end = open.memory()
+                .attempt()
+                .map(CoordinatorState.SeenAttempt::since)
+                .filter(begin::isBefore)
+                .orElse(begin)
+                .plus(Deadlines.SWITCHOVER);
         return end.isBefore(latest) ? end : latest;
     }
 

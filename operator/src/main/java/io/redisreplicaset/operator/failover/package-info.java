@@ -36,7 +36,7 @@
 ///   [LostDisks]: detects that a cache has lost all its disks.
 /// - [SetPhase]: the phase while a master serves. [SafetyRules]: invariants checked on every step.
 ///
-/// `docs/failover.md` has the safety argument, and the simulation tests exercise it.
+/// `docs/development/failover-proof.md` has the safety argument, and the simulation tests exercise it.
 @NullMarked
 package io.redisreplicaset.operator.failover;
 

@@ -51,6 +51,7 @@ final class MissedSwitchoversTest {
         }
         String target =
                 set.record.attempt().orElseThrow().target().orElseThrow().name();
+        assertThat(step().saved()).isEmpty();
         pass(Deadlines.SWITCHOVER);
         assertThat(step().events()).containsExactly(Reason.SWITCHOVER_FAILED);
         return target;

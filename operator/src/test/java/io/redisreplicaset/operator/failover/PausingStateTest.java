@@ -253,4 +253,15 @@ final class PausingStateTest {
         assertThat(StepUnderTest.of(set).requireSaved().attempt().orElseThrow().target())
                 .contains(set.voter(2));
     }
+
+    @Test
+    void a_slow_status_write_does_not_use_up_the_time_to_catch_up() {
+        SetFixture set = paused();
+        advanceClock(set, Duration.ofSeconds(3));
+        CoordinatorState memory =
+                CoordinatorState.fresh(SetFixture.COORDINATOR, set.now).observing(set.record, set.now);
+        advanceClock(set, Duration.ofSeconds(3));
+
+        assertThat(StepUnderTest.of(set, memory).all(Action.Fence.class)).isNotEmpty();
+    }
 }

@@ -17,7 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// The invariants that are checked after every simulation step. `docs/failover.md` explains why each holds.
+/// The invariants that are checked after every simulation step. `docs/development/failover-proof.md` explains
+/// why each holds.
 final class Rules {
     enum Rule {
         /// At most one process ever appends in an epoch, and two never accept writes in the same epoch.
