@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 
 /// Elects the first master of a replica set that is new, or whose voting nodes have all lost their disks.
 ///
+/// @param preferred the data node that held data when the election began
 /// @param promisers the nodes that have voted in this election, sorted by ordinal
 record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candidate> promisers) {
     /// Returns a data-loss risk that needs the user's approval, or empty if there is none.
@@ -55,6 +56,11 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
     }
 
     ElectionResult result() {
+        if (preferred.isPresent()
+                && promisers.stream().noneMatch(candidate -> candidate.status().hasHistory())) {
+            return new ElectionResult.Lacking(
+                    "bootstrap waits for " + preferred.get().name() + ", which holds data", false);
+        }
         if (lacksTheBackup()) {
             return new ElectionResult.Lacking(
                     "bootstrap waits for " + view.intent().name(0) + ", which restores the backup", false);

@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.LastFailover;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.plan.TopologyPlanner;
@@ -125,7 +126,9 @@ final class MasterlessState {
                                         FailoverKind.BOOTSTRAP,
                                         FailoverStage.FENCING,
                                         Optional.empty(),
-                                        Optional.empty(),
+                                        view.fresh(won.target())
+                                                .filter(NodeStatus::hasHistory)
+                                                .map(_ -> won.target()),
                                         Optional.empty(),
                                         (won.dataLoss().isPresent() ? "bootstrap after data loss: " : "bootstrap: ")
                                                 + won.target().name() + " " + won.how(),

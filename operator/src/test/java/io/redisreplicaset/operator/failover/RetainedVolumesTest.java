@@ -184,4 +184,15 @@ final class RetainedVolumesTest {
         assertThat(StepUnderTest.of(set).saved()).isEmpty();
         assertThat(StepUnderTest.of(set).step().phaseReason()).contains("waits up to 5 minutes", "allow-data-loss=0");
     }
+
+    @Test
+    void new_nodes_do_not_start_empty_because_the_one_with_the_data_is_slow_to_vote() {
+        SetFixture set = SetFixture.newlyCreated(3);
+        set.node(0).holds(4, 100).withMarkerVoters(set.groupOf(0)).promised(4);
+        set.record = StepUnderTest.of(set).requireSaved();
+
+        set.with(0, NodeFixture::silent).with(1, node -> node.promised(5)).with(2, node -> node.promised(5));
+
+        assertThat(StepUnderTest.of(set).saved()).isEmpty();
+    }
 }
