@@ -35,8 +35,7 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
                 : promisers.stream()
                         .filter(candidate -> rootEpochs.isEmpty() && mayHaveLostData(candidate.status()))
                         .findFirst()
-                        .map(candidate ->
-                                candidate.voter().name() + " is empty and may have lost data: its process was killed");
+                        .map(BootstrapElection::wasKilled);
     }
 
     /// Whether a node may be empty because it lost its data, and not because it is new. True if it was killed and
@@ -108,6 +107,19 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
         return view.record().isInitialized()
                 ? Optional.of("the disks of all "
                         + view.record().groups().getLast().size() + " voters of this cache are gone")
-                : risk().map(risk -> "allow-data-loss; " + risk);
+                : risk().or(this::approvedEmptyStart).map(risk -> "allow-data-loss; " + risk);
+    }
+
+    /// Voting overwrites the promise that showed the risk, so only the approval is left of it.
+    private Optional<String> approvedEmptyStart() {
+        return promisers.stream()
+                .filter(candidate ->
+                        Election.dataLossIsAllowed(view) && !candidate.status().intact())
+                .findFirst()
+                .map(BootstrapElection::wasKilled);
+    }
+
+    private static String wasKilled(Candidate candidate) {
+        return candidate.voter().name() + " is empty and may have lost data: its process was killed";
     }
 }

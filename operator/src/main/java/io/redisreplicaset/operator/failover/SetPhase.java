@@ -74,6 +74,11 @@ final class SetPhase {
         boolean isMaster = view.servingMaster().filter(status::equals).isPresent();
         return view.record().config().contains(status.nodeId())
                 && !status.awaitsSave()
-                && (isMaster ? !view.busyNodes().isBusy(status) : view.isSynced(status) && status.intact());
+                && (isMaster ? !view.busyNodes().isBusy(status) : view.isSynced(status) && countsForWrites(status));
+    }
+
+    /// A replica acknowledges the writes of an epoch only once its disk has stored that epoch.
+    private static boolean countsForWrites(NodeStatus replica) {
+        return replica.intact() && (replica.canPromise() || replica.promisedEpoch() >= replica.historyEpoch());
     }
 }

@@ -120,4 +120,15 @@ final class PossibleLossTest {
 
         assertThat(StepUnderTest.of(set, allStopped).events()).containsExactly(Reason.FAILOVER_BLOCKED);
     }
+
+    @Test
+    void an_approved_empty_start_after_a_lost_status_is_reported() {
+        SetFixture set =
+                SetFixture.newlyCreated(1).with(0, node -> node.startedAgain().promised(1));
+        set.allowDataLoss = OptionalLong.of(0);
+        set.record = StepUnderTest.of(set).requireSaved();
+        set.node(0).promised(set.record.epoch());
+
+        assertThat(StepUnderTest.of(set).events()).contains(Reason.DATA_LOST);
+    }
 }

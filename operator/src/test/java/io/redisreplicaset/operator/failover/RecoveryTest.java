@@ -166,4 +166,13 @@ final class RecoveryTest {
         assertThat(StepUnderTest.of(set, first.memory()).requireSaved().attempt())
                 .isPresent();
     }
+
+    @Test
+    void replicas_whose_disks_cannot_store_the_epoch_do_not_make_a_set_running() {
+        SetFixture set = SetFixture.running(3);
+        set.node(1).onReadOnlyDisk().promisedEpoch = 0;
+        set.node(2).onReadOnlyDisk().promisedEpoch = 0;
+
+        assertThat(StepUnderTest.of(set).step().phase()).isEqualTo(Phase.DEGRADED);
+    }
 }

@@ -30,6 +30,12 @@ final class Disk {
         readOnlyUntil = time;
     }
 
+    void repair() {
+        slowUntil = 0;
+        fullUntil = 0;
+        readOnlyUntil = 0;
+    }
+
     boolean isSlow(long now) {
         return now < slowUntil;
     }

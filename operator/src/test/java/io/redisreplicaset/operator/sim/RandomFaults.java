@@ -77,6 +77,7 @@ final class RandomFaults implements Faults {
         isOver = true;
         sim.trace().add("-", "END", "of all faults");
         sim.network().healAll();
+        sim.cluster().pods().forEach(pod -> pod.disk().repair());
         sim.network().conditions(new Network.Conditions(VirtualTime.MS, 3 * VirtualTime.MS, 0, 0));
         sim.cluster().processes().forEach(process -> process.pod().thaw());
         for (NodeProcess process : sim.cluster().processes()) {
