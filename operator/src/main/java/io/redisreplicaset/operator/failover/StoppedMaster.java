@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.failover;
 
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Reachability;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.plan.SwitchoverTargets;
@@ -21,8 +22,9 @@ final class StoppedMaster {
                 && !Election.dataLossIsAllowed(view)
                 && won.dataLoss().stream()
                         .flatMap(loss -> loss.absentWriters().stream())
-                        .anyMatch(writer -> mayReturn(writer, view, memory))
-                && (memory.outage().stoppedWithoutSuccessor(view.record()) || !anyVoterStayedInService(view));
+                        .filter(writer -> mayReturn(writer, view, memory))
+                        .anyMatch(writer -> memory.outage().stoppedWithoutSuccessor(view.record())
+                                || !anyNodeOutlived(writer, view));
         return waits
                 ? new ElectionResult.Lacking(
                         "the last master may have saved writes that the others lack, so the election waits up to "
@@ -36,11 +38,19 @@ final class StoppedMaster {
         return view.record().attempt().isEmpty() && SwitchoverTargets.all(view).isEmpty();
     }
 
-    private static boolean anyVoterStayedInService(ClusterView view) {
+    private static boolean anyNodeOutlived(Voter writer, ClusterView view) {
         return view.observed().nodes().stream()
                 .filter(node -> !node.deleting())
                 .flatMap(node -> view.fresh(node).stream())
-                .anyMatch(status -> !status.shuttingDown() && status.timing().heardMasterEpoch() > 0);
+                .anyMatch(status -> !status.shuttingDown() && ranBeside(writer, status));
+    }
+
+    /// A master that fails just after its promotion has answered heartbeats only in its previous role.
+    private static boolean ranBeside(Voter writer, NodeStatus status) {
+        return status.timing().heardMasterEpoch() > 0
+                || status.peer(writer.name())
+                        .filter(peer -> peer.heardMillis() >= 0)
+                        .isPresent();
     }
 
     /// A voter that is known only by its disk may return as any data node that has not answered.

@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.operator.topology.model.Deadlines;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -130,5 +131,14 @@ final class PossibleLossTest {
         set.node(0).promised(set.record.epoch());
 
         assertThat(StepUnderTest.of(set).events()).contains(Reason.DATA_LOST);
+    }
+
+    @Test
+    void a_master_that_dies_before_its_first_heartbeat_as_master_is_not_waited_for() {
+        SetFixture set = SetFixture.running(3).async().with(0, NodeFixture::silent);
+        set.node(1).reportsPeer(0, false, 100).timing = NodeStatus.Timing.NONE;
+        set.node(2).reportsPeer(0, false, 100).timing = NodeStatus.Timing.NONE;
+
+        assertThat(StepUnderTest.of(set).events()).contains(Reason.FAILOVER_STARTED);
     }
 }
