@@ -135,7 +135,7 @@ final class RealSet {
             return isInEpoch
                     && (isMaster
                             ? status.text("role").equals("master") && status.flag("writesOpen")
-                            : status.text("role").equals("replica") && status.flag("synced"));
+                            : status.text("role").equals("replica") && status.flag("synced") && status.flag("intact"));
         } catch (IOException | StatusMap.MissingField notYet) {
             return false;
         }

@@ -7,6 +7,8 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,6 +59,12 @@ final class LocalFullDiskIT {
             try {
                 set.awaitHealthy(3);
                 write(set, "key");
+                // More than the backlog holds, and than a killed process can free on the disk.
+                byte[] noise = new byte[2 << 20];
+                new Random(1).nextBytes(noise);
+                assertThat(TestNodeClient.ask(
+                                set.port(), "SET", "noise", Base64.getEncoder().encodeToString(noise)))
+                        .isEqualTo("OK");
                 disk.fill();
 
                 UnixSignal.KILL.to(set.pidOf("cache-0"));
