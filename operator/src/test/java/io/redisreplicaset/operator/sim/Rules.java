@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /// The invariants that are checked after every simulation step. `docs/development/failover-proof.md` explains
 /// why each holds.
@@ -99,6 +100,13 @@ final class Rules {
     private void require(boolean holds, Rule rule, String what) {
         if (!holds && !ignored.contains(rule)) {
             throw new Violation(rule, what);
+        }
+    }
+
+    /// Builds the message only on failure, for the checks that run after every event-loop iteration.
+    private void require(boolean holds, Rule rule, Supplier<String> message) {
+        if (!holds) {
+            require(false, rule, message.get());
         }
     }
 
@@ -259,17 +267,17 @@ final class Rules {
         require(
                 !sim.settings().persistent() || !savedCopies.countsTooEarly(node),
                 Rule.A_REPLACEMENT_IS_ON_DISK,
-                node.name() + " counts as a replacement, and its full sync is not on disk");
+                () -> node.name() + " counts as a replacement, and its full sync is not on disk");
         // Clients of a stopped node may wait, because its exit will disconnect them.
         boolean mayWait = role == Role.MASTER || node.membership().readsAreParked() || node.hasStopped();
         require(
                 mayWait || !node.clients().hasWaiting(),
                 Rule.NOBODY_BELIEVES_IN_THE_OLD_MASTER,
-                node.name() + " is " + role + " and has clients that wait for it");
+                () -> node.name() + " is " + role + " and has clients that wait for it");
         require(
                 role != Role.REPLICA || !node.clients().hasMastersClients(),
                 Rule.NOBODY_BELIEVES_IN_THE_OLD_MASTER,
-                node.name() + " follows another, and a client is still connected that it served as master");
+                () -> node.name() + " follows another, and a client is still connected that it served as master");
     }
 
     private void isOnlyOpenOne(NodeProcess node) {
@@ -284,7 +292,7 @@ final class Rules {
             require(
                     !isOpenToo,
                     Rule.ONE_WRITER_AN_EPOCH,
-                    node.name() + " and " + other.name() + " take writes in epoch " + epoch);
+                    () -> node.name() + " and " + other.name() + " take writes in epoch " + epoch);
         }
     }
 

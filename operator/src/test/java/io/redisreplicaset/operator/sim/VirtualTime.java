@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.sim;
 
-import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /// The simulation's clock and event queue. Time jumps to the next event, so no thread sleeps.
@@ -10,10 +9,14 @@ final class VirtualTime {
     static final long MS = 1_000_000L;
     static final long SECOND = 1_000 * MS;
 
-    private record Due(long at, long order, Runnable what) {}
+    private record Due(long at, long order, Runnable what) implements Comparable<Due> {
+        @Override
+        public int compareTo(Due other) {
+            return at == other.at ? Long.compare(order, other.order) : Long.compare(at, other.at);
+        }
+    }
 
-    private final PriorityQueue<Due> queue =
-            new PriorityQueue<>(Comparator.comparingLong(Due::at).thenComparingLong(Due::order));
+    private final PriorityQueue<Due> queue = new PriorityQueue<>();
     private long now;
     private long order;
 

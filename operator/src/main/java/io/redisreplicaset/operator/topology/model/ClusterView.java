@@ -16,10 +16,7 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
     /// Returns a copy with the missing names of voting nodes filled in, by matching their node IDs against the
     /// observed data nodes.
     public ClusterView withVoterNames() {
-        boolean allAreMet = record.groups().stream()
-                .flatMap(group -> group.voters().stream())
-                .allMatch(Voter::isNamed);
-        return allAreMet
+        return record.voters().stream().allMatch(Voter::isNamed)
                 ? this
                 : with(record.withVoters(
                         record.config().withNames(observed),

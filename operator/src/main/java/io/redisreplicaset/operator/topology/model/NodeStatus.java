@@ -212,8 +212,12 @@ public record NodeStatus(
     /// Whether this node knows of an epoch (election number) that matches the predicate. Checks its own highest
     /// epoch, and those in which its peers last voted.
     boolean knowsOfEpoch(LongPredicate wanted) {
-        return wanted.test(highestEpoch())
-                || peers.stream().mapToLong(PeerReport::promisedEpoch).anyMatch(wanted);
+        for (PeerReport peer : peers) {
+            if (wanted.test(peer.promisedEpoch())) {
+                return true;
+            }
+        }
+        return wanted.test(highestEpoch());
     }
 
     public boolean hasPromised(long wantedEpoch, String coordinator) {
@@ -256,6 +260,11 @@ public record NodeStatus(
     }
 
     public Optional<PeerReport> peer(String name) {
-        return peers.stream().filter(peer -> peer.name().equals(name)).findFirst();
+        for (PeerReport peer : peers) {
+            if (peer.name().equals(name)) {
+                return Optional.of(peer);
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -140,6 +140,6 @@ public record SetIntent(
 
     /// Parses the ordinal after the last dash of a data node's name.
     public static int ordinalOf(String name) {
-        return Integer.parseInt(name.substring(name.lastIndexOf('-') + 1));
+        return Integer.parseInt(name, name.lastIndexOf('-') + 1, name.length(), 10);
     }
 }

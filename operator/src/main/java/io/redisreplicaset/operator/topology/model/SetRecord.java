@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.api.Durability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A replica set's persistent failover state, stored in the resource's status or a local file. It is only replaced as a
 /// whole, by compare-and-swap. An epoch is an election number, like a Raft term.
@@ -76,14 +77,16 @@ public record SetRecord(
 
     /// Returns the voters of all [#groups].
     public List<Voter> voters() {
-        return groups().stream()
-                .flatMap(group -> group.voters().stream())
-                .distinct()
-                .toList();
+        return unfinished
+                .map(group -> Stream.concat(config.voters().stream(), group.voters().stream())
+                        .distinct()
+                        .toList())
+                .orElse(config.voters());
     }
 
     public boolean isVoter(String nodeId) {
-        return groups().stream().anyMatch(group -> group.contains(nodeId));
+        return config.contains(nodeId)
+                || unfinished.filter(group -> group.contains(nodeId)).isPresent();
     }
 
     /// See [DataLoss#replicatedLossEpoch].

@@ -40,11 +40,21 @@ public record VoterGroup(List<Voter> voters, int writeQuorum) {
     }
 
     public boolean contains(String nodeId) {
-        return voters.stream().anyMatch(voter -> voter.nodeId().equals(nodeId));
+        for (Voter voter : voters) {
+            if (voter.nodeId().equals(nodeId)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public Optional<Voter> named(String name) {
-        return voters.stream().filter(voter -> voter.name().equals(name)).findFirst();
+        for (Voter voter : voters) {
+            if (voter.name().equals(name)) {
+                return Optional.of(voter);
+            }
+        }
+        return Optional.empty();
     }
 
     /// Returns a copy with the missing names of voting nodes filled in, by matching their node IDs against the
@@ -59,6 +69,7 @@ public record VoterGroup(List<Voter> voters, int writeQuorum) {
 
     /// Whether both groups have the same write quorum and the same voters, in any order.
     public boolean isSameAs(VoterGroup other) {
-        return writeQuorum == other.writeQuorum && nodeIds().equals(other.nodeIds());
+        return writeQuorum == other.writeQuorum
+                && (voters.equals(other.voters) || nodeIds().equals(other.nodeIds()));
     }
 }

@@ -17,8 +17,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /// Plans the routine actions that bring a replica set to its desired state without an election, such as creating nodes
 /// and setting labels. Planning is deterministic and handles every input. Once a plan is executed, the next one is
@@ -37,7 +35,7 @@ public final class TopologyPlanner {
             actions.add(Action.emit(Reason.NODE_CREATED, "Creating node " + name, name));
         }
         actions.addAll(BrokenNodes.replacements(view));
-        actions.addAll(peers(view));
+        actions.addAll(PeerLists.updates(view));
         return actions;
     }
 
@@ -54,8 +52,8 @@ public final class TopologyPlanner {
     /// Returns the [#alwaysSafeActions], and those that lead replicas and clients to the master.
     private static List<Action> routing(ClusterView view, ObservedNode master) {
         List<Action> actions = new ArrayList<>(alwaysSafeActions(view));
-        actions.addAll(follows(view, master));
         Upstreams upstreams = new Upstreams(view, master);
+        actions.addAll(follows(view, upstreams));
         upstreams.nextCheck().ifPresent(actions::add);
         actions.addAll(upstreams.reattachChecks());
         actions.addAll(labels(view, master));
@@ -94,10 +92,13 @@ public final class TopologyPlanner {
     /// Returns a FOLLOW command (like REPLICAOF) for each data node that should be a replica but has the wrong
     /// role, upstream or epoch (election number).
     public static List<Action> follows(ClusterView view, ObservedNode master) {
+        return follows(view, new Upstreams(view, master));
+    }
+
+    private static List<Action> follows(ClusterView view, Upstreams upstreams) {
         List<Action> actions = new ArrayList<>();
         long epoch = view.record().master().map(MasterRecord::epoch).orElse(0L);
-        for (Map.Entry<String, ObservedNode> entry :
-                new Upstreams(view, master).byName().entrySet()) {
+        for (Map.Entry<String, ObservedNode> entry : upstreams.byName().entrySet()) {
             ObservedNode node = view.observed().node(entry.getKey()).orElseThrow();
             Optional<NodeStatus> status = view.fresh(node);
             Optional<Address> address = entry.getValue().address();
@@ -139,29 +140,6 @@ public final class TopologyPlanner {
                     Reason.REPLICA_REPOINTED,
                     node.name() + " is configured to replicate from " + upstream,
                     node.name()));
-        }
-        return actions;
-    }
-
-    private static List<Action> peers(ClusterView view) {
-        List<Action> actions = new ArrayList<>();
-        for (ObservedNode node : view.observed().nodes()) {
-            List<Action.Peer> wanted = view.observed().nodes().stream()
-                    .filter(other -> !other.name().equals(node.name()))
-                    .flatMap(other -> other.address().map(address -> new Action.Peer(other.name(), address)).stream())
-                    .toList();
-            Set<String> wantedWords = wanted.stream()
-                    .map(peer -> peer.name() + " " + peer.address())
-                    .collect(Collectors.toSet());
-            boolean differs = view.fresh(node)
-                    .filter(status -> !status.peers().stream()
-                            .map(peer -> peer.name() + " " + peer.address())
-                            .collect(Collectors.toSet())
-                            .equals(wantedWords))
-                    .isPresent();
-            if (differs && !view.wasRefusedLately(node, "PEERS")) {
-                actions.add(new Action.Peers(node.name(), wanted));
-            }
         }
         return actions;
     }

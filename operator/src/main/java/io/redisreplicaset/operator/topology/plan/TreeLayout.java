@@ -42,7 +42,7 @@ final class TreeLayout {
         Queue<String> waiting = new ArrayDeque<>(List.of(master));
         while (!waiting.isEmpty()) {
             String parent = waiting.remove();
-            for (int place = 0; place < fanOut; place++) {
+            for (int place = 0; place < fanOut && !unplaced.isEmpty(); place++) {
                 nextBelow(parent, place).ifPresent(child -> {
                     unplaced.remove(child);
                     reachedZones.add(hosts.zoneOf(child));
@@ -69,8 +69,11 @@ final class TreeLayout {
     }
 
     private Optional<String> first(Predicate<Optional<String>> hasZone) {
-        return unplaced.stream()
-                .filter(node -> hasZone.test(hosts.zoneOf(node)))
-                .findFirst();
+        for (String node : unplaced) {
+            if (hasZone.test(hosts.zoneOf(node))) {
+                return Optional.of(node);
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -13,11 +13,14 @@ import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.PeerReport;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -43,25 +46,27 @@ import java.util.stream.Stream;
 final class Upstreams {
     private final ClusterView view;
     private final ObservedNode master;
+    private final TreeLayout layout;
 
     Upstreams(ClusterView view, ObservedNode master) {
         this.view = view;
         this.master = master;
+        this.layout = layout(view, master);
     }
 
     /// Returns the desired upstream of each data node except the master, by node name.
     Map<String, ObservedNode> byName() {
         Map<String, ObservedNode> upstreams = new LinkedHashMap<>();
-        TreeLayout layout = layout();
+
         for (ObservedNode node : view.observed().nodes()) {
             if (!node.name().equals(master.name())) {
-                upstreams.put(node.name(), nearestRelay(node, layout));
+                upstreams.put(node.name(), nearestRelay(node));
             }
         }
         return upstreams;
     }
 
-    private TreeLayout layout() {
+    private static TreeLayout layout(ClusterView view, ObservedNode master) {
         int lastOrdinal = SetIntent.ordinalOf(view.observed().nodes().getLast().name());
         List<String> replicas = IntStream.range(0, Math.max(view.intent().replicas(), lastOrdinal + 1))
                 .mapToObj(view.intent()::name)
@@ -103,7 +108,9 @@ final class Upstreams {
     private Optional<Instant> cutOffAt(ObservedNode node) {
         Optional<Instant> byLink =
                 view.fresh(node).flatMap(status -> timeoutAt(node, status.link().downMillis()));
-        return Stream.concat(byLink.stream(), heartbeatTimeoutAt(node).stream()).min(Comparator.naturalOrder());
+        return heartbeatTimeoutAt(node)
+                .filter(at -> byLink.isEmpty() || at.isBefore(byLink.get()))
+                .or(() -> byLink);
     }
 
     /// Returns when the heartbeats from the node's upstream time out; empty while they arrive normally.
@@ -133,35 +140,39 @@ final class Upstreams {
         if (view.intent().topology() == TopologyType.STAR) {
             return List.of();
         }
-        TreeLayout layout = layout();
-        return view.observed().nodes().stream()
-                .flatMap(node ->
-                        usableRelays(node, layout).flatMap(relay -> pendingReattach(node, relay, layout).stream()))
-                .flatMap(way -> way.nextCheck().stream())
-                .distinct()
-                .toList();
+
+        Set<Action> checks = new LinkedHashSet<>();
+        for (ObservedNode node : view.observed().nodes()) {
+            for (ObservedNode relay : ancestors(node)) {
+                if (canRelayTo(relay, node)) {
+                    pendingReattach(node, relay).ifPresent(check -> checks.addAll(check.nextCheck()));
+                }
+            }
+        }
+        return List.copyOf(checks);
     }
 
-    private ObservedNode nearestRelay(ObservedNode node, TreeLayout layout) {
-        return usableRelays(node, layout)
-                .filter(relay -> pendingReattach(node, relay, layout).isEmpty())
-                .findFirst()
-                .orElse(master);
+    private ObservedNode nearestRelay(ObservedNode node) {
+        for (ObservedNode relay : ancestors(node)) {
+            if (canRelayTo(relay, node) && pendingReattach(node, relay).isEmpty()) {
+                return relay;
+            }
+        }
+        return master;
     }
 
-    private Stream<ObservedNode> usableRelays(ObservedNode node, TreeLayout layout) {
-        return above(node, layout).filter(candidate -> isInService(candidate) && canRelayTo(candidate, node));
-    }
-
-    /// Returns the node's ancestors in the replication tree, nearest first.
-    private Stream<ObservedNode> above(ObservedNode node, TreeLayout layout) {
-        return Stream.iterate(layout.above(node.name()), Optional::isPresent, above -> above.flatMap(layout::above))
-                .flatMap(above -> above.flatMap(view.observed()::node).stream());
+    /// Returns the node's existing ancestors in the replication tree, nearest first.
+    private List<ObservedNode> ancestors(ObservedNode node) {
+        List<ObservedNode> ancestors = new ArrayList<>();
+        for (Optional<String> name = layout.above(node.name()); name.isPresent(); name = layout.above(name.get())) {
+            view.observed().node(name.get()).ifPresent(ancestors::add);
+        }
+        return ancestors;
     }
 
     /// Returns a check to repeat if the node must wait before it returns to `relay`, its recovered parent in the
     /// replication tree. Empty if it need not wait.
-    private Optional<ReattachCheck> pendingReattach(ObservedNode node, ObservedNode relay, TreeLayout layout) {
+    private Optional<ReattachCheck> pendingReattach(ObservedNode node, ObservedNode relay) {
         // Check that the replica still receives data from its current upstream. During a full sync the link is reported
         // as down, so check heartbeats instead.
         boolean isServed = view.fresh(node)
@@ -169,7 +180,7 @@ final class Upstreams {
                         ? !missesHeartbeats(node)
                         : view.isSynced(status) && !isCutOff(node))
                 .isPresent();
-        return isServed && above(relay, layout).anyMatch(higher -> follows(node, higher))
+        return isServed && ancestors(relay).stream().anyMatch(higher -> follows(node, higher))
                 ? Optional.of(new ReattachCheck(view, node, relay)).filter(way -> !way.canReattach())
                 : Optional.empty();
     }
@@ -201,7 +212,7 @@ final class Upstreams {
         Optional<NodeStatus> status = view.fresh(candidate)
                 .filter(known -> known.role() == NodeRole.REPLICA && !known.hasFailedToApply())
                 .filter(known -> !view.busyNodes().isBusyOrStalled(known));
-        if (status.isEmpty() || candidate.address().isEmpty() || isCutOff(candidate)) {
+        if (status.isEmpty() || !isInService(candidate) || candidate.address().isEmpty() || isCutOff(candidate)) {
             return false;
         }
         boolean isStable = candidate

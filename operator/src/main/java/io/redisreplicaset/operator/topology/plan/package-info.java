@@ -2,7 +2,8 @@
 ///
 /// | file | responsibility |
 /// |---|---|
-/// | [TopologyPlanner], [Plan] | plans node creation and deletion, labels and peers; its result |
+/// | [TopologyPlanner], [Plan] | plans node creation and deletion, and labels; its result |
+/// | `PeerLists` | the addresses that each data node has of the others |
 /// | `Upstreams`, `VoterPlan` | each replica's upstream; the next voter change |
 /// | `ReattachCheck` | when a replica may reattach to a relay that it bypassed |
 /// | `TreeLayout` | the zone-aware layout of a replication tree |
