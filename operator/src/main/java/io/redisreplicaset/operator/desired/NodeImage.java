@@ -12,8 +12,8 @@ import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 /// `status.image` is the running image, so a pod re-created after an operator upgrade matches the other pods. A healthy
 /// replica set moves to a new default image by a normal rolling update, replicas first.
 ///
-/// A replica set that has never started, or is in a rolling update, also takes a new default. Its current image may be
-/// broken, and this lets an administrator replace it.
+/// A replica set also takes the default if it has never started, is in a rolling update, or cannot run its pods. Its
+/// current image may be broken, and this lets an administrator replace it or remove it from the spec.
 public final class NodeImage {
     private NodeImage() {}
 
@@ -27,9 +27,14 @@ public final class NodeImage {
     /// Returns the container image to write to `status.image`.
     ///
     /// @param phase the replica set's newly computed phase; the one in `status` may be outdated
+    /// @param cannotRun whether the pods with the current image keep failing
     public static String next(
-            RedisReplicaSetSpec spec, RedisReplicaSetStatus status, String defaultImage, Phase phase) {
-        boolean mayChange = phase == Phase.RUNNING || phase == Phase.UPDATING;
+            RedisReplicaSetSpec spec,
+            RedisReplicaSetStatus status,
+            String defaultImage,
+            Phase phase,
+            boolean cannotRun) {
+        boolean mayChange = phase == Phase.RUNNING || phase == Phase.UPDATING || cannotRun;
         return spec.image() == null && mayChange ? defaultImage : of(spec, status, defaultImage);
     }
 }

@@ -6,7 +6,12 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.NodeFailure;
+import io.redisreplicaset.operator.topology.plan.BrokenNodes;
 import java.util.EnumSet;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// Two releases of the operator, each with a default image of its own.
@@ -32,16 +37,18 @@ final class NodeImageTest {
 
     @Test
     void the_new_default_waits_until_nothing_is_wrong_with_the_set() {
-        assertThat(NodeImage.next(withoutImage, runsOld, NEW, Phase.RUNNING)).isEqualTo(NEW);
+        assertThat(NodeImage.next(withoutImage, runsOld, NEW, Phase.RUNNING, false))
+                .isEqualTo(NEW);
         assertThat(EnumSet.complementOf(EnumSet.of(Phase.RUNNING, Phase.UPDATING)))
-                .allSatisfy(phase -> assertThat(NodeImage.next(withoutImage, runsOld, NEW, phase))
+                .allSatisfy(phase -> assertThat(NodeImage.next(withoutImage, runsOld, NEW, phase, false))
                         .isEqualTo(OLD));
     }
 
     /// The first pods with the image never became ready, and the operator was then rolled back or fixed.
     @Test
     void an_update_that_stands_still_over_an_image_gets_another_one() {
-        assertThat(NodeImage.next(withoutImage, runsOld, NEW, Phase.UPDATING)).isEqualTo(NEW);
+        assertThat(NodeImage.next(withoutImage, runsOld, NEW, Phase.UPDATING, false))
+                .isEqualTo(NEW);
     }
 
     /// The chart named an image that does not exist, and was then fixed.
@@ -51,14 +58,28 @@ final class NodeImageTest {
                 RedisReplicaSetStatus.empty().toBuilder().image(OLD).build();
 
         assertThat(NodeImage.of(withoutImage, neverBegan, NEW)).isEqualTo(NEW);
-        assertThat(NodeImage.next(withoutImage, neverBegan, NEW, Phase.CREATING))
+        assertThat(NodeImage.next(withoutImage, neverBegan, NEW, Phase.CREATING, false))
                 .isEqualTo(NEW);
     }
 
     @Test
     void the_image_that_the_user_names_comes_first_and_at_once() {
         assertThat(NodeImage.of(named, runsOld, NEW)).isEqualTo("mine");
-        assertThat(NodeImage.next(named, runsOld, NEW, Phase.RUNNING)).isEqualTo("mine");
-        assertThat(NodeImage.next(named, runsOld, NEW, Phase.DEGRADED)).isEqualTo("mine");
+        assertThat(NodeImage.next(named, runsOld, NEW, Phase.RUNNING, false)).isEqualTo("mine");
+        assertThat(NodeImage.next(named, runsOld, NEW, Phase.DEGRADED, false)).isEqualTo("mine");
+    }
+
+    @Test
+    void a_bad_image_that_is_removed_from_the_spec_is_not_kept_by_a_blocked_set() {
+        SetFixture set = SetFixture.running(2).with(0, NodeFixture::silent);
+        set.node(0).failure = Optional.of(new NodeFailure("cache-0 cannot be started: ErrImagePull", false, true));
+        assertThat(nextWhileBlocked(set)).as("another pod runs the image").isEqualTo(OLD);
+
+        set.node(1).silent();
+        assertThat(nextWhileBlocked(set)).isEqualTo(NEW);
+    }
+
+    private String nextWhileBlocked(SetFixture set) {
+        return NodeImage.next(withoutImage, runsOld, NEW, Phase.BLOCKED, BrokenNodes.desiredSpecCannotRun(set.view()));
     }
 }
