@@ -40,9 +40,6 @@ public final class SetCoordinator implements AutoCloseable {
     /// election ends within this time.
     private static final Duration MAX_RECONCILE_TIME = Duration.ofSeconds(15);
 
-    /// The interval of the periodic reconcile when no event arrives.
-    private static final Duration RESYNC_INTERVAL = Duration.ofSeconds(60);
-
     /// How long the operator's first reconcile waits for each node to report its status. Without this wait, all
     /// nodes would appear to be down.
     private static final Duration FIRST_ANSWERS = Deadlines.COMMAND.multipliedBy(2);
@@ -161,7 +158,7 @@ public final class SetCoordinator implements AutoCloseable {
             readRecord();
             ClusterView view = buildView(_ -> {});
             FailoverStep step = dryRun(view);
-            Instant next = waits(step).min(Instant::compareTo).orElse(view.now().plus(RESYNC_INTERVAL));
+            Instant next = waits(step).min(Instant::compareTo).orElse(view.now().plus(Deadlines.RESYNC_INTERVAL));
             return new Observation(Urgency.of(view, step), next);
         } finally {
             stepping.unlock();
@@ -245,7 +242,7 @@ public final class SetCoordinator implements AutoCloseable {
             memory = step.memory();
             Optional<Instant> next = execute(view, step);
             Instant now = clock.instant();
-            Instant nextReconcile = next.orElse(now.plus(RESYNC_INTERVAL));
+            Instant nextReconcile = next.orElse(now.plus(Deadlines.RESYNC_INTERVAL));
             boolean isBusy = !actions.isIdle() || record.attempt().isPresent();
             boolean isSoon = !nextReconcile.isAfter(now.plus(SHORT_WAIT));
             // If an action has newly failed, leave the loop so that the status shows the error now. Otherwise retries
@@ -263,7 +260,7 @@ public final class SetCoordinator implements AutoCloseable {
             }
             boolean _ = wakeup.await(Duration.between(now, nextReconcile.isAfter(now) ? nextReconcile : now));
         }
-        return clock.instant().plus(RESYNC_INTERVAL);
+        return clock.instant().plus(Deadlines.RESYNC_INTERVAL);
     }
 
     /// Does the work that is unrelated to failover, such as configuration changes. Releases the lock meanwhile, so

@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.failover;
 
-import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.model.Action;
@@ -10,25 +9,27 @@ import io.redisreplicaset.operator.topology.model.Reachability;
 import io.redisreplicaset.operator.topology.model.Voter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// Reports an election that cannot be held: the cause, the missing voters, and the command that continues without them.
 final class BlockedElection {
     private BlockedElection() {}
 
-    /// @param isRisk whether waiting cannot help
+    /// @param forecast the result that keeps the election from starting
     /// @param actions those to execute meanwhile
     static FailoverStep step(
-            ClusterView view, CoordinatorState memory, String why, boolean isRisk, List<Action> actions) {
+            ClusterView view, CoordinatorState memory, String why, ElectionResult forecast, List<Action> actions) {
         List<String> missing = view.record().voters().stream()
                 .filter(voter -> voter.isNamed() && view.fresh(voter).isEmpty() && !view.isGone(voter))
                 .map(Voter::name)
                 .distinct()
                 .toList();
-        boolean needsDecision =
-                isRisk || (missing.stream().anyMatch(name -> isOverdue(view, memory, name)) && !endsByItself(view));
-        String advice = why + (missing.isEmpty() ? "" : ". Wait for or restore " + String.join(", ", missing))
-                + ". To accept data loss and continue with the reachable nodes, " + approval(view);
+        boolean needsDecision = forecast instanceof ElectionResult.Lacking lacking
+                && (lacking.isRisk() || missing.stream().anyMatch(name -> isOverdue(view, memory, name)));
+        boolean anyAnswers = view.observed().nodes().stream()
+                .anyMatch(node -> view.fresh(node).isPresent());
+        String advice = why
+                + (missing.isEmpty() ? "" : ". Wait for or restore " + String.join(", ", missing))
+                + (anyAnswers ? ". To accept data loss and continue with the reachable nodes, " + approval(view) : "");
         List<Action> all = new ArrayList<>();
         all.add(Action.emit(Reason.FAILOVER_BLOCKED, why));
         if (needsDecision) {
@@ -42,12 +43,6 @@ final class BlockedElection {
     private static boolean isOverdue(ClusterView view, CoordinatorState memory, String voter) {
         return memory.outage().hasLasted(Deadlines.MISSING_VOTER, view.now())
                 && !new Reachability(view).isLoading(voter);
-    }
-
-    /// Whether there are enough votes, so that only the limited wait for a [StoppedMaster] is left.
-    private static boolean endsByItself(ClusterView view) {
-        return new Election(view, FailoverKind.FAILOVER, Optional.empty(), Optional.empty(), true).forecast()
-                instanceof ElectionResult.Won;
     }
 
     private static String approval(ClusterView view) {

@@ -74,7 +74,8 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
                         winner.rootEpoch(view.record()),
                         ElectionResult.VotersBefore.ARE_DISMISSED,
                         winner.status().hasHistory() ? "holds data" : "seeds an empty set",
-                        dataLoss().map(PossibleLoss::ofReplicatedData)))
+                        dataLoss().map(PossibleLoss::ofReplicatedData),
+                        List.of()))
                 .orElseGet(() -> new ElectionResult.Lacking("no data node answers", false));
     }
 
@@ -96,7 +97,8 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
                         winner.rootEpoch(view.record()),
                         ElectionResult.VotersBefore.ARE_DISMISSED,
                         "holds the data of the VolumeSnapshot",
-                        Optional.empty()))
+                        Optional.empty(),
+                        List.of()))
                 .orElseGet(() -> new ElectionResult.Lacking(
                         "bootstrap waits for " + needed + " nodes, including "
                                 + view.intent().name(0) + " with the data of the VolumeSnapshot",

@@ -48,7 +48,9 @@ public record CoordinatorState(
     ///
     /// @param targetFarAt in a switchover, the last time that the future master's replication lag was too large to
     ///     proceed
-    public record SeenAttempt(long epoch, FailoverStage stage, Instant since, Optional<Instant> targetFarAt) {}
+    /// @param isAborting whether an abort has been decided, and only its status write is pending
+    public record SeenAttempt(
+            long epoch, FailoverStage stage, Instant since, Optional<Instant> targetFarAt, boolean isAborting) {}
 
     public static CoordinatorState fresh(String coordinator, Instant now) {
         return new CoordinatorState(
@@ -71,7 +73,7 @@ public record CoordinatorState(
                         .orElseGet(() -> new SeenMaster(known.epoch(), now)));
         Optional<SeenAttempt> seen = record.attempt()
                 .map(open -> attempt.filter(known -> known.epoch() == open.epoch() && known.stage() == open.stage())
-                        .orElseGet(() -> new SeenAttempt(open.epoch(), open.stage(), now, Optional.empty())));
+                        .orElseGet(() -> new SeenAttempt(open.epoch(), open.stage(), now, Optional.empty(), false)));
         // Track how long a change of the voting nodes has been pending. The timer restarts after each election, because
         // the master must then replicate the list of voters again.
         long epoch = record.master().map(MasterRecord::epoch).orElse(0L);
@@ -159,13 +161,25 @@ public record CoordinatorState(
     }
 
     CoordinatorState withTargetFarAt(Instant now) {
-        Optional<SeenAttempt> far =
-                attempt.map(seen -> new SeenAttempt(seen.epoch(), seen.stage(), seen.since(), Optional.of(now)));
+        return withAttempt(attempt.map(seen ->
+                new SeenAttempt(seen.epoch(), seen.stage(), seen.since(), Optional.of(now), seen.isAborting())));
+    }
+
+    /// Returns `counted` the first time only. Every step repeats an abort until its status write succeeds, and each
+    /// repeat would double the backoff.
+    CoordinatorState aborting(CoordinatorState counted) {
+        return attempt.filter(SeenAttempt::isAborting).isPresent()
+                ? this
+                : counted.withAttempt(attempt.map(
+                        seen -> new SeenAttempt(seen.epoch(), seen.stage(), seen.since(), seen.targetFarAt(), true)));
+    }
+
+    private CoordinatorState withAttempt(Optional<SeenAttempt> seen) {
         return new CoordinatorState(
                 coordinator,
                 watchingSince,
                 master,
-                far,
+                seen,
                 uncommitted,
                 lostDisks,
                 failures,

@@ -377,6 +377,8 @@ final class Election {
                     isOverdue && own.size() > 1);
         }
         VoterGroup votersToBe = votersToBe(best.get(), eligible.keySet());
+        // In the quorum modes, winning proves that no acknowledged write is lost. In Async only the last master can.
+        List<Voter> uncovered = isAsync ? new LastWriters(view, voters).notCoveredBy(best.get()) : List.of();
         return new ElectionResult.Won(
                 best.get().voter(),
                 votersToBe,
@@ -384,18 +386,14 @@ final class Election {
                 votersBefore(),
                 "is the best of " + eligible.size() + " that voted, with "
                         + best.get().position().inWords(),
-                possibleLoss(best.get(), voters));
+                uncovered.isEmpty() ? Optional.empty() : possibleLoss(best.get(), voters),
+                uncovered.stream()
+                        .filter(voter -> !voters.containsKey(voter.nodeId()) && !view.isGone(voter))
+                        .toList());
     }
 
-    /// In the quorum modes, winning proves that no acknowledged write is lost. In `Async` only the last master can.
+    /// Describes what an `Async` winner may lack. A set that follows a source has acknowledged no writes itself.
     private Optional<PossibleLoss> possibleLoss(Candidate winner, Map<String, Candidate> voters) {
-        List<Voter> uncovered = new LastWriters(view, voters).notCoveredBy(winner);
-        if (view.durability() != Durability.ASYNC || uncovered.isEmpty()) {
-            return Optional.empty();
-        }
-        List<Voter> absent = uncovered.stream()
-                .filter(voter -> !voters.containsKey(voter.nodeId()) && !view.isGone(voter))
-                .toList();
         Map<String, Candidate> notAhead = new LinkedHashMap<>(voters);
         notAhead.values().removeIf(voter -> voter.position().compareTo(winner.position()) > 0);
         String name = winner.voter().name();
@@ -404,14 +402,13 @@ final class Election {
             String how = winner.status().hasHistory()
                     ? name + " may lack writes that a majority had; to rule that out, " + lacking.get()
                     : "no voter has kept any data, so " + name + " starts empty";
-            return Optional.of(new PossibleLoss(how, true, absent));
+            return Optional.of(new PossibleLoss(how, true));
         }
         return view.intent().followsSource()
                 ? Optional.empty()
                 : Optional.of(new PossibleLoss(
                         name + " may lack the last writes of the previous master, which replicated asynchronously",
-                        false,
-                        absent));
+                        false));
     }
 
     private VotersBefore votersBefore() {
@@ -467,7 +464,8 @@ final class Election {
                         "holds " + winner.position().inWords()
                                 + ", the most recent among the reachable nodes; by allow-data-loss",
                         Optional.of(PossibleLoss.ofReplicatedData("allow-data-loss: "
-                                + view.intent().allowDataLoss().orElseThrow()))))
+                                + view.intent().allowDataLoss().orElseThrow())),
+                        List.of()))
                 .orElseGet(() -> new ElectionResult.Lacking("no reachable node can be promoted", false));
     }
 

@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.failover;
 
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
+import java.util.List;
 import java.util.Optional;
 
 /// The current outcome of an election.
@@ -11,13 +12,15 @@ sealed interface ElectionResult {
     /// @param rootEpoch the epoch (election term) in which the winner's data set was first created, or will be
     /// @param votersBefore whether the previous voting nodes still count in later elections
     /// @param dataLoss why data may be lost; empty if it cannot be
+    /// @param absentWriters the [LastWriters] that may hold more than `target`, and may still vote
     record Won(
             Voter target,
             VoterGroup votersToBe,
             long rootEpoch,
             VotersBefore votersBefore,
             String how,
-            Optional<PossibleLoss> dataLoss)
+            Optional<PossibleLoss> dataLoss,
+            List<Voter> absentWriters)
             implements ElectionResult {}
 
     /// An election can change which nodes have voting rights. This says whether later elections still need votes
@@ -41,6 +44,18 @@ sealed interface ElectionResult {
     /// @param isRisk true if waiting cannot help and proceeding could lose data, so the user must decide
     record Lacking(String why, boolean isRisk) implements ElectionResult {}
 
+    /// There are enough votes, but the election waits a limited time for a [StoppedMaster].
+    record Delayed(String why) implements ElectionResult {}
+
     /// This election is void, because a node has already voted in a newer one, numbered `epoch`.
     record Superseded(long epoch) implements ElectionResult {}
+
+    /// Returns why the election has to wait.
+    default Optional<String> obstacle() {
+        return switch (this) {
+            case Lacking lacking -> Optional.of(lacking.why());
+            case Delayed delayed -> Optional.of(delayed.why());
+            case Won _, Superseded _ -> Optional.empty();
+        };
+    }
 }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.failover;
 
+import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.failover.CandidateOrder.Candidate;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
@@ -38,9 +39,17 @@ record LastWriters(ClusterView view, Map<String, Candidate> promisers) {
         return promisers.values().stream()
                 .filter(candidate ->
                         candidate.status().isUnbrokenMasterOf(view.record().targetedEpoch()))
+                .filter(candidate -> !steppedDownUnasked(candidate.status()))
                 .filter(_ -> !view.recordIsBehind() && !hasLaterData())
                 .map(Candidate::voter)
                 .findFirst();
+    }
+
+    /// Whether the master stepped down although the status has no later epoch. A peer may have told it of one, which
+    /// its own status does not show.
+    private boolean steppedDownUnasked(NodeStatus master) {
+        return master.role() == NodeRole.FENCED
+                && master.epoch() == view.record().epoch();
     }
 
     private Optional<Voter> recordedMaster() {

@@ -67,7 +67,18 @@ final class MasterHealth {
         record Vacant(String why) implements Verdict {}
     }
 
-    private static final String NOT_READY = "it is not ready";
+    private enum ReadinessFault {
+        MISSING("it does not exist"),
+        DELETING("it is being deleted"),
+        RESTARTED("its process has restarted"),
+        NOT_READY("it is not ready");
+
+        private final String message;
+
+        ReadinessFault(String message) {
+            this.message = message;
+        }
+    }
 
     private final ClusterView view;
     private final MasterRecord master;
@@ -130,7 +141,7 @@ final class MasterHealth {
                 .filter(voter -> !voter.equals(master.node()))
                 .toList();
         boolean probeFails = status.isEmpty();
-        Optional<String> readiness = readinessFault(probeFails);
+        Optional<ReadinessFault> readiness = readinessFault(probeFails);
         List<Long> downMillis = new ArrayList<>();
         List<Long> silences = new ArrayList<>();
         for (Voter voter : others) {
@@ -150,7 +161,11 @@ final class MasterHealth {
     }
 
     private Verdict weigh(
-            int others, List<Long> downMillis, long silentMillis, Optional<String> readiness, boolean probeFails) {
+            int others,
+            List<Long> downMillis,
+            long silentMillis,
+            Optional<ReadinessFault> readiness,
+            boolean probeFails) {
         int needed = others / 2 + 1;
         boolean votedDown = downMillis.size() >= needed;
         boolean votedDownForLong = downMillis.stream()
@@ -168,7 +183,7 @@ final class MasterHealth {
         if (!downMillis.isEmpty()) {
             witnesses.add(downMillis.size() + " of " + others + " other voters cannot reach it");
         }
-        readiness.ifPresent(witnesses::add);
+        readiness.ifPresent(fault -> witnesses.add(fault.message));
         if (probeFails) {
             witnesses.add("it does not answer");
         }
@@ -178,13 +193,15 @@ final class MasterHealth {
         }
         return witnesses.isEmpty()
                 ? new Verdict.Healthy()
-                : new Verdict.Suspected(why, witnesses.equals(List.of(NOT_READY)));
+                : new Verdict.Suspected(
+                        why,
+                        downMillis.isEmpty() && !probeFails && readiness.equals(Optional.of(ReadinessFault.NOT_READY)));
     }
 
     /// A master without a majority fails its readiness probe, which only repeats what its peers report. Counting both
     /// would start an election before it counts as partitioned, and it would win one after another.
-    private boolean isIndependent(String readinessFault) {
-        return !readinessFault.equals(NOT_READY)
+    private boolean isIndependent(ReadinessFault fault) {
+        return fault != ReadinessFault.NOT_READY
                 || view.servingMaster().filter(NodeStatus::lacksMajority).isEmpty();
     }
 
@@ -203,18 +220,20 @@ final class MasterHealth {
         return recentlyBusy.contains(master.node().name());
     }
 
-    private Optional<String> readinessFault(boolean probeFails) {
+    private Optional<ReadinessFault> readinessFault(boolean probeFails) {
         if (node.isEmpty()) {
-            return Optional.of("it does not exist");
+            return Optional.of(ReadinessFault.MISSING);
         }
         ObservedNode seen = node.get();
         if (seen.deleting()) {
-            return Optional.of("it is being deleted");
+            return Optional.of(ReadinessFault.DELETING);
         }
         if (seen.restarted()) {
-            return Optional.of("its process has restarted");
+            return Optional.of(ReadinessFault.RESTARTED);
         }
-        return seen.isReady() || (masterWasBusy() && !probeFails) ? Optional.empty() : Optional.of(NOT_READY);
+        return seen.isReady() || (masterWasBusy() && !probeFails)
+                ? Optional.empty()
+                : Optional.of(ReadinessFault.NOT_READY);
     }
 
     /// Returns how long the node `voter` has been unable to reach the master. Empty if it reaches the master, or

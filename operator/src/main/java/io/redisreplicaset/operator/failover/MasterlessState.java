@@ -48,8 +48,9 @@ final class MasterlessState {
         }
         ElectionResult forecast = forecast(FailoverKind.FAILOVER, true);
         return switch (forecast) {
-            case ElectionResult.Lacking(String lacking, boolean isRisk) ->
-                blocked(why + "; " + lacking, isRisk).with(unfenceMaster());
+            case ElectionResult.Lacking _, ElectionResult.Delayed _ ->
+                blocked(why + "; " + forecast.obstacle().orElseThrow(), forecast)
+                        .with(unfenceMaster());
             case ElectionResult.Superseded _ -> throw new IllegalStateException("a forecast cannot be superseded");
             case ElectionResult.Won _ -> memory.isBackingOff(view.now()) ? backingOff(why) : fail(why, silentMillis);
         };
@@ -64,7 +65,8 @@ final class MasterlessState {
                                 && !node.deleting()
                                 && node.failure().isEmpty()
                                 && node.seenSince().plus(Deadlines.WAKING).isAfter(view.now()))
-                && (!mayFailOver() || forecast(FailoverKind.FAILOVER, true) instanceof ElectionResult.Lacking);
+                && (!mayFailOver()
+                        || forecast(FailoverKind.FAILOVER, true).obstacle().isPresent());
     }
 
     /// Lets the master accept writes again after an aborted election. It had stopped writes in order to vote, but
@@ -113,11 +115,13 @@ final class MasterlessState {
                 !lastArrival().plus(Deadlines.BOOTSTRAP_TIMEOUT).isAfter(view.now());
         ElectionResult forecast = forecast(FailoverKind.BOOTSTRAP, bootstrapWaitOver);
         return switch (forecast) {
-            case ElectionResult.Lacking(String lacking, boolean isRisk) ->
-                isRisk || (bootstrapWaitOver && LatestMarker.unknownTo(view).isPresent())
-                        ? blocked(lacking, isRisk)
-                        : waitWithoutMaster(
-                                Phase.CREATING, lacking, view.now().plus(Deadlines.COMMAND_RETRY), List.of());
+            case ElectionResult.Lacking(String lacking, boolean isRisk) when isRisk -> blocked(lacking, forecast);
+            case ElectionResult.Lacking _, ElectionResult.Delayed _ -> {
+                String why = forecast.obstacle().orElseThrow();
+                yield bootstrapWaitOver && LatestMarker.unknownTo(view).isPresent()
+                        ? blocked(why, forecast)
+                        : waitWithoutMaster(Phase.CREATING, why, view.now().plus(Deadlines.COMMAND_RETRY), List.of());
+            }
             case ElectionResult.Superseded _ -> throw new IllegalStateException("a forecast cannot be superseded");
             case ElectionResult.Won won ->
                 memory.isBackingOff(view.now())
@@ -149,8 +153,8 @@ final class MasterlessState {
                 .orElse(memory.watchingSince());
     }
 
-    private FailoverStep blocked(String why, boolean isRisk) {
-        return BlockedElection.step(view, memory, why, isRisk, TopologyPlanner.alwaysSafeActions(view));
+    private FailoverStep blocked(String why, ElectionResult forecast) {
+        return BlockedElection.step(view, memory, why, forecast, TopologyPlanner.alwaysSafeActions(view));
     }
 
     private ElectionResult forecast(FailoverKind kind, boolean bootstrapWaitOver) {

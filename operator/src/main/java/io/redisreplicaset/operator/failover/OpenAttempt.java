@@ -13,6 +13,7 @@ import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Observation;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.Reachability;
 import io.redisreplicaset.operator.topology.model.RejectedCommand;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.model.Voter;
@@ -81,15 +82,15 @@ final class OpenAttempt {
                 .filter(node -> node.status().known().filter(this::hasPromised).isEmpty())
                 .toList();
         boolean isComplete = missing.stream().noneMatch(this::willAnswer);
-        if (result instanceof ElectionResult.Won won && (isComplete || isOver())) {
+        if (result instanceof ElectionResult.Won won
+                && (isOver() || (isComplete && won.absentWriters().stream().noneMatch(this::isOnlySlow)))) {
             return writeTarget(won);
         }
         // An election that only changes the voting nodes asks just the master. If its vote was not enough, no more will
         // come, so abort at once.
         boolean isHopeless = attempt.kind() == FailoverKind.VOTERS && missing.isEmpty() && !election.isRecoveryGroup();
         if (isOver() || isHopeless) {
-            String why = result instanceof ElectionResult.Lacking(String lacking, boolean _) ? lacking : "no answer";
-            return abort(why, memory.afterFailure(view.now()));
+            return abort(result.obstacle().orElse("no answer"), memory.afterFailure(view.now()));
         }
         if (attempt.kind() == FailoverKind.VOTERS && view.busyNodes().masterIsOccupied()) {
             return waiting(List.of(), "waiting for the master's command to end");
@@ -108,9 +109,9 @@ final class OpenAttempt {
             votersToBe().forEach(voter -> actions.add(new Action.PollStatus(voter.name())));
             return waitingShortly(actions, "waiting for the new voters to catch up");
         }
-        String doing = missing.isEmpty() && result instanceof ElectionResult.Lacking(String lacking, boolean _)
-                ? lacking
-                : "collecting votes for epoch " + attempt.epoch();
+        String doing = result.obstacle()
+                .filter(_ -> missing.isEmpty())
+                .orElse("collecting votes for epoch " + attempt.epoch());
         return waiting(actions, doing);
     }
 
@@ -185,6 +186,12 @@ final class OpenAttempt {
                         .filter(status -> !view.busyNodes().cannotPromise(status))
                         .isPresent()
                 && !node.hasRefused("FENCE", attempt.epoch());
+    }
+
+    /// Whether the last master missed a request although it is running. Its vote is worth waiting for in `Async`,
+    /// because nothing else can rule out a loss.
+    private boolean isOnlySlow(Voter writer) {
+        return view.fresh(writer).isEmpty() && new Reachability(view).isHeardByAll(writer);
     }
 
     /// Whether an election command may be sent to the node now. False for a short time after a request to it timed
@@ -314,7 +321,7 @@ final class OpenAttempt {
         return save(
                 record.withAttempt(Optional.empty()),
                 List.of(abortEvent(attempt, why)),
-                next,
+                memory.aborting(next),
                 "attempt of epoch " + attempt.epoch() + " was aborted: " + why);
     }
 

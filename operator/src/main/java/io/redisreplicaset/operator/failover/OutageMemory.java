@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// What the operator remembers in order to report a failover and act after it. It can delay an election, but
+/// The in-memory record of an outage, used to report a failover and act after it. It can delay an election, but
 /// never makes one safe.
 ///
 /// @param masterSign when a master last replied to this operator

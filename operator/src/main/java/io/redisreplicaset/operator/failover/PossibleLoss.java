@@ -5,17 +5,15 @@ import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Action.Emit;
 import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.model.Voter;
 import java.time.Instant;
 import java.util.List;
 
 /// Why an election's winner may lack acknowledged writes. Every such election is reported.
 ///
 /// @param isReplicated whether writes that a majority had may be missing, and not only a master's unreplicated ones
-/// @param absentWriters the [LastWriters] that have not promised, but may still return with their disks
-record PossibleLoss(String how, boolean isReplicated, List<Voter> absentWriters) {
+record PossibleLoss(String how, boolean isReplicated) {
     static PossibleLoss ofReplicatedData(String how) {
-        return new PossibleLoss(how, true, List.of());
+        return new PossibleLoss(how, true);
     }
 
     SetRecord recordedIn(SetRecord record, long epoch, Instant now) {

@@ -50,8 +50,7 @@ final class ServingState {
             List<Action> actions =
                     new ArrayList<>(suspicion.filter(_ -> !isWaking).stream().toList());
             actions.addAll(TopologyPlanner.alwaysSafeActions(view));
-            actions.add(new Action.WaitUntil(
-                    view.now().plus(view.intent().detectionTimeout().dividedBy(4)), "watching a suspected master"));
+            actions.add(nextHealthCheck());
             return isWaking
                     ? new FailoverStep(actions, memory, Phase.CREATING, Attempt.WAKING)
                     : new FailoverStep(actions, memory, Phase.DEGRADED, "the master is suspected to be down");
@@ -80,6 +79,9 @@ final class ServingState {
         }
         List<Action> actions = new ArrayList<>(suspicion.stream().toList());
         actions.addAll(plan.actions());
+        if (isCareful) {
+            actions.add(nextHealthCheck());
+        }
         if (suspicion.isEmpty()) {
             actions.addAll(BusyRestart.plan(view));
         }
@@ -102,8 +104,14 @@ final class ServingState {
         }
         FailoverStep waiting = step.butWaiting(waitMessage(requests.getFirst()));
         return needsApproval(requests.getFirst())
-                ? BlockedElection.step(view, memory, waiting.phaseReason(), true, actions)
+                ? BlockedElection.step(view, memory, waiting.phaseReason(), reelection(), actions)
                 : waiting;
+    }
+
+    /// A suspected master becomes a dead one by the passing of time, which no status change announces.
+    private Action nextHealthCheck() {
+        return new Action.WaitUntil(
+                view.now().plus(view.intent().detectionTimeout().dividedBy(4)), "watching a suspected master");
     }
 
     /// Whether the request needs a full election that can never get enough intact voters.
@@ -225,10 +233,7 @@ final class ServingState {
                         .or(() -> memory.missed()
                                 .backoffEnd(request, view)
                                 .map(_ -> memory.missed().message()));
-            case FAILOVER, BOOTSTRAP ->
-                reelection() instanceof ElectionResult.Lacking(String lacking, boolean _)
-                        ? Optional.of(lacking)
-                        : Optional.empty();
+            case FAILOVER, BOOTSTRAP -> reelection().obstacle();
         };
     }
 

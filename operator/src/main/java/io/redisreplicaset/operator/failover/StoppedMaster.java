@@ -20,16 +20,14 @@ final class StoppedMaster {
         boolean waits = result instanceof ElectionResult.Won won
                 && view.intent().persistent()
                 && !Election.dataLossIsAllowed(view)
-                && won.dataLoss().stream()
-                        .flatMap(loss -> loss.absentWriters().stream())
+                && won.absentWriters().stream()
                         .filter(writer -> mayReturn(writer, view, memory))
                         .anyMatch(writer -> memory.outage().stoppedWithoutSuccessor(view.record())
                                 || !anyNodeOutlived(writer, view));
         return waits
-                ? new ElectionResult.Lacking(
+                ? new ElectionResult.Delayed(
                         "the last master may have saved writes that the others lack, so the election waits up to "
-                                + Deadlines.STOPPED_MASTER.toMinutes() + " minutes for it",
-                        false)
+                                + Deadlines.STOPPED_MASTER.toMinutes() + " minutes for it")
                 : result;
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.FailoverStage;
+import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.SetFixture;
@@ -48,7 +49,7 @@ final class PossibleLossTest {
 
     @Test
     void a_killed_async_master_may_lose_only_unreplicated_writes() {
-        StepUnderTest step = elected(SetFixture.running(3).async().with(0, NodeFixture::silent));
+        StepUnderTest step = elected(SetFixture.running(3).async().killed(0));
 
         assertThat(step.events()).containsExactly(Reason.DATA_LOST, Reason.FAILOVER_TARGET_SELECTED);
         assertThat(step.requireSaved().lastDataLoss().map(DataLoss::epoch)).contains(EPOCH);
@@ -56,7 +57,7 @@ final class PossibleLossTest {
 
     @Test
     void a_small_loss_does_not_hide_an_earlier_loss_of_replicated_data() {
-        SetFixture set = SetFixture.running(3).async().with(0, NodeFixture::silent);
+        SetFixture set = SetFixture.running(3).async().killed(0);
         set.record(record -> record.withLastDataLoss(new DataLoss(1, "approved", SetFixture.NOW)));
 
         assertThat(elected(set).requireSaved().replicatedLossEpoch()).isEqualTo(1);
@@ -78,7 +79,7 @@ final class PossibleLossTest {
     @Test
     void no_loss_is_reported_where_none_is_possible() {
         SetFixture quorum = SetFixture.running(3).with(0, NodeFixture::silent);
-        SetFixture standby = SetFixture.running(3).async().with(0, NodeFixture::silent);
+        SetFixture standby = SetFixture.running(3).async().killed(0);
         standby.followsSource = true;
         SetFixture onlyTheMaster =
                 restartedCleanly().with(1, NodeFixture::startedAgain).with(2, NodeFixture::onNewDisk);
@@ -135,10 +136,35 @@ final class PossibleLossTest {
 
     @Test
     void a_master_that_dies_before_its_first_heartbeat_as_master_is_not_waited_for() {
-        SetFixture set = SetFixture.running(3).async().with(0, NodeFixture::silent);
+        SetFixture set = SetFixture.running(3).async().killed(0);
         set.node(1).reportsPeer(0, false, 100).timing = NodeStatus.Timing.NONE;
         set.node(2).reportsPeer(0, false, 100).timing = NodeStatus.Timing.NONE;
 
         assertThat(StepUnderTest.of(set).events()).contains(Reason.FAILOVER_STARTED);
+    }
+
+    @Test
+    void a_standby_set_also_waits_for_its_stopped_master_because_the_source_may_be_gone() {
+        SetFixture set = withLateMaster();
+        set.followsSource = true;
+
+        assertThat(StepUnderTest.of(set).events()).containsExactly(Reason.FAILOVER_BLOCKED);
+    }
+
+    @Test
+    void no_approval_is_offered_while_no_data_node_could_be_promoted() {
+        StepUnderTest step = StepUnderTest.of(SetFixture.running(1).async().without(0));
+
+        assertThat(step.step().phaseReason())
+                .contains("Wait for or restore cache-0")
+                .doesNotContain("allow-data-loss");
+    }
+
+    @Test
+    void a_master_that_an_unrecorded_election_deposed_is_not_elected_alone() {
+        SetFixture set = SetFixture.running(3).with(1, NodeFixture::silent).with(2, NodeFixture::silent);
+        set.node(0).role = NodeRole.FENCED;
+
+        assertThat(StepUnderTest.of(set).saved()).isEmpty();
     }
 }

@@ -32,7 +32,7 @@ final class RunningDurabilityTest {
     }
 
     private static SetFixture electing(Durability recorded, Durability ofWinner) {
-        SetFixture set = recorded(twoPromised(), recorded)
+        SetFixture set = recorded(twoPromised().killed(0), recorded)
                 .with(1, node -> node.holds(1, 101).runs(ofWinner));
         Attempt attempt = set.attempt(EPOCH, FailoverKind.FAILOVER, FailoverStage.FENCING);
         return set.record(record -> record.withAttempt(Optional.of(attempt)));

@@ -43,7 +43,7 @@ final class UnprovenElectionTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 5})
     void the_loss_of_the_master_alone_leaves_an_async_election_proven(int nodes) {
-        SetFixture set = voted(nodes).async().with(0, NodeFixture::silent);
+        SetFixture set = voted(nodes).async().killed(0);
 
         assertThat(promotion(set).isUnproven()).isFalse();
         assertThat(set.record.replicatedLossEpoch()).isZero();
@@ -84,7 +84,7 @@ final class UnprovenElectionTest {
 
     @Test
     void priority_zero_does_not_outrank_the_replication_offset() {
-        SetFixture set = voted(3).async().with(0, NodeFixture::silent);
+        SetFixture set = voted(3).async().killed(0);
         set.node(2).holds(1, 200).priority = 0;
 
         assertThat(promotion(set).node()).isEqualTo("cache-2");

@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.failover.FailoverMachine;
 import io.redisreplicaset.operator.failover.FailoverStep;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.MasterEndpoint;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Observation;
@@ -14,6 +15,7 @@ import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,7 @@ final class Coordinator {
     private boolean isAlive;
     private boolean isFrozen;
     private boolean isStepScheduled;
+    private long dueAt;
     private long wakesAt = Long.MAX_VALUE;
     private String lastReason = "";
     private @Nullable Knowledge knowledge;
@@ -46,6 +49,10 @@ final class Coordinator {
     /// The in-memory state of one incarnation (one run of the coordinator process).
     private final class Knowledge {
         final Map<String, PodObservations> seen = new LinkedHashMap<>();
+
+        /// When each data node signalled a change that no poll has fetched yet.
+        final Map<String, Instant> announced = new HashMap<>();
+
         final SimActionExecutor hands;
         CoordinatorState memory;
         Optional<SetRecord> record = Optional.empty();
@@ -211,13 +218,22 @@ final class Coordinator {
 
     /// Polls a data node immediately, because it has signalled a change.
     void nudge(String node) {
-        runAs(incarnation, () -> known().hands.ask(node));
+        runAs(incarnation, () -> {
+            known().announced.put(node, now());
+            known().hands.ask(node);
+        });
     }
 
     void learn(String node, String host, Observation<NodeStatus> fact, Optional<RejectedCommand> refusal) {
         seenAt(node, host, seen -> {
-            // As in production, a status that repeats the last one causes no step.
-            if (seen.isChangedBy(fact)
+            Instant announcedAt = known().announced.get(node);
+            boolean wasAnnounced = announcedAt != null && !fact.at().isBefore(announcedAt);
+            if (wasAnnounced) {
+                known().announced.remove(node);
+            }
+            // As in production, a status that repeats the last one causes no step unless it was announced.
+            if (wasAnnounced
+                    || seen.isChangedBy(fact)
                     || refusal.isPresent()
                     || known().record.flatMap(SetRecord::attempt).isPresent()) {
                 scheduleStep();
@@ -239,10 +255,7 @@ final class Coordinator {
     }
 
     private void poll(int mine) {
-        runAs(mine, () -> {
-            known().seen.keySet().forEach(known().hands::ask);
-            scheduleStep();
-        });
+        runAs(mine, () -> known().seen.keySet().forEach(known().hands::ask));
         if (isAlive && mine == incarnation) {
             long period = sim.settings().detectionMillis() * VirtualTime.MS / 4;
             sim.time().after(period, () -> poll(mine));
@@ -280,21 +293,45 @@ final class Coordinator {
             lastReason = step.phaseReason();
             sim.trace().add(name, "thinks", step.phase().word() + ":", lastReason);
         }
+        Instant next = seenNow.now().plus(Deadlines.RESYNC_INTERVAL);
         for (Action action : step.actions()) {
-            if (action instanceof Action.WaitUntil(Instant at, String _)) {
-                wakeAt(at);
+            Instant due = next;
+            if (action instanceof Action.WaitUntil wait) {
+                due = wait.at();
             } else {
                 known.hands.take(sim.mutation().done(action, sim.intent()));
+                if (!(action instanceof Action.Emit)) {
+                    due = seenNow.now().plus(Deadlines.COMMAND_RETRY);
+                }
             }
+            next = due.isBefore(next) ? due : next;
+        }
+        wakeAt(next);
+    }
+
+    /// Replaces the timer. As in production, time alone causes no other step, so a missing timer delays the set.
+    private void wakeAt(Instant at) {
+        dueAt = sim.time().now() + Math.max(0, Duration.between(now(), at).toNanos());
+        armTimer();
+    }
+
+    private void armTimer() {
+        if (dueAt < wakesAt) {
+            long nanos = dueAt;
+            int mine = incarnation;
+            wakesAt = nanos;
+            sim.time().at(nanos, () -> runAs(mine, () -> timerFired(nanos)));
         }
     }
 
-    private void wakeAt(Instant at) {
-        long nanos = sim.time().now() + Math.max(0, Duration.between(now(), at).toNanos());
-        if (nanos < wakesAt || wakesAt <= sim.time().now()) {
-            wakesAt = nanos;
-            int mine = incarnation;
-            sim.time().at(nanos, () -> runAs(mine, this::scheduleStep));
+    private void timerFired(long nanos) {
+        if (nanos == wakesAt) {
+            wakesAt = Long.MAX_VALUE;
+            if (dueAt <= sim.time().now()) {
+                scheduleStep();
+            } else {
+                armTimer();
+            }
         }
     }
 }

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.sim;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 import io.redisreplicaset.datanode.membership.PeerAddress;
 import io.redisreplicaset.datanode.membership.Role;
+import io.redisreplicaset.datanode.membership.StatusEvent;
 import io.redisreplicaset.operator.sim.Messages.OfHeartbeat;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ final class PeerSide {
     private final List<Peer> peers = new ArrayList<>();
     private final List<Wire<OfHeartbeat>> accepted = new ArrayList<>();
     private boolean isBeating;
+    private long nextSuspicionNanos = Long.MAX_VALUE;
 
     PeerSide(Sim sim, NodeProcess node) {
         this.sim = sim;
@@ -47,6 +49,11 @@ final class PeerSide {
     }
 
     private void beat() {
+        if (node.now() >= nextSuspicionNanos) {
+            sim.notifyWatchers(node, StatusEvent.PEER.word());
+        }
+        nextSuspicionNanos = node.membership().nextSuspicionNanos(node.now());
+
         for (Peer peer : List.copyOf(peers)) {
             peer.beat();
         }

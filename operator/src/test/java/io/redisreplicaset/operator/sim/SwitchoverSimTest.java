@@ -128,4 +128,32 @@ final class SwitchoverSimTest {
 
         assertThat(at.isMasterOf("n-2", 2)).as(at.sim().trace().tail()).isTrue();
     }
+
+    @Test
+    void an_async_switchover_waits_for_the_vote_of_a_master_that_missed_a_reply() {
+        Schedule at = new Schedule(SimSettings.of(3, Durability.ASYNC).routingClients(), Mutation.NONE).started();
+
+        at.immediatelyWhen(
+                () -> !at.node("n-0").isMaster(),
+                () -> at.cut("alpha", "n-0"),
+                () -> at.sim().changeIntent(intent -> IntentChange.switchover(intent, Optional.of("n-2"))));
+        at.advance(1_000);
+        at.healAll();
+        at.until(() -> at.isMasterOf("n-2", 2));
+
+        assertThat(at.sim().store().record().lastDataLoss())
+                .as(at.sim().trace().tail())
+                .isEmpty();
+    }
+
+    @Test
+    void an_abort_with_a_slow_status_write_counts_as_one_failed_switchover() {
+        Schedule at = cutOffWhilePaused();
+        at.sim().network().cut("alpha", Sim.API);
+        at.advance(12_000);
+        at.healAll();
+        at.advance(5_000);
+
+        assertThat(at.node("n-2").isMaster()).as(at.sim().trace().tail()).isTrue();
+    }
 }

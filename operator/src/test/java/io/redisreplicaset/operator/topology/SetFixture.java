@@ -117,6 +117,13 @@ public final class SetFixture {
         return this;
     }
 
+    /// Kills a data node, whose peers see their connections close.
+    public SetFixture killed(int ordinal) {
+        NodeFixture victim = node(ordinal).silent();
+        nodes.stream().filter(node -> !node.equals(victim)).forEach(node -> node.reportsPeer(ordinal, false, 100));
+        return this;
+    }
+
     public SetFixture async() {
         durability = Durability.ASYNC;
         return this;

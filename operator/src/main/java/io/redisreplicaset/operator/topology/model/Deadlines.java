@@ -10,6 +10,9 @@ public final class Deadlines {
     /// The delay before retrying a command that timed out or was rejected.
     public static final Duration COMMAND_RETRY = Duration.ofMillis(500);
 
+    /// The interval of the periodic reconcile when no event arrives.
+    public static final Duration RESYNC_INTERVAL = Duration.ofSeconds(60);
+
     /// The timeout after which an epoch change, such as a failover, is aborted.
     public static final Duration ATTEMPT = Duration.ofSeconds(10);
 

@@ -75,4 +75,15 @@ public record Reachability(ClusterView view) {
                         .stream())
                 .max(Comparator.naturalOrder());
     }
+
+    /// Whether every data node that answers the operator has a working heartbeat connection to this voter.
+    public boolean isHeardByAll(Voter voter) {
+        long timeoutMillis = view.intent().detectionTimeout().toMillis();
+        return view.observed().nodes().stream()
+                .flatMap(node -> view.fresh(node).stream())
+                .allMatch(witness -> witness.peer(voter.name())
+                        .filter(peer -> peer.nodeId().equals(voter.nodeId()))
+                        .filter(peer -> peer.connected() && peer.heardMillis() < timeoutMillis)
+                        .isPresent());
+    }
 }
