@@ -50,9 +50,7 @@ final class CrdDriftTest {
     void the_reference_is_that_of_the_model() {
         new CommittedFile("docs/crd-reference.md")
                 .mustBe(
-                        CrdReference.of(crd)
-                                + CrdReference.ofShardedSets(CrdDocument.generateOfShardedSets())
-                                + CrdReference.ofBackups(CrdDocument.generateOfBackups()),
+                        CrdReference.of(crd, CrdDocument.generateOfShardedSets(), CrdDocument.generateOfBackups()),
                         CrdDriftTest.class);
     }
 

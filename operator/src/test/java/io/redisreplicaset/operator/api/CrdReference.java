@@ -3,10 +3,11 @@ package io.redisreplicaset.operator.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Generates the field reference page from the CRD.
+/// Generates the field reference page from the CRDs.
 final class CrdReference {
     private static final String HEAD = """
             # RedisReplicaSet reference
@@ -14,7 +15,8 @@ final class CrdReference {
             <!-- CrdDriftTest generates this page from the CRDs. -->
 
             API version `redisreplicaset.io/v1alpha1`, short name `rrs`. Only `spec` is required; every field in it is optional.
-            `kubectl explain rrs.spec` shows the same descriptions.
+            `kubectl explain rrs.spec` shows the same descriptions. The other kinds are [RedisShardedSet](#redisshardedset-reference) and
+            [RedisReplicaSetBackup](#redisreplicasetbackup-reference). A linked type has its fields and rules under [Shared types](#shared-types).
             """;
 
     /// Fields with standard pod types. Their subfields are omitted, because Kubernetes documents them.
@@ -27,56 +29,92 @@ final class CrdReference {
             "spec.podTemplate.volumeMounts",
             "spec.podTemplate.env");
 
-    private CrdReference() {}
+    private static final String TABLE_HEAD = "| field | type | default | meaning |\n|---|---|---|---|\n";
 
-    static String of(JsonNode crd) {
-        StringBuilder page = new StringBuilder(HEAD);
-        JsonNode schema = CrdDocument.schema(crd);
+    private final StringBuilder page = new StringBuilder(HEAD);
+    private final List<SharedType> sharedTypes;
+
+    private CrdReference(List<SharedType> sharedTypes) {
+        this.sharedTypes = sharedTypes;
+    }
+
+    static String of(JsonNode setCrd, JsonNode shardedSetCrd, JsonNode backupCrd) {
+        CrdReference reference = new CrdReference(SharedType.all(CrdDocument.schema(setCrd)));
+        reference.setSection(CrdDocument.schema(setCrd));
+        reference.shardedSetSection(CrdDocument.schema(shardedSetCrd));
+        reference.backupSection(CrdDocument.schema(backupCrd));
+        reference.sharedTypesSection();
+        return reference.page.toString().stripTrailing() + "\n";
+    }
+
+    private void setSection(JsonNode schema) {
         for (String part : List.of("spec", "status")) {
-            page.append("\n## `").append(part).append("`\n\n| field | type | default | meaning |\n|---|---|---|---|\n");
-            rows(part, schema.at("/properties/" + part), page);
+            heading("## `" + part + "`");
+            page.append(TABLE_HEAD);
+            rows(part, schema.at("/properties/" + part));
         }
-        page.append("\n## Rules\n\n");
-        rules("", schema, page);
+        heading("## Rules");
+        rules("", schema);
         page.append("- `spec.config` does not set what belongs to the operator: ")
                 .append(ConfigKeys.OWNED.stream().map(key -> "`" + key + "`").collect(Collectors.joining(", ")))
                 .append(", or a key that starts with ")
                 .append(ConfigKeys.PREFIXES.stream().map(key -> "`" + key + "`").collect(Collectors.joining(", ")))
                 .append(".\n");
-        return page.toString();
     }
 
-    /// Returns the page's last section, on RedisReplicaSetBackup.
-    static String ofBackups(JsonNode crd) {
-        StringBuilder page = new StringBuilder(
-                "\n# RedisReplicaSetBackup reference\n\nShort name `rrsbackup`. See [backup-restore.md](backup-restore.md).\n\n");
-        return section(page, CrdDocument.schema(crd));
+    /// Omits the fields and rules that the template shares with a set.
+    private void shardedSetSection(JsonNode schema) {
+        heading("# RedisShardedSet reference");
+        page.append("Short name `rrsharded`. See [sharding.md](sharding.md).\n\n");
+        JsonNode shortened = schema.deepCopy();
+        shortened.withObject("/properties/spec/properties/template").retain("type", "description");
+        fieldsAndRules(shortened);
+        TemplateRestriction.ALL.forEach(
+                rule -> page.append("- `spec.template." + rule.path() + "`: " + rule.wanted() + ".\n"));
     }
 
-    /// Returns the section on RedisShardedSet, without the fields and rules that its template shares with a set.
-    static String ofShardedSets(JsonNode crd) {
-        StringBuilder page = new StringBuilder(
-                "\n# RedisShardedSet reference\n\nShort name `rrsharded`. See [sharding.md](sharding.md).\n\n");
-        JsonNode schema = CrdDocument.schema(crd).deepCopy();
-        schema.withObject("/properties/spec/properties/template").retain("type", "description");
-        return section(page, schema)
-                + TemplateRestriction.ALL.stream()
-                        .map(rule -> "- `spec.template." + rule.path() + "`: " + rule.wanted() + ".\n")
-                        .collect(Collectors.joining());
+    private void backupSection(JsonNode schema) {
+        heading("# RedisReplicaSetBackup reference");
+        page.append("Short name `rrsbackup`. See [backup-restore.md](backup-restore.md).\n\n");
+        fieldsAndRules(schema);
     }
 
-    private static String section(StringBuilder page, JsonNode schema) {
-        page.append("| field | type | default | meaning |\n|---|---|---|---|\n");
-        for (String part : List.of("spec", "status")) {
-            rows(part, schema.at("/properties/" + part), page);
+    private void sharedTypesSection() {
+        heading("# Shared types");
+        for (SharedType type : sharedTypes) {
+            heading("## " + type.name());
+            page.append(TABLE_HEAD);
+            rows("", type.schema());
+            page.append("\n");
+            rules("", type.schema());
         }
-        rules("", schema, page.append("\n"));
-        return page.toString();
     }
 
-    private static void rows(String path, JsonNode schema, StringBuilder page) {
+    private void heading(String line) {
+        page.setLength(page.toString().stripTrailing().length());
+        page.append("\n\n").append(line).append("\n\n");
+    }
+
+    private void fieldsAndRules(JsonNode schema) {
+        page.append(TABLE_HEAD);
+        for (String part : List.of("spec", "status")) {
+            rows(part, schema.at("/properties/" + part));
+        }
+        page.append("\n");
+        rules("", schema);
+    }
+
+    private Optional<SharedType> sharedType(JsonNode schema) {
+        return sharedTypes.stream().filter(type -> type.describes(schema)).findFirst();
+    }
+
+    private static String subfield(String path, String name) {
+        return path.isEmpty() ? name : path + "." + name;
+    }
+
+    private void rows(String path, JsonNode schema) {
         for (var property : schema.path("properties").properties()) {
-            String field = path + "." + property.getKey();
+            String field = subfield(path, property.getKey());
             JsonNode below = property.getValue();
             boolean isRequired = schema.path("required")
                     .valueStream()
@@ -91,14 +129,15 @@ final class CrdReference {
                     .append(" | ")
                     .append(cell(below.path("description").asText()))
                     .append(" |\n");
-            if (!AS_IN_A_POD.contains(field)) {
-                rows(field, below, page);
-                rows(field + "[]", below.path("items"), page);
+            boolean isList = below.has("items");
+            JsonNode element = isList ? below.path("items") : below;
+            if (!AS_IN_A_POD.contains(field) && sharedType(element).isEmpty()) {
+                rows(isList ? field + "[]" : field, element);
             }
         }
     }
 
-    private static String type(JsonNode schema) {
+    private String type(JsonNode schema) {
         if (schema.has("enum")) {
             return schema.get("enum")
                     .valueStream()
@@ -114,7 +153,10 @@ final class CrdReference {
             case "array" -> words.add("list of " + type(schema.path("items")) + ", at most " + schema.path("maxItems"));
             case "object" -> {
                 boolean isMap = schema.has("additionalProperties");
-                words.add(isMap ? "map, at most " + schema.path("maxProperties") : "object");
+                words.add(
+                        isMap
+                                ? "map, at most " + schema.path("maxProperties")
+                                : sharedType(schema).map(SharedType::link).orElse("object"));
             }
             case "string" -> words.add(schema.path("format").asText().equals("date-time") ? "time" : "string");
             default -> words.add(type);
@@ -134,7 +176,7 @@ final class CrdReference {
         return value.isMissingNode() || value.isObject() ? "" : "`" + value.asText() + "`";
     }
 
-    private static void rules(String path, JsonNode schema, StringBuilder page) {
+    private void rules(String path, JsonNode schema) {
         for (JsonNode rule : schema.path("x-kubernetes-validations")) {
             String field = (path + rule.path("fieldPath").asText()).replaceFirst("^\\.", "");
             if (field.startsWith("spec.config[")) {
@@ -147,7 +189,9 @@ final class CrdReference {
             page.append(rule.path("message").asText()).append(".\n");
         }
         for (var property : schema.path("properties").properties()) {
-            rules(path.isEmpty() ? property.getKey() : path + "." + property.getKey(), property.getValue(), page);
+            if (sharedType(property.getValue()).isEmpty()) {
+                rules(subfield(path, property.getKey()), property.getValue());
+            }
         }
     }
 }
