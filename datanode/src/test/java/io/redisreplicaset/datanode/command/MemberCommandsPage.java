@@ -11,9 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/// The tables of `docs/member-commands.md`.
+/// The tables of `docs/member-commands.md`, and the checklist of everything that a member leaves unchanged.
 public final class MemberCommandsPage {
+    static final Path PAGE = Path.of("../docs/member-commands.md");
+    static final Path CHECKLIST = Path.of("src/test/resources/command/unchanged-on-members.md");
+
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
     private static final List<String> SOME_VALUES = List.of(
             "yes,no,2,2000,2mb,1 2,1 2 3,now,warning,allkeys-lru,allchannels,swapdb,relaxed,panic,KEA".split(","));
@@ -33,9 +37,13 @@ public final class MemberCommandsPage {
     private MemberCommandsPage() {}
 
     public static List<Row> rows() {
+        return Stream.concat(rows(PAGE).stream(), rows(CHECKLIST).stream()).toList();
+    }
+
+    static List<Row> rows(Path file) {
         List<Row> rows = new ArrayList<>();
         Decision decision = Decision.REFUSED;
-        for (String line : lines()) {
+        for (String line : lines(file)) {
             if (line.startsWith("## ")) {
                 decision = Decision.valueOf(line.substring(3).toUpperCase(Locale.ROOT));
             } else if (line.startsWith("| `")) {
@@ -76,9 +84,9 @@ public final class MemberCommandsPage {
         return CODE.matcher(cell).results().map(found -> found.group(1)).toList();
     }
 
-    private static List<String> lines() {
+    private static List<String> lines(Path file) {
         try {
-            return Files.readAllLines(Path.of("../docs/member-commands.md"));
+            return Files.readAllLines(file);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Checks that `docs/member-commands.md` classifies, once, everything that a client can use on a replica set member.
-/// `MemberCommandsIT` sends the commands listed as refused to real members.
+/// Checks that `docs/member-commands.md` and its checklist classify, once, everything that a client can use on a
+/// replica set member. `MemberCommandsIT` sends the commands listed as refused to real members.
 final class MemberCommandsPageTest {
     /// The names of the functions in `redis`, as a Lua expression.
     private static final String LUA_NAMES = """
@@ -54,8 +54,17 @@ final class MemberCommandsPageTest {
         runtimeSettings().map(Directive::name).forEach(reachable::add);
 
         assertThat(rows.stream().flatMap(row -> row.names().stream()))
-                .as("names in docs/member-commands.md: decide on those not found, and remove those not expected")
+                .as(
+                        "names in %s and %s: decide on those not found, and remove those not expected",
+                        MemberCommandsPage.PAGE, MemberCommandsPage.CHECKLIST)
                 .containsExactlyInAnyOrderElementsOf(reachable);
+    }
+
+    @Test
+    void the_checklist_hides_no_restriction_from_the_page() {
+        assertThat(MemberCommandsPage.rows(MemberCommandsPage.CHECKLIST))
+                .extracting(Row::decision)
+                .containsOnly(Decision.UNCHANGED);
     }
 
     @Test
