@@ -5,10 +5,10 @@ The caller must already be in network, mount and PID namespaces of its own: thei
 
 import pathlib
 import subprocess
-import time
-from collections.abc import Callable
 
-NODE = pathlib.Path(__file__).resolve().parents[2] / "datanode/target/dist/bin/rrs-node"
+from lib.paths import NODE
+from lib.waiting import wait_for
+
 CLIENT_ADDRESS = "10.0.0.1"
 SERVICE_ADDRESS = "10.0.0.100"
 PASSWORD = "dead-master"
@@ -17,14 +17,6 @@ START_SECONDS = 120
 
 def run(*command: str) -> str:
     return subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
-
-
-def wait_for(what: str, condition: Callable[[], object]) -> None:
-    deadline = time.monotonic() + START_SECONDS
-    while not condition():
-        if time.monotonic() > deadline:
-            raise TimeoutError(f"waited {START_SECONDS} s for {what}")
-        time.sleep(0.05)
 
 
 class Machine:
@@ -61,7 +53,7 @@ class Machine:
             ],
             stdout=subprocess.DEVNULL,
         )
-        wait_for(f"the {name} to listen", self.socket.exists)
+        wait_for(f"the {name} to listen", self.socket.exists, seconds=START_SECONDS)
 
     def call(self, *command: str) -> str:
         return run("redis-cli", "-s", str(self.socket), "--no-auth-warning", "-a", PASSWORD, *command)
@@ -92,7 +84,9 @@ def start() -> tuple[Machine, Machine]:
     run("nft", "table ip service { chain output { type nat hook output priority -100; }; }")
     master = Machine("primary", "10.0.0.2")
     replica = Machine("standby", "10.0.0.3", "--replicaof", master.address, "6379")
-    wait_for("the full sync", lambda: "master_link_status:up" in replica.call("INFO", "replication"))
+    wait_for(
+        "the full sync", lambda: "master_link_status:up" in replica.call("INFO", "replication"), seconds=START_SECONDS
+    )
     route_to(master)
     return master, replica
 

@@ -7,11 +7,12 @@ from typing import Protocol
 
 import peers
 from data_node import DataNode
-from local_shards import HOST, LocalShards, fresh_directory
-from resp import Connection
-from routing import SLOTS, Address, call
-from sentinels import wait_until
-from servers import Server, free_port, processor_seconds
+from lib.ports import HOST, free_port
+from lib.resp import Connection
+from lib.waiting import retry_until
+from local_shards import LocalShards, fresh_directory
+from routing import SLOTS, Address
+from servers import Server, processor_seconds
 
 POLL_SECONDS = 0.01
 VALKEY_OPTIONS = {
@@ -56,14 +57,14 @@ class OurCluster(LocalShards):
         source = self.masters[self.shards - 1]
         previous = source.report().migration
         self.scale(shards)
-        wait_until("a migration", lambda: source.report().migration != previous, POLL_SECONDS)
+        retry_until("a migration", lambda: source.report().migration != previous, POLL_SECONDS)
         started = time.monotonic()
 
         def is_handed_over() -> bool:
             target = self.masters.get(shards - 1)
             return target is not None and target.report().slot_count() == SLOTS // shards
 
-        wait_until("the handover", is_handed_over, POLL_SECONDS)
+        retry_until("the handover", is_handed_over, POLL_SECONDS)
         seconds = time.monotonic() - started
         self.await_settled()
         return seconds
@@ -97,8 +98,8 @@ class ValkeyCluster:
         for number, server in enumerate(self.servers):
             if number % members:
                 master_id = self.masters[number // members].ask("CLUSTER", "MYID")
-                wait_until("Valkey's nodes to meet", lambda: server.ask("CLUSTER", "REPLICATE", master_id) == "OK")
-        wait_until("Valkey's cluster to form", lambda: all(map(self._is_ready, self.servers)))
+                retry_until("Valkey's nodes to meet", lambda: server.ask("CLUSTER", "REPLICATE", master_id) == "OK")
+        retry_until("Valkey's cluster to form", lambda: all(map(self._is_ready, self.servers)))
 
     def _add_server(self) -> Server:
         options = {**VALKEY_OPTIONS, "cluster-port": str(free_port())}
@@ -127,18 +128,18 @@ class ValkeyCluster:
 
     def reshard(self, shards: int) -> float:
         source, target = (Connection(self.masters[shard].port) for shard in (2 - shards, shards - 1))
-        target_id = call(target, "CLUSTER", "MYID")
+        target_id = target.call("CLUSTER", "MYID")
 
         def is_handed_over(link: Connection) -> bool:
             return any(
-                last == SLOTS - 1 and owner[2] == target_id for _, last, owner, *_ in call(link, "CLUSTER", "SLOTS")
+                last == SLOTS - 1 and owner[2] == target_id for _, last, owner, *_ in link.call("CLUSTER", "SLOTS")
             )
 
         started = time.monotonic()
-        call(source, "CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", SLOTS // 2, SLOTS - 1, "NODE", target_id)
-        wait_until("Valkey's handover", lambda: is_handed_over(target), POLL_SECONDS)
+        source.call("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", SLOTS // 2, SLOTS - 1, "NODE", target_id)
+        retry_until("Valkey's handover", lambda: is_handed_over(target), POLL_SECONDS)
         seconds = time.monotonic() - started
-        wait_until("Valkey's source to learn of the handover", lambda: is_handed_over(source))
+        retry_until("Valkey's source to learn of the handover", lambda: is_handed_over(source))
         return seconds
 
     def kill_master(self, shard: int) -> None:

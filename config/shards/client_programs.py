@@ -16,13 +16,14 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 
-from local_shards import HOST, LocalShards
+from lib.paths import PROJECT
+from lib.ports import HOST
+from local_shards import LocalShards
 from local_tls import LocalTls
-from routing import call, spread_keys
-from sentinels import ROOT
+from routing import spread_keys
 from sharded_set import repeating
 
-INSTALLER = runpy.run_path(str(ROOT / "config/clients/run"))
+INSTALLER = runpy.run_path(str(PROJECT / "config/clients/run"))
 LIBRARIES = {"jedis": "java", "lettuce": "java", "redis-py": "python", "ioredis": "node", "go-redis": "go"}
 NAMES = [*LIBRARIES, "redis-cli", "redis-benchmark"]
 SCRIPT = "return redis.call('GET', KEYS[1])"
@@ -136,7 +137,7 @@ class Client:
 
     def _slot_owners(self) -> set[str]:
         """Returns the IDs of the masters that have slots in the routing map of every master."""
-        maps = [call(master.connect(), "CLUSTER", "SLOTS") for master in self.endpoint.servers.masters.values()]
+        maps = [master.connect().call("CLUSTER", "SLOTS") for master in self.endpoint.servers.masters.values()]
         owners = [{master[2].decode() for _, _, master, *_ in ranges} for ranges in maps]
         return set.intersection(*owners) if owners else set()
 

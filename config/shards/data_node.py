@@ -4,8 +4,8 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 
-from resp import Connection
-from routing import Address, call, parse_address
+from lib.resp import Connection
+from routing import Address, parse_address
 
 TIMEOUT_SECONDS = 10
 
@@ -58,11 +58,11 @@ class DataNode:
         host, port = address or self.address
         link = Connection(port, TIMEOUT_SECONDS, host)
         if self.client_password:
-            call(link, "AUTH", self.client_password)
+            link.call("AUTH", self.client_password)
         return link
 
     def announced_address(self) -> Address:
-        lines = call(self.connect(), "CLUSTER", "NODES").decode().splitlines()
+        lines = self.connect().call("CLUSTER", "NODES").decode().splitlines()
         own = [line.split()[1] for line in lines if "myself" in line]
         if not own:
             raise ConnectionError(f"{self.name} has no routing map yet")
@@ -83,7 +83,7 @@ class DataNode:
             link = self.idle_links.pop()
         except IndexError:
             link = Connection(self.address[1], TIMEOUT_SECONDS, self.address[0])
-            call(link, "AUTH", "replicaset", self.set_password)
-        reply = call(link, "REPLICASET", *words)
+            link.call("AUTH", "replicaset", self.set_password)
+        reply = link.call("REPLICASET", *words)
         self.idle_links.append(link)
         return as_map(reply)

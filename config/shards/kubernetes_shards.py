@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from data_node import DataNode
-from sentinels import ROOT
+from lib.paths import PROJECT
 from sharded_set import NAME, ShardedSet, java_processes
 
 OPERATOR_NAMESPACE = "redisreplicaset-system"
@@ -25,7 +25,7 @@ RESTART_SECONDS = 3
 def run(*command: str, text: str = "") -> str:
     """Runs a command with the development cluster's kubectl and kubeconfig."""
     wrapped = ["bash", "-c", 'eval "$(config/cluster/env)"; exec "$@"', "bash", *command]
-    done = subprocess.run(wrapped, cwd=ROOT, input=text, text=True, capture_output=True, timeout=TIMEOUT_SECONDS)
+    done = subprocess.run(wrapped, cwd=PROJECT, input=text, text=True, capture_output=True, timeout=TIMEOUT_SECONDS)
     if done.returncode != 0:
         raise OSError(f"{' '.join(command)} failed: {done.stderr.strip()}")
     return done.stdout

@@ -7,9 +7,8 @@ import shlex
 import subprocess
 from pathlib import Path
 
-from local_shards import HOST
-from sentinels import ROOT
-from servers import NODE
+from lib.paths import NODE, PROJECT
+from lib.ports import HOST
 
 STORE_PASSWORD = "changeit"
 
@@ -46,5 +45,5 @@ def create_certificates(directory: Path) -> None:
         f"{request} -subj /CN=node -keyout tls.key -out tls.crt -CA ca.crt -CAkey ca.key"
         f" -addext basicConstraints=CA:FALSE -addext subjectAltName=IP:{HOST},DNS:localhost",
     )
-    keytool = run(directory, str(ROOT / "config/jdk25")) + "/bin/keytool"
+    keytool = run(directory, str(PROJECT / "config/jdk25")) + "/bin/keytool"
     run(directory, keytool, f"-importcert -noprompt -file ca.crt -keystore ca.p12 -storepass {STORE_PASSWORD}")

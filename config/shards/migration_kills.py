@@ -7,9 +7,10 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, closing, contextmanager
 
+from lib.resp import UNAVAILABLE
 from migration_steps import Migration, StepMissed
 from routing import SLOTS
-from sharded_set import UNAVAILABLE, ShardedSet, repeating
+from sharded_set import ShardedSet, repeating
 
 VICTIMS = ("source", "target", "operator")
 POLL_SECONDS = 0.03

@@ -9,8 +9,8 @@ from collections.abc import Callable
 from contextlib import suppress
 
 from data_node import DataNode, Report
-from resp import Connection
-from routing import call
+from lib.resp import Connection
+from lib.waiting import Timeout, wait_for
 from sharded_set import ShardedSet
 
 STEPS = ("copy", "ready", "given", "owned", "cleanup")
@@ -94,11 +94,10 @@ class Migration:
         self._await(step, lambda: self._step() == step)
 
     def _await(self, goal: str, is_reached: Callable[[], bool]) -> None:
-        deadline = time.monotonic() + MAX_STEP_SECONDS
-        while not is_reached():
-            if time.monotonic() > deadline:
-                raise StepMissed(f"it did not reach {goal} in {MAX_STEP_SECONDS} s")
-            time.sleep(POLL_SECONDS)
+        try:
+            wait_for(goal, is_reached, POLL_SECONDS, MAX_STEP_SECONDS)
+        except Timeout as timeout:
+            raise StepMissed(f"it did not reach {goal} in {MAX_STEP_SECONDS} s") from timeout
 
     def _source_report(self) -> Report:
         report = self.source.report()
@@ -130,9 +129,9 @@ class Migration:
     def _pause(self, *nodes: DataNode) -> None:
         for node in nodes:
             self.paused[node.name] = node.connect()
-            call(self.paused[node.name], "CLIENT", "PAUSE", MAX_PAUSE_MILLIS, "WRITE")
+            self.paused[node.name].call("CLIENT", "PAUSE", MAX_PAUSE_MILLIS, "WRITE")
 
     def _resume(self, *nodes: DataNode) -> None:
         for node in nodes:
             if link := self.paused.pop(node.name, None):
-                call(link, "CLIENT", "UNPAUSE")
+                link.call("CLIENT", "UNPAUSE")

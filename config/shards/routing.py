@@ -7,7 +7,7 @@ import time
 from collections.abc import Sequence
 from typing import Any
 
-from resp import Connection, Refused
+from lib.resp import Connection, Refused
 
 SLOTS = 16384
 MAX_REDIRECTS = 5
@@ -38,14 +38,6 @@ def spread_keys(count: int) -> list[str]:
 def parse_address(text: str) -> Address:
     host, _, port = text.rpartition(":")
     return host, int(port)
-
-
-def call(link: Connection, *words: object) -> Any:
-    """Sends a command, and raises its error reply."""
-    reply = link.ask(*words)
-    if isinstance(reply, Refused):
-        raise reply
-    return reply
 
 
 class ClusterClient:

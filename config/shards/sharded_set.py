@@ -1,6 +1,5 @@
 """A sharded set under test. Its state is read from the data nodes, which also works while the operator is down."""
 
-import json
 import os
 import signal
 import threading
@@ -12,13 +11,13 @@ from pathlib import Path
 from typing import Any
 
 from data_node import DataNode
-from resp import Refused
+from lib.resp import UNAVAILABLE
+from lib.rrs_local import manifest_of
+from lib.waiting import retry_until
 from routing import SLOTS
-from sentinels import wait_until
 
 NAME = "orders"
 SETTLE_SECONDS = 300
-UNAVAILABLE = (OSError, Refused)
 # With a dozen short-lived JVMs on one machine, the optimizing compiler costs more CPU time than it saves.
 NODE_JAVA_OPTIONS = "-XX:TieredStopAtLevel=1"
 
@@ -98,8 +97,7 @@ class ShardedSet(ABC):
 
     def scale(self, shards: int) -> None:
         self.shards = shards
-        header = {"apiVersion": "redisreplicaset.io/v1alpha1", "kind": "RedisShardedSet", "metadata": {"name": NAME}}
-        self.apply(json.dumps({**header, "spec": {"shards": shards, "template": self.template}}))
+        self.apply(manifest_of("RedisShardedSet", NAME, {"shards": shards, "template": self.template}))
 
     def kill_master(self, shard: int) -> None:
         self.kill(self.masters[shard].pid)
@@ -136,7 +134,7 @@ class ShardedSet(ABC):
 
     def await_settled(self) -> None:
         goal = f"{self.shards} healthy shards with equal shares of the slots"
-        wait_until(goal, self.is_settled, 0.25, SETTLE_SECONDS)
+        retry_until(goal, self.is_settled, 0.25, SETTLE_SECONDS)
 
     def _refresh(self) -> None:
         known = {node.pid: node for node in self.nodes}

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 from unittest.mock import patch
 
-sys.path.insert(1, str(Path(__file__).resolve().parents[1] / "bench"))
+sys.path.insert(1, str(Path(__file__).resolve().parents[1]))
 
 from kubernetes_shards import OPERATOR_NAMESPACE, KubernetesShards  # noqa: E402
 

@@ -9,9 +9,9 @@ from contextlib import ExitStack, contextmanager
 
 from data_node import DataNode
 from history import Ack, History, Violation
-from resp import Connection, Refused
-from routing import call, slot_of, spread_keys
-from sentinels import wait_until
+from lib.resp import Connection, Refused
+from lib.waiting import retry_until
+from routing import slot_of, spread_keys
 from sharded_set import ShardedSet, repeating
 
 LISTS = 512
@@ -62,19 +62,19 @@ class Load:
             for key, value in zip(keys, link.ask_all([("GET", key) for key in keys])):
                 if value != key.encode():
                     yield Violation("LOST", f"{key} is {value!r}")
-        extra = sum(call(master.connect(), "DBSIZE") for master in masters) - len(self.static_keys) - LISTS
+        extra = sum(master.connect().call("DBSIZE") for master in masters) - len(self.static_keys) - LISTS
         if extra > 0:
             yield Violation("RESURRECTED", f"DBSIZE counts {extra} keys too many")
 
     def _list_violations(self, master: DataNode) -> Iterator[Violation]:
         replicas = [node for node in self.servers.members(master.shard) if node is not master]
         offset = master.status()["offset"]
-        wait_until("the replicas to catch up", lambda: all(node.status()["offset"] >= offset for node in replicas))
+        retry_until("the replicas to catch up", lambda: all(node.status()["offset"] >= offset for node in replicas))
         links = [node.connect() for node in (master, *replicas)]
         for link in links:
-            call(link, "READONLY")
+            link.call("READONLY")
         for key in owned_by(master, self.keys):
-            stored, *copies = [list(map(int, call(link, "LRANGE", key, 0, -1))) for link in links]
+            stored, *copies = [list(map(int, link.call("LRANGE", key, 0, -1))) for link in links]
             for kind, detail in self.histories[key].violations(stored, copies):
                 yield Violation(kind, f"{key} in slot {slot_of(key)}: {detail}")
 

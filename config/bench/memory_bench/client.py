@@ -1,8 +1,7 @@
 """A Redis client for prebuilt pipelines and large values."""
-import socket
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from resp import Connection, Refused
+from lib.resp import Connection, Refused
 
 REPLY_SECONDS = 120
 CONNECT_SECONDS = 10
@@ -23,27 +22,10 @@ class Address(NamedTuple):
 
 class Client(Connection):
     def __init__(self, address: Address, timeout: float = REPLY_SECONDS) -> None:
-        # Connection's own constructor reaches only loopback.
-        self.socket = socket.create_connection((address.host, address.port), CONNECT_SECONDS)
+        super().__init__(address.port, CONNECT_SECONDS, address.host, buffer_bytes=1 << 16)
         self.socket.settimeout(timeout)
-        self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        self.replies = self.socket.makefile("rb", 1 << 16)
         if address.password:
             self.call("AUTH", address.password)
-
-    def __enter__(self) -> "Client":
-        return self
-
-    def __exit__(self, *_: object) -> None:
-        self.replies.close()
-        self.close()
-
-    def call(self, *words: object) -> Any:
-        """Returns the reply, or raises it if it is an error."""
-        reply = self.ask(*words)
-        if isinstance(reply, Refused):
-            raise reply
-        return reply
 
     def call_with_value(self, words: list[str], value: bytes) -> None:
         """Sends the value as the last argument without copying it. Raises an error reply."""
@@ -66,6 +48,3 @@ class Client(Connection):
         if b"-" not in replies:
             return []
         return [line[1:] for line in replies.decode(errors="replace").splitlines() if line.startswith("-")]
-
-    def info(self) -> dict[str, str]:
-        return dict(line.split(":", 1) for line in self.call("INFO").decode().splitlines() if ":" in line)

@@ -6,7 +6,7 @@ import random
 import time
 from collections.abc import Iterator
 
-from resp import frame
+from lib.resp import frame
 
 from .client import Client, Failure
 from .deployment import Deployment

@@ -1,7 +1,6 @@
 """What a scenario sees of a master and its replicas, whether they are processes or pods."""
 import abc
 import contextlib
-import os
 import subprocess
 import threading
 import time
@@ -10,13 +9,11 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from resp import Refused
+from lib.waiting import Timeout, retry_until
 
 from .cgroup import Cgroup, Usage
 from .client import ERRORS, Address, Client, Failure
 
-PROJECT = Path(__file__).resolve().parents[3]
-CLUSTER_HOME = Path(os.environ.get("RRS_CLUSTER_HOME") or Path.home() / ".cache/rrs-cluster")
 WAIT_SECONDS = 600
 SAMPLE_SECONDS = 0.1
 CLEAN_EXIT_CODES = (0, 143)
@@ -89,17 +86,14 @@ class Deployment(abc.ABC):
             raise Failure("; ".join(faults))
 
     def wait_for(self, what: str, condition: Callable[[], bool], interval: float = 0.2) -> None:
-        deadline = time.monotonic() + WAIT_SECONDS
-        last_error = ""
-        while time.monotonic() < deadline:
+        def is_met() -> bool:
             self.check()
-            try:
-                if condition():
-                    return
-            except (OSError, Refused) as error:
-                last_error = f" (last error: {error})"
-            time.sleep(interval)
-        raise Failure(f"timed out after {WAIT_SECONDS} s waiting for {what}{last_error}")
+            return condition()
+
+        try:
+            retry_until(what, is_met, interval, WAIT_SECONDS)
+        except Timeout as timeout:
+            raise Failure(str(timeout)) from timeout
 
     def master(self) -> Node:
         """Asks the data nodes each time, because a set can fail over under load."""

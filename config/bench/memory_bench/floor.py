@@ -2,7 +2,7 @@
 import time
 from pathlib import Path
 
-from resp import frame
+from lib.resp import frame
 
 from .client import Client, Failure
 from .dataset import BLOCK_KEYS

@@ -2,7 +2,7 @@
 import itertools
 import random
 
-from resp import Refused
+from lib.resp import Refused
 
 from .client import Client, Failure
 from .deployment import Deployment

@@ -6,9 +6,11 @@ import secrets
 import subprocess
 from pathlib import Path
 
+from lib.paths import CLUSTER_HOME, PROJECT
+
 from .cgroup import Cgroup
 from .client import Address, Failure
-from .deployment import CLEAN_EXIT_CODES, CLUSTER_HOME, PROJECT, WAIT_SECONDS, Deployment, Node, output_of
+from .deployment import CLEAN_EXIT_CODES, WAIT_SECONDS, Deployment, Node, output_of
 
 SET = "bench"
 REPLICAS = 3

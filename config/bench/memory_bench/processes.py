@@ -7,11 +7,12 @@ import signal
 import subprocess
 from pathlib import Path
 
-from servers import free_port
+from lib.paths import PROJECT
+from lib.ports import free_port
 
 from .cgroup import Cgroup
 from .client import Address, Failure
-from .deployment import CLEAN_EXIT_CODES, PROJECT, Deployment, Node, output_of
+from .deployment import CLEAN_EXIT_CODES, Deployment, Node, output_of
 
 CONFIG = {"bind": "127.0.0.1", "shutdown-on-sigterm": "save", "repl-diskless-sync-delay": "0"}
 

@@ -5,7 +5,7 @@ import socket
 import time
 from functools import partial
 
-from resp import Refused
+from lib.resp import Refused
 
 from . import jobs
 from .client import Client, Failure

@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable
 from multiprocessing.connection import Connection
 
-from resp import Refused
+from lib.resp import Refused
 
 from .client import REPLY_SECONDS, Address, Client, Failure
 from .deployment import WAIT_SECONDS, Deployment

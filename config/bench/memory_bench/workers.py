@@ -6,7 +6,7 @@ import time
 import traceback
 from collections.abc import Callable
 
-from resp import Refused
+from lib.resp import Refused
 
 from .client import REPLY_SECONDS, Client, Failure
 

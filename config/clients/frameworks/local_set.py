@@ -4,31 +4,26 @@ from __future__ import annotations
 
 import json
 import os
-import re
 import signal
-import subprocess
 from collections.abc import Iterator
-from contextlib import closing, contextmanager
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
 from audit import Ask
-from resp import Connection, Refused
-from sentinels import RRS, free_ports
-from waiting import MAX_WAIT_SECONDS, Timeout, wait_for
+from lib.resp import Connection
+from lib.rrs_local import RrsLocal, manifest_of, node_port
+from lib.waiting import MAX_WAIT_SECONDS, Timeout, wait_for
 
 NAME = "jobs"
 NODES = [f"{NAME}-{ordinal}" for ordinal in range(3)]
-PORT_RANGE = 115
-NODE_PORT_OFFSET = 10
 
 
 class LocalSet:
     def __init__(self, directory: Path, detection_seconds: int | None) -> None:
         self.directory = directory
-        self.port: int = free_ports(PORT_RANGE)[0]
-        self.manifest = directory / "set.yaml"
-        self.log = directory / "rrs.log"
+        self.rrs = RrsLocal(directory)
+        self.port = self.rrs.port
         self.generation = 0
         self.spec: dict[str, object] = {"replicas": len(NODES), "durability": "Quorum"}
         if detection_seconds:
@@ -36,9 +31,7 @@ class LocalSet:
 
     def __enter__(self) -> LocalSet:
         self._apply({})
-        command = [RRS, "local", self.manifest, "--dir", self.directory, "--port", str(self.port), "--plain"]
-        with self.log.open("w") as log:
-            self.process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        self.rrs.start()
         try:
             self.await_healthy()
         except BaseException:
@@ -47,21 +40,13 @@ class LocalSet:
         return self
 
     def __exit__(self, *_: object) -> None:
-        self.process.terminate()
-        self.process.wait()
+        self.rrs.stop()
 
     @contextmanager
     def connect(self) -> Iterator[Ask]:
         """Yields a function that sends a command to the master, and raises its error reply."""
-        with closing(Connection(self.master_port(), MAX_WAIT_SECONDS)) as connection:
-
-            def ask(*words: str) -> Any:
-                reply = connection.ask(*words)
-                if isinstance(reply, Refused):
-                    raise reply
-                return reply
-
-            yield ask
+        with Connection(self.master_port(), MAX_WAIT_SECONDS) as connection:
+            yield connection.call
 
     def master_port(self) -> int:
         return self._port_of(self._status()["master"])
@@ -81,13 +66,13 @@ class LocalSet:
     def kill_master(self) -> None:
         """Returns once another master is recorded. `rrs local` restarts the killed node."""
         epoch = self._status()["masterEpoch"]
-        with self.connect() as ask:
-            pid = int(re.findall(rb"process_id:(\d+)", ask("INFO", "server"))[0])
+        with Connection(self.master_port(), MAX_WAIT_SECONDS) as connection:
+            pid = int(connection.info("server")["process_id"])
         os.kill(pid, signal.SIGKILL)
         wait_for("a failover", lambda: self._status()["masterEpoch"] > epoch)
 
     def failovers(self) -> int:
-        return self.log.read_text().count(" FailoverCompleted ")
+        return self.rrs.log.read_text().count(" FailoverCompleted ")
 
     def await_healthy(self) -> None:
         wait_for("three ready and intact data nodes", self._is_healthy)
@@ -108,28 +93,20 @@ class LocalSet:
     def _is_current(self, node: dict[str, Any]) -> bool:
         """The status can still describe a process that was killed."""
         try:
-            with closing(Connection(self._port_of(node["name"]))) as connection:
+            with Connection(self._port_of(node["name"])) as connection:
                 return f"run_id:{node['runId']}" in str(connection.ask("INFO", "server"))
         except OSError:
             return False
 
     def _status(self) -> dict[str, Any]:
-        if self.process.poll() is not None:
-            raise Timeout(f"rrs local exited with code {self.process.returncode}")
+        if self.rrs.process.poll() is not None:
+            raise Timeout(f"rrs local exited with code {self.rrs.process.returncode}")
         state = self.directory / NAME / "state.json"
         return json.loads(state.read_text())["status"] if state.exists() else {}
 
     def _apply(self, annotations: dict[str, str]) -> None:
-        manifest = {
-            "apiVersion": "redisreplicaset.io/v1alpha1",
-            "kind": "RedisReplicaSet",
-            "metadata": {"name": NAME, "annotations": annotations},
-            "spec": self.spec,
-        }
-        draft = self.manifest.with_suffix(".new")
-        draft.write_text(json.dumps(manifest))
-        draft.replace(self.manifest)
+        self.rrs.apply(manifest_of("RedisReplicaSet", NAME, self.spec, annotations=annotations))
         self.generation += 1
 
     def _port_of(self, node: str) -> int:
-        return self.port + NODE_PORT_OFFSET + NODES.index(node)
+        return node_port(self.port, NODES.index(node))

@@ -9,10 +9,9 @@ from __future__ import annotations
 import re
 from collections import deque
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from contextlib import closing
 
-from resp import Connection
-from waiting import MAX_WAIT_SECONDS
+from lib.resp import Connection
+from lib.waiting import MAX_WAIT_SECONDS
 
 QUOTED = re.compile(rb'"((?:[^"\\]|\\.)*)"')
 
@@ -48,7 +47,7 @@ class PopWatch:
     def __init__(self, port: int, keys: Sequence[str]) -> None:
         self.monitor = Connection(port, MAX_WAIT_SECONDS)
         self.monitor.ask("MONITOR")
-        with closing(Connection(port, MAX_WAIT_SECONDS)) as reader:
+        with Connection(port, MAX_WAIT_SECONDS) as reader:
             self.snapshots = {key: reader.ask("LRANGE", key, 0, -1) for key in keys}
 
     def __enter__(self) -> PopWatch:

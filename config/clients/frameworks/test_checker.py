@@ -4,7 +4,7 @@ import sys
 import unittest
 from pathlib import Path
 
-sys.path.insert(1, str(Path(__file__).resolve().parents[2] / "bench"))
+sys.path.insert(1, str(Path(__file__).resolve().parents[2]))
 
 import audit  # noqa: E402
 import pops  # noqa: E402

@@ -7,8 +7,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Protocol
 
+from lib.paths import PROJECT
+
 HERE = Path(__file__).resolve().parent
-PROJECT = HERE.parents[2]
 INSTALLER = runpy.run_path(str(HERE.parent / "run"))
 HOME = INSTALLER["HOME"].resolve() / "suites"
 

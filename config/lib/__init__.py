@@ -1,0 +1,9 @@
+"""Shared by the benchmarks and test harnesses. A script adds `config` to `sys.path` to import it.
+
+paths      the checkout, its built programs and the cache of tools
+ports      free ports on loopback
+resp       a Redis client
+rrs_local  the `rrs local` process and its manifest
+script     a script's prerequisites and exit
+waiting    polling with a deadline
+"""

@@ -1,0 +1,23 @@
+"""A script's prerequisites and exit."""
+
+import signal
+import sys
+from collections.abc import Callable
+from pathlib import Path
+from typing import NoReturn
+
+from .waiting import Timeout
+
+
+def require_built(program: Path) -> None:
+    if not program.exists():
+        sys.exit(f"{program} not found: run `make build` first")
+
+
+def run_main(main: Callable[[], int | None]) -> NoReturn:
+    """Exits with the result of `main`. SIGTERM unwinds the stack, so that the script stops its servers."""
+    signal.signal(signal.SIGTERM, lambda number, _: sys.exit(128 + number))
+    try:
+        sys.exit(main())
+    except Timeout as timeout:
+        sys.exit(str(timeout))
