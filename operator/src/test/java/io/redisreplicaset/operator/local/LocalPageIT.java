@@ -34,7 +34,7 @@ final class LocalPageIT {
     @BeforeEach
     void start() throws IOException {
         set = RunningSet.start(directory, RunningSet.spec(3, "durability: Quorum"));
-        browser = Browser.start(directory, 1280, 1305);
+        browser = Browser.start(directory, 1280, 1385);
     }
 
     @AfterEach
