@@ -83,4 +83,20 @@ final class InvalidSpecIT {
                 .findFirst()
                 .orElseThrow();
     }
+
+    @Test
+    void an_approval_of_data_loss_is_removed_from_a_healthy_set(@TempDir Path disks) throws IOException {
+        try (OperatedNamespace here = OperatedNamespace.open(client, "early-approval", disks)) {
+            OperatedSet set = here.set();
+            set.create("{replicas: 1}");
+            set.awaitRunning();
+
+            set.annotate("allow-data-loss", String.valueOf(set.status().epoch()));
+
+            await().atMost(TIMEOUT)
+                    .untilAsserted(
+                            () -> assertThat(set.set().require().getMetadata().getAnnotations())
+                                    .doesNotContainKey("redisreplicaset.io/allow-data-loss"));
+        }
+    }
 }

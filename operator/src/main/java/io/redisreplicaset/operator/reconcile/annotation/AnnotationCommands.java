@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
@@ -91,9 +92,10 @@ public final class AnnotationCommands {
         if (status.master() != null) {
             remove(set, RedisReplicaSet.RESTORING);
         }
+        // On a healthy set, an approval would stay and apply to a loss that the user has not seen.
         boolean allowanceIsOver = annotation(set, IntentReader.ALLOW_DATA_LOSS).isPresent()
                 && status.failover() == null
-                && status.masterEpoch() > allowedEpoch(set);
+                && (status.masterEpoch() > allowedEpoch(set) || status.phase() == Phase.RUNNING);
         if (allowanceIsOver) {
             remove(set, IntentReader.ALLOW_DATA_LOSS);
         }
