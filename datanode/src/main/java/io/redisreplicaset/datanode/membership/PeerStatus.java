@@ -1,7 +1,6 @@
 package io.redisreplicaset.datanode.membership;
 
-/// What this node knows about a peer from heartbeats. The status reply lists it under `peers`, without the last two
-/// fields.
+/// A peer's state according to its heartbeats. The status reply lists it under `peers`, without the last two fields.
 ///
 /// @param nodeId empty until the peer has replied
 /// @param heardMillis time since the peer's last reply; -1 if there was none

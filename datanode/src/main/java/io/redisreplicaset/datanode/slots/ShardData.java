@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.slots;
 
-/// What [SlotMaster] reads of the keyspace. All methods cover every database, and include hidden keys.
+/// The keyspace as [SlotMaster] reads it. All methods cover every database, and include hidden keys.
 public interface ShardData {
     long keyCount(SlotSet slots);
 

@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.slots;
 
-/// What [SlotMaster] reads of the disks of its shard.
+/// The state of a shard's disks, as [SlotMaster] reads it.
 public interface ShardDisks {
     /// A shard that keeps no data on disk, and so has no save to wait for.
     ShardDisks NONE = _ -> true;

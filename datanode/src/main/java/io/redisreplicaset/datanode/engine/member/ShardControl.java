@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.engine.member;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 
-/// What a member in cluster mode delegates to the sharding protocol.
+/// The operations that a member in cluster mode delegates to the sharding protocol.
 public interface ShardControl {
     /// The figures for INFO and the metrics. The counters start with the process.
     ///
