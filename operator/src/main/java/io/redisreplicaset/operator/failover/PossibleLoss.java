@@ -11,7 +11,7 @@ import java.util.List;
 /// Why an election's winner may lack acknowledged writes. Every such election is reported.
 ///
 /// @param isReplicated whether writes that a majority had may be missing, and not only a master's unreplicated ones
-record PossibleLoss(String how, boolean isReplicated) {
+public record PossibleLoss(String how, boolean isReplicated) {
     static PossibleLoss ofReplicatedData(String how) {
         return new PossibleLoss(how, true);
     }
@@ -22,6 +22,11 @@ record PossibleLoss(String how, boolean isReplicated) {
     }
 
     List<Emit> events() {
+        return events(how, isReplicated);
+    }
+
+    /// The Events that report a loss, whether an election, a sharded set or a restore found it.
+    public static List<Emit> events(String how, boolean isReplicated) {
         Emit lost = Action.emit(Reason.DATA_LOST, "Acknowledged writes may be lost: " + how);
         return isReplicated
                 ? List.of(

@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.clusterimport.ImportPlan;
+import io.redisreplicaset.operator.failover.PossibleLoss;
 import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.sharding.ShardLoss;
 import io.redisreplicaset.operator.sharding.ShardingAction;
@@ -218,11 +219,7 @@ public final class ShardedSetCoordinator implements AutoCloseable {
     }
 
     private void report(ShardLoss loss) {
-        runtime.emit(Action.emit(Reason.DATA_LOST, "Acknowledged writes may be lost: " + loss.how()));
-        if (loss.isReplicated()) {
-            runtime.emit(Action.emit(
-                    Reason.REPLICATED_DATA_LOST, loss.how() + ". Check the data, and refill it or restore a backup"));
-        }
+        PossibleLoss.events(loss.how(), loss.isReplicated()).forEach(runtime::emit);
     }
 
     private void emit(ShardingAction.Emit event) {

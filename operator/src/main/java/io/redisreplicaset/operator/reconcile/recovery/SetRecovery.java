@@ -15,6 +15,7 @@ import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.Ownership;
 import io.redisreplicaset.operator.desired.PruneProtection;
 import io.redisreplicaset.operator.desired.SetIdentity;
+import io.redisreplicaset.operator.failover.PossibleLoss;
 import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
@@ -210,9 +211,8 @@ public final class SetRecovery {
                     && spec.bootstrap() == null
                     && spec.source() == null
                     && set.getStatus().epoch() == 0) {
-                String why = "This set was restored without running pods and has no volumes, so it starts empty";
-                emit(set, Reason.DATA_LOST, why);
-                emit(set, Reason.REPLICATED_DATA_LOST, why);
+                String why = "this set was restored without running pods and has no volumes, so it starts empty";
+                PossibleLoss.events(why, true).forEach(event -> emit(set, event.reason(), event.message()));
             }
         }
         return new RecoveryStep.Proceed();
