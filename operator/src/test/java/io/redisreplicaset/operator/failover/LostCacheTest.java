@@ -7,6 +7,7 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.operator.topology.model.SetRecord;
@@ -60,6 +61,29 @@ final class LostCacheTest {
         assertThat(next.groups()).hasSize(1);
         assertThat(step.events())
                 .containsExactly(Reason.DATA_LOST, Reason.REPLICATED_DATA_LOST, Reason.FAILOVER_TARGET_SELECTED);
+    }
+
+    @Test
+    void a_changed_spec_replaces_the_crash_looping_pod_with_the_only_snapshot_and_reports_the_loss() {
+        SetFixture set = SetFixture.running(1).with(0, node -> node.crashLooping("out of memory"));
+        set.persistent = false;
+        set.revision = "r2";
+        assertThat(StepUnderTest.of(set).effects())
+                .contains(new Action.DeleteNode(
+                        "cache-0",
+                        "it is not running, and the spec has changed; any snapshot in its emptyDir is lost"));
+
+        NodeFixture replacement = set.node(0).onNewDisk();
+        replacement.revision = "r2";
+        replacement.failure = Optional.empty();
+        replacement.answers = true;
+        set.record(record ->
+                record.withAttempt(StepUnderTest.of(set).requireSaved().attempt()));
+        replacement.promised(2);
+
+        StepUnderTest election = StepUnderTest.of(set);
+        assertThat(election.events()).contains(Reason.DATA_LOST, Reason.REPLICATED_DATA_LOST);
+        assertThat(election.requireSaved().lastDataLoss()).isPresent();
     }
 
     @Test
