@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.failover;
 
 import io.redisreplicaset.operator.failover.CandidateOrder.Candidate;
 import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.StorageKind;
 import io.redisreplicaset.operator.topology.model.Voter;
@@ -109,7 +110,18 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
         return view.record().isInitialized()
                 ? Optional.of("the disks of all "
                         + view.record().groups().getLast().size() + " voters of this cache are gone")
-                : risk().or(this::approvedEmptyStart).map(risk -> "allow-data-loss; " + risk);
+                : risk().or(this::approvedEmptyStart)
+                        .or(this::approvedNewVolumes)
+                        .map(risk -> DataLoss.APPROVED + "; " + risk);
+    }
+
+    /// A shard without its PVCs was approved before it had pods. Its sharded set would otherwise ask again.
+    private Optional<String> approvedNewVolumes() {
+        boolean isEmpty = !view.intent().isRestored()
+                && promisers.stream().noneMatch(candidate -> candidate.status().hasHistory());
+        return view.intent().isShard() && Election.dataLossIsAllowed(view) && isEmpty
+                ? Optional.of("the shard starts empty on new volumes")
+                : Optional.empty();
     }
 
     /// Voting overwrites the promise that showed the risk, so only the approval is left of it.

@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.failover.CandidateOrder.Candidate;
 import io.redisreplicaset.operator.failover.ElectionResult.VotersBefore;
 import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.operator.topology.model.HistoryPosition;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
@@ -463,7 +464,7 @@ final class Election {
                         VotersBefore.ARE_DISMISSED,
                         "holds " + winner.position().inWords()
                                 + ", the most recent among the reachable nodes; by allow-data-loss",
-                        Optional.of(PossibleLoss.ofReplicatedData("allow-data-loss: "
+                        Optional.of(PossibleLoss.ofReplicatedData(DataLoss.APPROVED + ": "
                                 + view.intent().allowDataLoss().orElseThrow())),
                         List.of()))
                 .orElseGet(() -> new ElectionResult.Lacking("no reachable node can be promoted", false));

@@ -13,6 +13,7 @@ import io.redisreplicaset.operator.resource.HealthReport;
 import io.redisreplicaset.operator.sharding.ShardLoss;
 import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
@@ -118,7 +119,14 @@ public record RuntimeShard(
     /// Comes from the same view as [#master], because the cached resource may be older than that master's election.
     Optional<ShardLoss> lastLoss() {
         return monitor.flatMap(known -> known.view.record().lastDataLoss())
-                .map(loss -> new ShardLoss(loss.epoch(), loss.how(), loss.replicatedLossEpoch()));
+                .map(loss -> new ShardLoss(
+                        loss.epoch(), loss.how(), loss.replicatedLossEpoch(), loss.isApproved() && !isRestored(loss)));
+    }
+
+    /// A loss from before the resource was created came with a restored status, and says nothing of these volumes.
+    private boolean isRestored(DataLoss loss) {
+        String created = resource.getMetadata().getCreationTimestamp();
+        return created != null && loss.at().isBefore(Instant.parse(created));
     }
 
     private long recordedEpoch() {

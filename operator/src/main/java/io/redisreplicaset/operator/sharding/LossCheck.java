@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 ///
 /// A replica set that an earlier round admitted judges its own losses, by the rules of failover. Any other one cannot
 /// know what its predecessor held, so its record is compared with the owners that the status and all shards know.
+/// Missing data needs one approval: on the sharded set, or on the shard if its own election was blocked.
 final class LossCheck {
     /// Keeps the command within the length of `status.phaseReason`.
     private static final int MAX_NAMED_SHARDS = 4;
@@ -67,14 +68,21 @@ final class LossCheck {
         long missing = admittedEpoch.isPresent() ? 0 : slotsWithoutData(report);
         if (missing > 0) {
             String how = view.name(index) + " lacks the data of " + missing + (missing == 1 ? " slot" : " slots");
-            missingData.add(how);
-            losses.add(new ShardLoss(report.epoch(), how, report.epoch()));
+            boolean isApproved =
+                    shard.lossAfter(0).filter(ShardLoss::isApproved).isPresent();
+            if (!isApproved) {
+                missingData.add(how);
+            }
+            losses.add(new ShardLoss(report.epoch(), how, report.epoch(), isApproved));
         } else {
             // Before the first round, no client's write was acknowledged.
             shard.lossAfter(admittedEpoch.orElse(0L))
                     .filter(loss -> known.isAssigned() || loss.replicatedLossEpoch() > 0)
                     .ifPresent(loss -> losses.add(new ShardLoss(
-                            loss.epoch(), view.name(index) + ": " + loss.how(), loss.replicatedLossEpoch())));
+                            loss.epoch(),
+                            view.name(index) + ": " + loss.how(),
+                            loss.replicatedLossEpoch(),
+                            loss.isApproved())));
         }
     }
 

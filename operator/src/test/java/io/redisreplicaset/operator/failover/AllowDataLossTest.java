@@ -11,12 +11,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.operator.failover.ElectionResult.VotersBefore;
 import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /// Tests which elections the `allow-data-loss` annotation permits, and for which epochs.
 final class AllowDataLossTest {
+    @Test
+    void a_shard_that_starts_on_new_volumes_records_the_approval() {
+        SetFixture set = SetFixture.newlyCreated(1);
+        set.isShard = true;
+        set.allowDataLoss = OptionalLong.of(0);
+        set.record(record ->
+                record.withAttempt(StepUnderTest.of(set).requireSaved().attempt()));
+        set.node(0).promised(1);
+
+        assertThat(StepUnderTest.of(set).requireSaved().lastDataLoss().filter(DataLoss::isApproved))
+                .isPresent();
+    }
+
     @Test
     void approval_allows_an_election_without_a_quorum_under_new_voters() {
         SetFixture set = twoPromised().with(2, NodeFixture::silent);

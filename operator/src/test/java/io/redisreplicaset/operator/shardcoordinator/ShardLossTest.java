@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.topology.NodeFixture;
 import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -68,6 +69,47 @@ final class ShardLossTest {
         set.run(A_WHILE);
 
         assertThat(set.status.phase()).isEqualTo(Phase.BLOCKED);
+    }
+
+    @Test
+    void the_approval_of_a_blocked_shard_also_gives_it_its_slots() {
+        start("shards: 2, " + VOLUMES);
+        deleteWithVolumes(1);
+
+        approveElection(1, Instant.EPOCH);
+
+        assertThat(set.status.phase()).isEqualTo(Phase.RUNNING);
+        assertReportedOnce("catalog-s1 lacks the data of 8192 slots");
+    }
+
+    @Test
+    void the_approval_of_one_shard_does_not_cover_another() {
+        start("shards: 3, " + VOLUMES);
+        deleteWithVolumes(1);
+        deleteWithVolumes(2);
+
+        approveElection(1, Instant.EPOCH);
+
+        assertThat(set.status.phase()).isEqualTo(Phase.BLOCKED);
+        assertThat(set.status.phaseReason()).contains("catalog-s2 lacks").doesNotContain("catalog-s1 lacks");
+    }
+
+    @Test
+    void an_approval_in_the_restored_status_of_a_shard_is_not_one() {
+        start("shards: 2, " + VOLUMES);
+        deleteWithVolumes(1);
+
+        approveElection(1, Instant.EPOCH.plusSeconds(1));
+
+        assertThat(set.status.phase()).isEqualTo(Phase.BLOCKED);
+    }
+
+    /// The election takes place at [Instant#EPOCH].
+    private void approveElection(int shard, Instant shardCreatedAt) {
+        set.shard(shard).resource.getMetadata().setCreationTimestamp(shardCreatedAt.toString());
+        set.shard(shard).loseWrites("allow-data-loss: 1");
+        set.signalChange();
+        set.run(A_WHILE);
     }
 
     @Test

@@ -9,8 +9,15 @@ import java.time.Instant;
 /// @param replicatedLossEpoch the last epoch that may have begun without writes that a majority had; 0 for none. An
 ///     ordinary `Async` failover leaves it unchanged
 public record DataLoss(long epoch, String how, Instant at, long replicatedLossEpoch) {
+    /// The start of `how` for a loss that the user has approved.
+    public static final String APPROVED = "allow-data-loss";
+
     /// A loss that may include writes that a majority had.
     public DataLoss(long epoch, String how, Instant at) {
         this(epoch, how, at, epoch);
+    }
+
+    public boolean isApproved() {
+        return how.startsWith(APPROVED);
     }
 }
