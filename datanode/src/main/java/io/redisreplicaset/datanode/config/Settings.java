@@ -48,6 +48,18 @@ public final class Settings {
         values[directive.number()] = value;
     }
 
+    /// Whether the directive was set, even if to its default.
+    public boolean isExplicit(Directive<?> directive) {
+        return explicitValue(directive) != null;
+    }
+
+    /// Makes a directive that has its default value count as never set.
+    public void unsetIfDefault(Directive<?> directive) {
+        if (isExplicit(directive) && isDefault(directive)) {
+            values[directive.number()] = null;
+        }
+    }
+
     public Settings copy() {
         Settings copy = new Settings();
         copy.values = values.clone();

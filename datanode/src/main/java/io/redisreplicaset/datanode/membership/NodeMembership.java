@@ -380,6 +380,18 @@ public final class NodeMembership {
         return List.of(new Notify(StatusEvent.SHUTDOWN));
     }
 
+    /// Whether a shutdown should wait for another master. A fenced master waits until it has heard from one: the
+    /// operator may have missed its vote, may need it for another attempt, or may only be changing the voters.
+    public boolean needsSuccessor() {
+        return node.isMaster() || (isOrWasMaster() && !node.peers.heardMasterAfter(node.epoch()) && mayGetSuccessor());
+    }
+
+    /// Whether a peer that could take over is connected: a replica or, during an election, one in any role.
+    public boolean mayGetSuccessor() {
+        return node.peers.anyConnected(
+                answer -> !node.isMaster() || answer.role().equals(Role.REPLICA.word()));
+    }
+
     /// Handles SHUTDOWN ABORT. The node keeps running, and may be elected master again.
     public List<Effect> shutdownAborted() {
         if (!shuttingDown) {

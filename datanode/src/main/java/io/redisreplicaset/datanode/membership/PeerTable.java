@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /// Stores each peer's last heartbeat reply, and when that heartbeat was *sent*.
 ///
@@ -77,6 +78,14 @@ final class PeerTable {
             masterEpoch = epoch;
             masterContactNanos = sentAtNanos;
         }
+    }
+
+    boolean heardMasterAfter(long epoch) {
+        return masterEpoch > epoch;
+    }
+
+    boolean anyConnected(Predicate<HeartbeatAnswer> matches) {
+        return byName.values().stream().anyMatch(peer -> peer.connected && matches.test(peer.answer));
     }
 
     HeardMaster heardMaster(long nowNanos) {

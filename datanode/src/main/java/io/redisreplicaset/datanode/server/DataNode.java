@@ -24,6 +24,7 @@ import io.redisreplicaset.datanode.engine.port.WritePauseReason;
 import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.shutdown.Shutdown;
 import io.redisreplicaset.datanode.engine.shutdown.ShutdownParticipants;
+import io.redisreplicaset.datanode.engine.shutdown.TerminationGrace;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
 import io.redisreplicaset.datanode.engine.snapshot.RdbStartupLoader;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
@@ -104,6 +105,7 @@ final class DataNode {
 
     private DataNode(CommandLine line) throws IOException, ConfigException {
         settings = line.settings();
+        TerminationGrace grace = TerminationGrace.parse(System.getenv(TerminationGrace.VARIABLE));
         ProfileFiles profiles = new ProfileFiles(settings);
         files = ProcessFiles.prepare(settings);
         log = LogWriter.open(settings, line.sentinel().isPresent());
@@ -147,7 +149,7 @@ final class DataNode {
                 aof,
                 firstSnapshot,
                 exit);
-        shutdown = services.newShutdown(core, shutdownParticipants(), exit);
+        shutdown = services.newShutdown(core, shutdownParticipants(), exit, grace);
         admin = new Admin(
                 core.env(),
                 core.diagnostics(),

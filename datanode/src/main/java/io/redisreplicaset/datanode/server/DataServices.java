@@ -12,6 +12,7 @@ import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.shutdown.Shutdown;
 import io.redisreplicaset.datanode.engine.shutdown.ShutdownParticipants;
+import io.redisreplicaset.datanode.engine.shutdown.TerminationGrace;
 import io.redisreplicaset.datanode.engine.slots.Broadcast;
 import io.redisreplicaset.datanode.engine.slots.ShardLink;
 import io.redisreplicaset.datanode.engine.slots.ShardMember;
@@ -70,7 +71,7 @@ record DataServices(
         return cut;
     }
 
-    Shutdown newShutdown(EngineCore core, ShutdownParticipants participants, Exit exit) {
+    Shutdown newShutdown(EngineCore core, ShutdownParticipants participants, Exit exit, TerminationGrace grace) {
         return new Shutdown(
                 core.env(),
                 core.dataset().state(),
@@ -81,6 +82,8 @@ record DataServices(
                 disk,
                 participants,
                 exit,
+                grace,
+                core.memoryLimits().use()::usedBytes,
                 replication::isReplica);
     }
 

@@ -16,6 +16,7 @@ import io.redisreplicaset.datanode.engine.port.EnginePorts;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.shutdown.ShutdownParticipants;
+import io.redisreplicaset.datanode.engine.shutdown.TerminationGrace;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.server.member.NoMembership;
 import io.redisreplicaset.datanode.server.process.Exit;
@@ -99,7 +100,7 @@ final class ScratchNode implements AutoCloseable {
                 config,
                 new NoMembership(),
                 new MigrateConnectionPool(loop),
-                services.newShutdown(core, participants, new Exit(loop)),
+                services.newShutdown(core, participants, new Exit(loop), TerminationGrace.UNKNOWN),
                 services.newServerState(core, DataGate.OPEN),
                 List.of(services.scheduler(), services.snapshots(), services.replication()),
                 List.of(),

@@ -263,6 +263,29 @@ final class BootTest {
     }
 
     @Test
+    void a_fenced_master_stays_until_it_hears_from_its_successor() {
+        NodeUnderTest master = NodeUnderTest.async().asMasterOf(1).withTwoPeers();
+        assertThat(master.node.mayGetSuccessor()).isFalse();
+        master.receiveHeartbeat(master.node.peerAddresses().getFirst().name(), NodeUnderTest.ONE, master.now, 1);
+        assertThat(master.node.mayGetSuccessor()).isTrue();
+
+        master.fence(2);
+        assertThat(master.node.needsSuccessor()).isTrue();
+
+        master.receiveMasterHeartbeat(2, 0);
+        assertThat(master.node.needsSuccessor()).isFalse();
+    }
+
+    @Test
+    void a_fenced_master_that_reaches_no_peer_waits_for_none() {
+        NodeUnderTest master = NodeUnderTest.async().asMasterOf(1).withTwoPeers();
+
+        master.fence(2);
+
+        assertThat(master.node.needsSuccessor()).isFalse();
+    }
+
+    @Test
     void asks_to_be_relieved_before_it_stops() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
 

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /// Estimates whether a data node at `maxmemory` can switch over and save within its termination grace period.
 public final class GracePeriod {
-    /// The time allowed for a terminating master to switch over: the default of `shutdown-timeout`.
+    /// The least time allowed for a terminating master to switch over: the default of `shutdown-timeout`.
     private static final long HANDOVER_SECONDS = 10;
 
     /// The assumed write throughput, typical of a modest network volume.

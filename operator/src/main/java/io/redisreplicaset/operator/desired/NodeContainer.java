@@ -30,6 +30,9 @@ public final class NodeContainer {
     /// The environment variable with the path of the password file. One trailing newline in the file is ignored.
     public static final String PASSWORD_FILE_VARIABLE = "RRS_NODE_PASSWORD_FILE";
 
+    /// Lets a terminating master wait for its switchover as long as the pod may. Older images ignore it.
+    private static final String GRACE_PERIOD_VARIABLE = "RRS_NODE_GRACE_PERIOD_SECONDS";
+
     /// The `java` launcher reads this variable itself, so it works with any image entry point.
     static final String JAVA_OPTIONS_VARIABLE = "JDK_JAVA_OPTIONS";
 
@@ -92,6 +95,7 @@ public final class NodeContainer {
         ResourcesSpec resources = spec.resources();
         List<EnvVar> variables = new ArrayList<>();
         variables.add(variable(PASSWORD_FILE_VARIABLE, PASSWORD_DIRECTORY + "/" + PASSWORD_PATH));
+        variables.add(variable(GRACE_PERIOD_VARIABLE, String.valueOf(spec.terminationGracePeriodSeconds())));
         variables.add(InternalPasswordFile.variable());
         Quantity limit = resources == null ? null : resources.limits().get(MEMORY);
         List<String> options = new ArrayList<>(ScratchSpace.of(spec).javaOptions());

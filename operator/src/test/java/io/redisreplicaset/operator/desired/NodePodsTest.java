@@ -125,7 +125,9 @@ final class NodePodsTest {
         assertThat(container.getEnv())
                 .extracting(EnvVar::getName, EnvVar::getValue)
                 .containsExactly(
-                        tuple("RRS_NODE_PASSWORD_FILE", "/etc/rrs/password"), tuple("RRS_NODE_NAMESPACE", null));
+                        tuple("RRS_NODE_PASSWORD_FILE", "/etc/rrs/password"),
+                        tuple("RRS_NODE_GRACE_PERIOD_SECONDS", "30"),
+                        tuple("RRS_NODE_NAMESPACE", null));
         assertThat(container.getEnv().getFirst().getValueFrom()).isNull();
         assertThat(container.getEnv().getLast().getValueFrom().getSecretKeyRef())
                 .isNull();

@@ -398,7 +398,7 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
     }
 
     @Override
-    public boolean isMaster() {
+    public boolean needsSuccessor() {
         NodeMembership membership = machine.membershipIfLoaded();
         if (membership == null || membership.peerAddresses().isEmpty()) {
             return false;
@@ -406,7 +406,13 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         // A master that is stepping down must not exit until it has saved and sent its vote. Without that vote, no new
         // master can be elected.
         boolean isPromising = membership.role() == Role.FENCED && machine.disk().isPending();
-        return membership.role() == Role.MASTER || isPromising;
+        return membership.needsSuccessor() || isPromising;
+    }
+
+    @Override
+    public boolean mayGetSuccessor() {
+        NodeMembership membership = machine.membershipIfLoaded();
+        return membership != null && membership.mayGetSuccessor();
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /// Graceful shutdown after SHUTDOWN or a signal. It has these stages:
 ///
@@ -29,6 +30,9 @@ import java.util.function.BooleanSupplier;
 /// 3. PASSAGES: closes the client connections that this node forwards to the master, within five seconds.
 /// 4. Saves and exits (GONE). The save blocks the event loop, so no later write can run or be acknowledged.
 ///
+/// Unless `shutdown-timeout` is configured, RELIEF continues after it while a handover is possible and the
+/// [TerminationGrace] leaves time for the save. Stages 2 and 3 then end in time for the save too.
+///
 /// SHUTDOWN NOW skips to the last stage. After an abort or a failed save, the node returns to SERVING.
 public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource {
     private static final String REFUSAL = "ERR Errors trying to SHUTDOWN. Check logs.";
@@ -36,6 +40,11 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
 
     /// How long a shutdown waits for the client connections that this node forwards to the master to close.
     private static final long PROXY_DRAIN_TIMEOUT_NANOS = 5_000_000_000L;
+
+    /// The time that an extended wait for a successor leaves to the two stages after it.
+    private static final long AFTER_RELIEF_NANOS = 2_000_000_000L;
+
+    private static final long NEVER = Long.MAX_VALUE;
 
     private enum Stage {
         SERVING,
@@ -54,10 +63,18 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
     private final SnapshotReload reload;
     private final ShutdownParticipants participants;
     private final ProcessExit exit;
+    private final TerminationGrace grace;
+    private final LongSupplier usedBytes;
     private Stage stage = Stage.SERVING;
     private SaveOnExit save = SaveOnExit.BY_SAVE_POINTS;
     private boolean isForced;
     private long deadlineNanos;
+
+    /// Whether RELIEF has outlasted `shutdown-timeout`.
+    private boolean isExtended;
+
+    /// When the first SIGTERM arrived. Written by the signal handler thread.
+    private volatile long terminatedAtNanos = NEVER;
 
     /// A client's SHUTDOWN waits for the end of a script.
     private boolean isDeferred;
@@ -79,6 +96,8 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
             SnapshotDisk disk,
             ShutdownParticipants participants,
             ProcessExit exit,
+            TerminationGrace grace,
+            LongSupplier usedBytes,
             BooleanSupplier isReplica) {
         this.env = env;
         this.datasetState = datasetState;
@@ -97,6 +116,8 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
                 () -> isReplica.getAsBoolean() || participants.member().isMember());
         this.participants = participants;
         this.exit = exit;
+        this.grace = grace;
+        this.usedBytes = usedBytes;
     }
 
     /// Schedules a shutdown for the next tick. A second SIGINT ends the process immediately. Thread-safe.
@@ -110,6 +131,9 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
             return;
         }
         env.log().warning("Received " + name + " scheduling shutdown...");
+        if (name.equals("SIGTERM") && terminatedAtNanos == NEVER) {
+            terminatedAtNanos = env.clock().nanos();
+        }
         signal = name;
         isSignalled = true;
     }
@@ -163,13 +187,40 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
             return;
         }
         deadlineNanos = env.clock().nanos() + timeoutNanos;
-        if (participants.member().isMaster()) {
+        if (participants.member().needsSuccessor()) {
             env.log().notice("Waiting for another node to take over before shutting down.");
             stage = Stage.RELIEF;
             participants.member().requestShutdown();
         } else {
             catchUp(timeoutNanos);
         }
+    }
+
+    /// Moves the deadline of RELIEF as far as the grace period allows. Returns false if the wait must end.
+    private boolean extendRelief(long nowNanos) {
+        if (terminatedAtNanos == NEVER
+                || env.settings().isExplicit(Directives.SHUTDOWN_TIMEOUT_SECONDS)
+                || !participants.member().mayGetSuccessor()) {
+            return false;
+        }
+        deadlineNanos = latestSaveNanos() - AFTER_RELIEF_NANOS;
+        if (nowNanos - deadlineNanos >= 0) {
+            return false;
+        }
+        if (!isExtended) {
+            env.log().notice("No node has taken over yet. Waiting as long as the grace period allows.");
+            isExtended = true;
+        }
+        return true;
+    }
+
+    private long latestSaveNanos() {
+        return terminatedAtNanos + grace.nanosUntilSave(usedBytes.getAsLong());
+    }
+
+    private long deadlineAfter(long timeoutNanos) {
+        long deadline = env.clock().nanos() + timeoutNanos;
+        return isExtended ? Math.min(deadline, latestSaveNanos()) : deadline;
     }
 
     private void catchUp(long timeoutNanos) {
@@ -179,7 +230,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
             return;
         }
         env.log().notice("Waiting for replicas before shutting down.");
-        deadlineNanos = env.clock().nanos() + timeoutNanos;
+        deadlineNanos = deadlineAfter(timeoutNanos);
         stage = Stage.CATCH_UP;
         participants.replicas().requestAcks();
     }
@@ -193,7 +244,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
             return;
         }
         env.log().notice("Draining clients proxied to the master before shutting down.");
-        deadlineNanos = env.clock().nanos() + PROXY_DRAIN_TIMEOUT_NANOS;
+        deadlineNanos = deadlineAfter(PROXY_DRAIN_TIMEOUT_NANOS);
         stage = Stage.PASSAGES;
     }
 
@@ -211,7 +262,8 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
             switch (stage) {
                 case SERVING, GONE -> {}
                 case RELIEF -> {
-                    if (timeIsUp || !participants.member().isMaster()) {
+                    if (!participants.member().needsSuccessor()
+                            || ((timeIsUp || isExtended) && !extendRelief(nowNanos))) {
                         catchUp(env.settings().getLong(Directives.SHUTDOWN_TIMEOUT_SECONDS) * 1_000_000_000L);
                     }
                 }
@@ -340,6 +392,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
 
     private void resumeServing() {
         isDeferred = false;
+        isExtended = false;
         stage = Stage.SERVING;
         participants.member().cancelShutdown();
         participants.proxiedClients().end(false);

@@ -62,7 +62,10 @@ public record ShutdownParticipants(Writes writes, Replicas replicas, Member memb
         void cancelShutdown();
 
         /// Whether another data node must take over as master before this one can stop gracefully.
-        boolean isMaster();
+        boolean needsSuccessor();
+
+        /// Whether a data node that could take over is reachable.
+        boolean mayGetSuccessor();
 
         /// Saves the data, records a clean shutdown and stops participating in the replica set.
         ///
@@ -83,7 +86,12 @@ public record ShutdownParticipants(Writes writes, Replicas replicas, Member memb
             public void cancelShutdown() {}
 
             @Override
-            public boolean isMaster() {
+            public boolean needsSuccessor() {
+                return false;
+            }
+
+            @Override
+            public boolean mayGetSuccessor() {
                 return false;
             }
 

@@ -140,6 +140,9 @@ public final class ProfileCommand implements MembershipControl {
         } catch (ErrorReply refused) {
             throw new ConfigException(refused.text());
         }
+        directives.stream()
+                .filter(directive -> !wanted.isExplicit(directive))
+                .forEach(in.node().settings()::unsetIfDefault);
         directives.forEach(directive -> runtimeChanges.settingConfigured(directive.name()));
         runtimeState.eventsConfigured(wanted.get(Directives.NOTIFY_EVENTS));
     }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ShutdownTest {
@@ -67,6 +68,8 @@ final class ShutdownTest {
                     return proxiedClients == 0;
                 }
             });
+    private TerminationGrace grace = new TerminationGrace(30);
+    private long usedBytes;
     private int proxiedClients;
     private boolean isDrainingProxiedClients;
     private SnapshotsOnDisk disk = new SnapshotsOnDisk(node, directory);
@@ -75,6 +78,7 @@ final class ShutdownTest {
     private final class FakeMember implements ShutdownParticipants.Member {
         boolean isMember;
         boolean isMaster;
+        boolean hasReplica = true;
         boolean canSave = true;
 
         @Override
@@ -95,7 +99,12 @@ final class ShutdownTest {
         }
 
         @Override
-        public boolean isMaster() {
+        public boolean mayGetSuccessor() {
+            return hasReplica;
+        }
+
+        @Override
+        public boolean needsSuccessor() {
             return isMaster;
         }
 
@@ -119,6 +128,8 @@ final class ShutdownTest {
                 disk.disk,
                 participants,
                 exit,
+                grace,
+                () -> usedBytes,
                 () -> false);
     }
 
@@ -331,6 +342,82 @@ final class ShutdownTest {
         member.isMaster = false;
         runIteration();
         assertThat(done).containsExactly("ask for relief", "hold", "hold", "leave the set", "exit 0");
+    }
+
+    private void terminateMaster() {
+        member.isMember = true;
+        member.isMaster = true;
+        shutdown.signalled("SIGTERM");
+        shutdown.tick(node.clock.nanos());
+    }
+
+    /// Returns the seconds until the exit, or `limit`.
+    private int runSeconds(int limit) {
+        int seconds = 0;
+        while (seconds < limit && !done.contains("exit 0")) {
+            node.clock.advanceMillis(1000);
+            runIteration();
+            seconds++;
+        }
+        return seconds;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, 0, 25", "30, 500, 15", "90, 500, 75", "30, 5000, 10", ", 0, 10"})
+    void a_terminated_master_waits_as_long_as_its_save_allows(String graceSeconds, long mib, int waitedSeconds)
+            throws ConfigException {
+        grace = TerminationGrace.parse(graceSeconds);
+        usedBytes = mib << 20;
+        shutdown = shutdown();
+        terminateMaster();
+
+        assertThat(runSeconds(100)).isEqualTo(waitedSeconds);
+    }
+
+    @Test
+    void a_late_successor_ends_the_wait() {
+        terminateMaster();
+        runSeconds(15);
+        member.isMaster = false;
+
+        assertThat(runSeconds(100)).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 10", "15, 1"})
+    void the_wait_is_extended_only_while_a_replica_is_left(int secondsWithReplica, int secondsWithout) {
+        terminateMaster();
+        runSeconds(secondsWithReplica);
+        member.hasReplica = false;
+
+        assertThat(runSeconds(100)).isEqualTo(secondsWithout);
+    }
+
+    @Test
+    void a_configured_timeout_is_not_extended_even_if_it_equals_the_default() {
+        node.settings.set(Directives.SHUTDOWN_TIMEOUT_SECONDS, 10L);
+        terminateMaster();
+
+        assertThat(runSeconds(100)).isEqualTo(10);
+    }
+
+    @Test
+    void nothing_after_an_extended_wait_takes_the_time_of_the_save() {
+        replicas.add(new ShutdownParticipants.Replica("10.0.0.2:6379", -5, 3, "online"));
+        proxiedClients = 1;
+        terminateMaster();
+        runSeconds(20);
+        shutdown.signalled("SIGTERM");
+        runSeconds(7);
+        runIteration();
+
+        assertThat(done).endsWith("leave the set", "exit 0");
+    }
+
+    @Test
+    void an_invalid_grace_period_is_named() {
+        assertThatThrownBy(() -> TerminationGrace.parse("30s"))
+                .hasMessageContainingAll(TerminationGrace.VARIABLE, "'30s'");
     }
 
     @Test

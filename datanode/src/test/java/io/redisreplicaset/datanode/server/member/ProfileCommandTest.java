@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.acl.InternalUser;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.MembershipControl;
 import io.redisreplicaset.datanode.config.ConfigException;
+import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.login.InternalPassword;
@@ -75,12 +76,19 @@ final class ProfileCommandTest {
         client.send("ACL SETUSER other");
         assertThat(node.core.diagnostics().runtimeChanges().users()).containsExactly("app", "other");
 
-        keep(node, "serial 2\nconfig notify-keyspace-events Kg\nconfig timeout 5\nuser app +get\n");
+        keep(
+                node,
+                "serial 2\nconfig notify-keyspace-events Kg\nconfig timeout 5\nconfig shutdown-timeout 10\nuser app +get\n");
         assertThat(client.send("CONFIG GET notify-keyspace-events")).contains("\"xE\"");
         assertThat(node.core.diagnostics().runtimeChanges().settings()).containsExactly("hz");
         assertThat(node.core.diagnostics().runtimeChanges().users()).containsExactly("other");
 
+        assertThat(node.core.env().settings().isExplicit(Directives.SHUTDOWN_TIMEOUT_SECONDS))
+                .isTrue();
+
         keep(node, "serial 3\n");
+        assertThat(node.core.env().settings().isExplicit(Directives.SHUTDOWN_TIMEOUT_SECONDS))
+                .isFalse();
         assertThat(client.send("CONFIG GET notify-keyspace-events")).endsWith("\"\"]");
     }
 
