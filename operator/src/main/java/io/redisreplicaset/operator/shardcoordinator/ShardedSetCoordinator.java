@@ -5,7 +5,6 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.clusterimport.ImportPlan;
-import io.redisreplicaset.operator.failover.PossibleLoss;
 import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.sharding.ShardLoss;
 import io.redisreplicaset.operator.sharding.ShardingAction;
@@ -15,6 +14,7 @@ import io.redisreplicaset.operator.sharding.ShardingStep;
 import io.redisreplicaset.operator.sharding.ShardingView;
 import io.redisreplicaset.operator.sharding.SlotRanges;
 import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.DataLoss;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -219,7 +219,7 @@ public final class ShardedSetCoordinator implements AutoCloseable {
     }
 
     private void report(ShardLoss loss) {
-        PossibleLoss.events(loss.how(), loss.isReplicated()).forEach(runtime::emit);
+        DataLoss.events(loss.how(), loss.isReplicated()).forEach(runtime::emit);
     }
 
     private void emit(ShardingAction.Emit event) {

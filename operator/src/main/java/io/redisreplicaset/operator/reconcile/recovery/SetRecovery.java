@@ -15,7 +15,6 @@ import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.Ownership;
 import io.redisreplicaset.operator.desired.PruneProtection;
 import io.redisreplicaset.operator.desired.SetIdentity;
-import io.redisreplicaset.operator.failover.PossibleLoss;
 import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
@@ -24,6 +23,7 @@ import io.redisreplicaset.operator.reconcile.secret.NamedSecrets;
 import io.redisreplicaset.operator.reconcile.service.MasterEndpointSlices;
 import io.redisreplicaset.operator.reconcile.volume.SnapshotStore;
 import io.redisreplicaset.operator.telemetry.SetReference;
+import io.redisreplicaset.operator.topology.model.DataLoss;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -212,7 +212,7 @@ public final class SetRecovery {
                     && spec.source() == null
                     && set.getStatus().epoch() == 0) {
                 String why = "this set was restored without running pods and has no volumes, so it starts empty";
-                PossibleLoss.events(why, true).forEach(event -> emit(set, event.reason(), event.message()));
+                DataLoss.events(why, true).forEach(event -> emit(set, event.reason(), event.message()));
             }
         }
         return new RecoveryStep.Proceed();

@@ -1,6 +1,8 @@
 package io.redisreplicaset.operator.topology.model;
 
+import io.redisreplicaset.operator.api.Reason;
 import java.time.Instant;
+import java.util.List;
 
 /// The last time that the replica set continued although acknowledged writes may be missing.
 ///
@@ -15,6 +17,18 @@ public record DataLoss(long epoch, String how, Instant at, long replicatedLossEp
     /// A loss that may include writes that a majority had.
     public DataLoss(long epoch, String how, Instant at) {
         this(epoch, how, at, epoch);
+    }
+
+    /// The Events that report a loss, whether an election, a sharded set or a restore found it.
+    public static List<Action.Emit> events(String how, boolean isReplicated) {
+        Action.Emit lost = Action.emit(Reason.DATA_LOST, "Acknowledged writes may be lost: " + how);
+        return isReplicated
+                ? List.of(
+                        lost,
+                        Action.emit(
+                                Reason.REPLICATED_DATA_LOST,
+                                "The loss may include data that a majority had. Check the data, and refill it or restore a backup"))
+                : List.of(lost);
     }
 
     public boolean isApproved() {
