@@ -40,14 +40,16 @@ final class StoppedMaster {
         return view.observed().nodes().stream()
                 .filter(node -> !node.deleting())
                 .flatMap(node -> view.fresh(node).stream())
-                .anyMatch(status -> !status.shuttingDown() && ranBeside(writer, status));
+                .anyMatch(status -> !status.shuttingDown()
+                        && ranBeside(writer, view.record().targetedEpoch(), status));
     }
 
-    /// A master that fails just after its promotion has answered heartbeats only in its previous role.
-    private static boolean ranBeside(Voter writer, NodeStatus status) {
+    /// A master that fails just after its promotion has answered heartbeats only in its previous role. One that
+    /// still answers with the promise of its `epoch` has restarted, which says nothing of the time before.
+    private static boolean ranBeside(Voter writer, long epoch, NodeStatus status) {
         return status.timing().heardMasterEpoch() > 0
                 || status.peer(writer.name())
-                        .filter(peer -> peer.heardMillis() >= 0)
+                        .filter(peer -> peer.heardMillis() >= 0 && (!peer.connected() || peer.promisedEpoch() < epoch))
                         .isPresent();
     }
 

@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.PeerReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -99,6 +100,25 @@ final class PossibleLossTest {
         set.node(1).askedAt = set.now;
         set.node(2).askedAt = set.now;
         assertThat(StepUnderTest.of(set, waiting.step().memory()).saved()).isPresent();
+    }
+
+    @Test
+    void the_wait_continues_if_the_replicas_reach_the_restarted_master_before_the_operator_does() {
+        SetFixture set = restartedCleanly();
+        set.record(record ->
+                record.withAttempt(StepUnderTest.of(set).requireSaved().attempt()));
+        set.node(0).silent();
+        for (NodeFixture replica : List.of(set.node(1), set.node(2))) {
+            replica.promised(2).peers = List.of(
+                    new PeerReport("cache-0", SetFixture.address(0).toString(), SetFixture.disk(0), true, 10, 1));
+        }
+        CoordinatorState voting = StepUnderTest.of(set).step().memory();
+
+        set.later(Deadlines.ATTEMPT);
+        set.node(1).askedAt = set.now;
+        set.node(2).askedAt = set.now;
+
+        assertThat(StepUnderTest.of(set, voting).events()).containsExactly(Reason.FAILOVER_ABORTED);
     }
 
     @Test
