@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.redisreplicaset.datanode.TestFork;
 import io.redisreplicaset.datanode.wire.Server;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /// A real redis-server on loopback, with its own directory. `-Dpeer.server=PATH` selects another binary, such as
 /// valkey-server.
@@ -33,10 +35,14 @@ public final class PeerServer implements Server {
         this.log = log;
     }
 
-    /// Whether redis-server and redis-check-rdb are installed.
+    /// Whether redis-server and redis-check-rdb are on the `PATH`.
     public static boolean isInstalled() {
-        return Files.isExecutable(Path.of("/usr/bin/redis-server"))
-                && Files.isExecutable(Path.of("/usr/bin/redis-check-rdb"));
+        return isOnPath("redis-server") && isOnPath("redis-check-rdb");
+    }
+
+    private static boolean isOnPath(String program) {
+        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
     }
 
     /// Returns a port that is free now and was not returned before. It is outside the ephemeral range, where an
@@ -58,7 +64,7 @@ public final class PeerServer implements Server {
     }
 
     public static PeerServer startAt(int port, Path directory, String... directives) throws IOException {
-        return launch(System.getProperty("peer.server", "/usr/bin/redis-server"), port, directory, directives);
+        return launch(System.getProperty("peer.server", "redis-server"), port, directory, directives);
     }
 
     /// Starts the valkey-server that `RRS_VALKEY_SERVER` names. Skips the test if the binary is missing.
@@ -111,8 +117,8 @@ public final class PeerServer implements Server {
     /// Starts a real redis-sentinel, which rewrites the given configuration file.
     public static PeerServer sentinel(Path file) throws IOException {
         int port = freePort();
-        List<String> command = List.of(
-                "/usr/bin/redis-sentinel", file.toString(), "--port", Integer.toString(port), "--bind", "127.0.0.1");
+        List<String> command =
+                List.of("redis-sentinel", file.toString(), "--port", Integer.toString(port), "--bind", "127.0.0.1");
         return run(command, port, file.resolveSibling("."), "Sentinel ID is");
     }
 

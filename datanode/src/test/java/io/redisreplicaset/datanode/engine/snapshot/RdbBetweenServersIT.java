@@ -174,8 +174,7 @@ final class RdbBetweenServersIT {
 
     private String check() throws IOException, InterruptedException {
         Process check = new ProcessBuilder(
-                        "/usr/bin/redis-check-rdb",
-                        directory.resolve("dump.rdb").toString())
+                        "redis-check-rdb", directory.resolve("dump.rdb").toString())
                 .redirectErrorStream(true)
                 .start();
         String output = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
