@@ -30,6 +30,19 @@ enum ProtocolTrial {
                 new RaceScenario(memory).run(500);
             }
         }
+    },
+
+    /// A read in the middle of a write to the same block, and the reverse.
+    FORCED_RACE {
+        @Override
+        void run(long seed) {
+            try (Memory memory = openMemory()) {
+                new ForcedRace(memory).readDuringWrite();
+            }
+            try (Memory memory = openMemory()) {
+                new ForcedRace(memory).writeDuringRead();
+            }
+        }
     };
 
     private static final int CAPACITY = 192 << 20;

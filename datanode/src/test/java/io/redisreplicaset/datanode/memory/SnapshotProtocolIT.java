@@ -33,14 +33,18 @@ final class SnapshotProtocolIT {
     private static final String PACKAGE = "io/redisreplicaset/datanode/memory";
     private static final Path SOURCES = Path.of("src/main/java", PACKAGE);
     private static final Path TEST_SOURCES = Path.of("src/test/java", PACKAGE);
-    private static final List<String> SCENARIOS =
-            List.of("SnapshotScenario.java", "RaceScenario.java", "CheckedMemory.java", "ProtocolTrial.java");
+    private static final List<String> SCENARIOS = List.of(
+            "SnapshotScenario.java",
+            "RaceScenario.java",
+            "ForcedRace.java",
+            "CheckedMemory.java",
+            "ProtocolTrial.java");
 
     /// The maximum number of runs to detect a mutation. Mutations that do not depend on timing fail the first run.
     private static final int RUNS = 200;
 
-    /// Lets the other thread run inside a mutation's race window, even if both threads share one CPU.
-    private static final String PREEMPT = "java.util.concurrent.locks.LockSupport.parkNanos(100_000);";
+    /// Marks a mutation's race window.
+    private static final String PREEMPT = "ForcedRace.preempt();";
 
     /// A mutation: one source line of the copy-on-write protocol and its replacement.
     record Mutation(String what, ProtocolTrial trial, String file, String line, String instead) {
@@ -60,7 +64,7 @@ final class SnapshotProtocolIT {
                         "memory.putInt(slot, piece);\n        memory.willWrite(slot, 4);"),
                 new Mutation(
                         "an image can be found before it is whole",
-                        ProtocolTrial.RACE,
+                        ProtocolTrial.FORCED_RACE,
                         "CopyOnWriteBlocks.java",
                         "MemorySegment.copy(data, block << SHIFT, data, (long) image << SHIFT, SIZE);",
                         "ENTRY.setOpaque(directory, block << 3, (long) running << NUMBER_SHIFT | image);"
@@ -74,7 +78,7 @@ final class SnapshotProtocolIT {
                         "if (entry >= 0) {"),
                 new Mutation(
                         "a view looks for an image before it copies the block, and not after",
-                        ProtocolTrial.RACE,
+                        ProtocolTrial.FORCED_RACE,
                         "SnapshotView.java",
                         "MemorySegment.copy(data, ValueLayout.JAVA_BYTE, at, to, filled, part);\n"
                                 + "            long image = imageOf(at);",
