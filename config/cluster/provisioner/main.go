@@ -18,9 +18,10 @@ import (
 	core "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/errors"
 	meta "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/client-go/informers"
-	"k8s.io/client-go/kubernetes"
+	"k8s.io/apimachinery/pkg/runtime"
+	coreclient "k8s.io/client-go/kubernetes/typed/core/v1"
 	listers "k8s.io/client-go/listers/core/v1"
 	"k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/tools/clientcmd"
@@ -38,7 +39,7 @@ const (
 )
 
 type provisioner struct {
-	client  kubernetes.Interface
+	client  coreclient.CoreV1Interface
 	claims  listers.PersistentVolumeClaimLister
 	volumes listers.PersistentVolumeLister
 	root    string
@@ -55,16 +56,21 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	client, err := kubernetes.NewForConfig(config)
+	client, err := coreclient.NewForConfig(config)
 	if err != nil {
 		log.Fatal(err)
 	}
 	until, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM, syscall.SIGINT)
 	defer stop()
 
-	watched := informers.NewSharedInformerFactory(client, cachedEverythingAgain)
-	claims, volumes := watched.Core().V1().PersistentVolumeClaims(), watched.Core().V1().PersistentVolumes()
-	p := provisioner{client, claims.Lister(), volumes.Lister(), *root}
+	claims := newInformer(client, "persistentvolumeclaims", &core.PersistentVolumeClaim{})
+	volumes := newInformer(client, "persistentvolumes", &core.PersistentVolume{})
+	p := provisioner{
+		client:  client,
+		claims:  listers.NewPersistentVolumeClaimLister(claims.GetIndexer()),
+		volumes: listers.NewPersistentVolumeLister(volumes.GetIndexer()),
+		root:    *root,
+	}
 
 	// One place: many changes in a row need one pass, since a pass looks at everything.
 	changed := make(chan struct{}, 1)
@@ -79,13 +85,13 @@ func main() {
 		UpdateFunc: func(any, any) { note() },
 		DeleteFunc: func(any) { note() },
 	}
-	for _, informer := range []cache.SharedIndexInformer{claims.Informer(), volumes.Informer()} {
+	for _, informer := range []cache.SharedIndexInformer{claims, volumes} {
 		if _, err := informer.AddEventHandler(handler); err != nil {
 			log.Fatal(err)
 		}
+		go informer.Run(until.Done())
 	}
-	watched.Start(until.Done())
-	watched.WaitForCacheSync(until.Done())
+	cache.WaitForCacheSync(until.Done(), claims.HasSynced, volumes.HasSynced)
 	for {
 		select {
 		case <-until.Done():
@@ -97,6 +103,12 @@ func main() {
 			time.AfterFunc(retryInterval, note)
 		}
 	}
+}
+
+// newInformer replaces client-go's informer factory, which imports the clients of all API groups and is slow to compile.
+func newInformer(client coreclient.CoreV1Interface, resource string, kind runtime.Object) cache.SharedIndexInformer {
+	source := cache.NewListWatchFromClient(client.RESTClient(), resource, meta.NamespaceAll, fields.Everything())
+	return cache.NewSharedIndexInformer(source, kind, cachedEverythingAgain, cache.Indexers{})
 }
 
 func (p provisioner) pass(until context.Context) error {
@@ -163,7 +175,7 @@ func (p provisioner) provision(bounded context.Context, claim *core.PersistentVo
 			}},
 		},
 	}
-	_, err := p.client.CoreV1().PersistentVolumes().Create(bounded, volume, meta.CreateOptions{})
+	_, err := p.client.PersistentVolumes().Create(bounded, volume, meta.CreateOptions{})
 	if err != nil && !errors.IsAlreadyExists(err) {
 		return err
 	}
@@ -183,7 +195,7 @@ func (p provisioner) remove(bounded context.Context, volume *core.PersistentVolu
 	if err := os.RemoveAll(folder); err != nil {
 		return err
 	}
-	err := p.client.CoreV1().PersistentVolumes().Delete(bounded, volume.Name, meta.DeleteOptions{})
+	err := p.client.PersistentVolumes().Delete(bounded, volume.Name, meta.DeleteOptions{})
 	if err != nil && !errors.IsNotFound(err) {
 		return err
 	}
