@@ -233,7 +233,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${jacoco.agent} ${test.jvm.options} -Drrs.test.fork=${surefire.forkNumber}</argLine>
+            <!-- The collector that both programs use. G1's threads would compete with the other test JVM. -->
+            <argLine>${jacoco.agent} -XX:+UseSerialGC ${test.jvm.options} -Drrs.test.fork=${surefire.forkNumber}</argLine>
             <reportsDirectory>${test.reports}</reportsDirectory>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>

@@ -23,6 +23,7 @@ jobs:
           - quick
           - remaining
           - matrices
+          - node-faults
           - compat
           - clients
           - clients-shards

@@ -12,6 +12,7 @@ MODULES = ("datanode", "operator")
 TIER_BY_SUFFIX = {"SimTest": "simulation", "Test": "unit", "IT": "integration", "E2E": "cluster"}
 CLASS_TAG = re.compile(r'^@Tag\("(\w+)"\)', re.MULTILINE)
 LONG_TAG = '@Tag("long")'
+LONG_TIERS = {"integration": "matrices", "cluster": "node-faults"}  # where each tier's long tests run
 
 
 class NoMatch(Exception):
@@ -51,12 +52,12 @@ def find_classes(project: Path) -> list[TestClass]:
     return classes
 
 
-def matrices(classes: Sequence[TestClass]) -> list[TestClass]:
-    """The classes of the tier `matrices`. Some of them run a full build, so they run one at a time."""
+def long_tests(classes: Sequence[TestClass]) -> list[TestClass]:
+    """The classes with a long test, each in its long tier. Some of them run a full build, so they run one at a time."""
     return [
-        replace(each, tier="matrices", is_exclusive=True)
+        replace(each, tier=LONG_TIERS[each.tier], is_exclusive=True)
         for each in classes
-        if each.tier == "integration" and each.has_long_tests
+        if each.tier in LONG_TIERS and each.has_long_tests
     ]
 
 

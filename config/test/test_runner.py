@@ -117,7 +117,7 @@ class SelectionTest(InDirectory):
             "BSimTest": "",
             "CIT": '@Tag("smoke")\nclass CIT {}',
             "DIT": '@Tag("exclusive")\nclass DIT {\n    @Tag("long") void slow() {} }',
-            "EE2E": "",
+            "EE2E": '@Tag("long")\nclass EE2E {}',
             "Fixture": "",
         }.items():
             self.write(f"operator/src/test/java/p/{name}.java", text)
@@ -138,8 +138,11 @@ class SelectionTest(InDirectory):
             ],
         )
 
-    def test_a_class_with_a_long_test_is_also_in_the_matrices(self) -> None:
-        self.assertEqual([(each.name, each.tier) for each in selection.matrices(self.classes)], [("DIT", "matrices")])
+    def test_a_class_with_a_long_test_is_also_in_a_long_tier(self) -> None:
+        self.assertEqual(
+            [(each.name, each.tier) for each in selection.long_tests(self.classes)],
+            [("DIT", "matrices"), ("EE2E", "node-faults")],
+        )
 
     def test_patterns_select_classes_and_methods(self) -> None:
         self.assertEqual(self.select("*IT"), ["p/CIT", "p/DIT"])

@@ -13,7 +13,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 import results
-from selection import MODULES, TestClass
+from selection import LONG_TIERS, MODULES, TestClass
 
 PROJECT = Path(__file__).resolve().parents[2]
 RESULTS = PROJECT / "target/test-results"
@@ -32,10 +32,13 @@ MAKE_TARGETS = (
     "power-cuts",
     "recovery-matrix",
 )
-LONG = ("matrices", *MAKE_TARGETS)
-JUNIT = ("unit", "simulation", "smoke", "integration", "cluster", "matrices")
+LONG = (*LONG_TIERS.values(), *MAKE_TARGETS)
+JUNIT = ("unit", "simulation", "smoke", "integration", "cluster", *LONG_TIERS.values())
 IN_PROCESS = ("unit", "simulation")
 
+# How many tests at once fill two cores. Those that start servers spend part of their time waiting.
+COMPUTING_JOBS = 2
+WAITING_JOBS = 3
 MAX_FORKS = 4  # the tests divide their ports into this many ranges
 MISSING_TOOL = 3  # the exit code of config/test/tools, config/test/scripts and config/clients/frameworks/run
 COMPAT_MISSING_TOOL = 2
@@ -54,6 +57,7 @@ def prepare_environment(java_home: str) -> None:
     # Lint and build download at the same time, so they must not share partial files.
     options = "--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED"
     options += " -Daether.connector.resumeDownloads=false"
+    options += " -Djansi.noreset=true"  # or Debian's Maven prints escape codes at its exit
     os.environ["MAVEN_OPTS"] = f"{options} {os.environ.get('MAVEN_OPTS', '')}"
     # A test that calls make must not inherit the variables of the make that started this run.
     for name in ("MAKEFLAGS", "MAKELEVEL", "MFLAGS", "ARGS", "MODULE", "TEST", "TIER"):
@@ -103,24 +107,26 @@ def check(directory: Path, name: str, command: Sequence[str], missing_tool: int 
 
 
 def build(with_launchers: bool, tools: str | None, with_lint: bool) -> bool:
-    """Compiles once for all tiers. The compiler uses one core, so the tools and the linters get another."""
-    with reporting("build") as directory, ThreadPoolExecutor(max_workers=1) as background:
-        jobs: list[Future[object]] = []
+    """Compiles once for all tiers, and installs the tools meanwhile. The linters start when either has finished."""
+    command = ["make", "-s", "build", "SKIP_TESTS=-DskipTests"] if with_launchers else [*MAVEN, "test-compile"]
+    with reporting("build") as directory, ThreadPoolExecutor(COMPUTING_JOBS) as pool:
+        compilation = pool.submit(check, directory, "compile", command)
+        installation = None
         if tools:
-            jobs.append(background.submit(check, directory, "tools", ["config/test/tools", tools], MISSING_TOOL))
+            installation = pool.submit(check, directory, "tools", ["config/test/tools", tools], MISSING_TOOL)
         if with_lint:
-            jobs.append(background.submit(lint))
-        command = ["make", "-s", "build", "SKIP_TESTS=-DskipTests"] if with_launchers else [*MAVEN, "test-compile"]
-        succeeded = check(directory, "compile", command)
-        for job in jobs:
-            job.result()
-        return succeeded
+            pool.submit(lint, installation).result()
+        if installation:
+            installation.result()
+        return compilation.result()
 
 
-def lint() -> None:
+def lint(installation: Future[bool] | None = None) -> None:
     with reporting("lint") as directory:
         check(directory, "spotless", [*MAVEN, "spotless:check"])
         check(directory, "comments", ["config/test/comments"])
+        if installation:
+            installation.result()  # the script linters use the same caches of micromamba and Go
         check(directory, "scripts", ["config/test/scripts"], MISSING_TOOL)
         check(directory, "test-runner", [sys.executable, "-B", "-m", "unittest", "discover", "-qbs", "config/test"])
 
@@ -134,10 +140,14 @@ def junit(tier: str, classes: Sequence[TestClass], forks: int, maven_options: Se
                 if batch:
                     name = f"{module}-exclusive" if is_exclusive else module
                     count = 1 if is_exclusive or tier == "cluster" else min(forks, len(batch))
-                    # Failsafe adds to its summary, so one failure would stop every later run before its tests.
-                    for summary in PROJECT.glob("*/target/failsafe-reports/failsafe-summary.xml"):
-                        summary.unlink()
+                    _forget_failures()
                     step(directory, name, [*_maven_test(batch, count, directory / name), *maven_options])
+
+
+def _forget_failures() -> None:
+    """Failsafe adds to its summary, so one failure would stop every later run before its tests."""
+    for summary in PROJECT.glob("*/target/failsafe-reports/failsafe-summary.xml"):
+        summary.unlink()
 
 
 def _maven_test(batch: Sequence[TestClass], forks: int, reports: Path) -> list[str]:
@@ -161,7 +171,7 @@ def _maven_test(batch: Sequence[TestClass], forks: int, reports: Path) -> list[s
 
 def redis_suite() -> None:
     with reporting("redis-suite") as directory:
-        command = ["env", "JOBS=2", f"REPORTS={directory / 'compat'}", "config/compat/run", "quick"]
+        command = ["env", f"JOBS={WAITING_JOBS}", f"REPORTS={directory / 'compat'}", "config/compat/run", "quick"]
         step(directory, "compat", command, COMPAT_MISSING_TOOL)
 
 
@@ -183,6 +193,7 @@ def frameworks() -> None:
 
 def make_target(name: str) -> None:
     with reporting(name) as directory:
+        _forget_failures()
         check(directory, name, ["make", "--assume-old=build", "--assume-old=operator/target/dist/built", name])
 
 

@@ -11,4 +11,6 @@
   <logger name="org.testcontainers" level="off"/>
   <!-- It says at each connection that it speaks RESP2. -->
   <logger name="redis.clients.jedis" level="error"/>
+  <!-- It warns of every v1alpha1. -->
+  <logger name="io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils" level="error"/>
 </configuration>

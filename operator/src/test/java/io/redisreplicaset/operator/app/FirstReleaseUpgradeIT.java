@@ -29,11 +29,13 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The upgrade from release 0.1.0, which cannot be rolling. That release's operator and data nodes create one set for
 /// each test; then the current CRDs and operator are installed, and each test follows `docs/upgrading.md`.
+@Tag("long")
 final class FirstReleaseUpgradeIT {
     private static final String PERSISTENCE = "persistence: {enabled: true, size: 1Gi}";
     private static final String SINGLE_NODE_SPEC = "{replicas: 1, " + PERSISTENCE + "}";

@@ -33,6 +33,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -80,6 +81,7 @@ final class UpgradeIT {
     }
 
     @Test
+    @Tag("long")
     void a_new_operator_restarts_no_pod_and_a_new_image_rolls_out_without_losing_a_write() throws Exception {
         String archive = System.getProperty("rrs.previous");
         Release previous = archive == null ? OLDEST.build() : Release.ofArchive(Path.of(archive));
@@ -176,6 +178,7 @@ final class UpgradeIT {
     }
 
     @Test
+    @Tag("long")
     void a_long_script_on_a_released_data_node_is_recognised_by_its_busy_replies() throws Exception {
         try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), "released-script", directory)) {
             here.kubelet().useProgram(OLDEST.build().node());

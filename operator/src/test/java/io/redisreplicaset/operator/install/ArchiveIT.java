@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The archive of `make dist`, unpacked into a path with spaces and used through symbolic links on the `PATH`.
+@Tag("long")
 final class ArchiveIT {
     /// Makes the JVM exit unless it can use its AOT cache, and log where each class comes from.
     private static final String REQUIRE_CACHE = "-XX:AOTMode=on -Xlog:class+load";
@@ -89,7 +90,6 @@ final class ArchiveIT {
 
     /// A runtime with fewer modules than the JDK is another build as far as the AOT cache is concerned.
     @Test
-    @Tag("long")
     void another_java_build_runs_without_warnings_and_gets_its_own_caches_from_rrs_train() throws Exception {
         Shell other = shell.with("JAVA25_HOME", directory.resolve("other java"));
         other.succeed("""

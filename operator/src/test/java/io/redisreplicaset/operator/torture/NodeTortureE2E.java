@@ -6,10 +6,12 @@ import io.redisreplicaset.operator.cluster.KubernetesCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// The short form of [NodeTorture]: the scenarios that `NodeLossE2E` lacks. It asserts safety and recovery, not timing.
+@Tag("long")
 final class NodeTortureE2E {
     /// A node cut off from its peers, the loss of a zone, and a power-off during an API server outage.
     private static final List<Long> SEEDS = List.of(4L, 6L, 8L);

@@ -42,6 +42,7 @@ final class TortureIT {
     }
 
     @Test
+    @Tag("long")
     void the_same_harness_finds_what_redis_with_sentinels_loses() throws IOException, InterruptedException {
         Run run = torture("--against", "sentinel", "--mode", "quorum", "--events", "1000+4000 freeze master");
 
