@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
 /// stopped for an election that must fail. Then the actual votes are counted.
 final class Election {
     private final ClusterView view;
+    private final Optional<Voter> lastTarget;
     private final FailoverKind kind;
     private final Optional<Voter> preferred;
     private final Optional<VoterGroup> wantedVoters;
@@ -44,6 +45,7 @@ final class Election {
     /// @param bootstrapWaitOver whether a new replica set may elect its first master without waiting for all nodes
     Election(
             ClusterView view,
+            OutageMemory outage,
             FailoverKind kind,
             Optional<Voter> preferred,
             Optional<VoterGroup> wantedVoters,
@@ -54,6 +56,7 @@ final class Election {
         this.view = unrecorded
                 .map(marker -> view.with(view.record().withVoters(marker.voters(), Optional.empty())))
                 .orElse(view);
+        this.lastTarget = outage.lastTarget(view.record());
         this.kind = kind;
         this.preferred = preferred;
         this.wantedVoters = wantedVoters;
@@ -286,7 +289,7 @@ final class Election {
         long holders = group.voters().stream()
                 .flatMap(voter -> view.fresh(voter).stream())
                 .filter(status -> masters.filter(status.position()::equals).isPresent())
-                .filter(status -> !status.disk().isAwaited())
+                .filter(status -> !status.disk().isAwaited() && status.hasStoredItsEpoch())
                 .count();
         return holders >= group.writeQuorum();
     }
@@ -379,7 +382,8 @@ final class Election {
         }
         VoterGroup votersToBe = votersToBe(best.get(), eligible.keySet());
         // In the quorum modes, winning proves that no acknowledged write is lost. In Async only the last master can.
-        List<Voter> uncovered = isAsync ? new LastWriters(view, voters).notCoveredBy(best.get()) : List.of();
+        List<Voter> uncovered =
+                isAsync ? new LastWriters(view, voters).notCoveredBy(best.get(), lastTarget) : List.of();
         return new ElectionResult.Won(
                 best.get().voter(),
                 votersToBe,

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The voters that may have been master last: the recorded master, or any voter if a later promotion has an unknown
-/// outcome.
+/// The voters that may have been master last: the recorded master, or the target of a later promotion with an unknown
+/// outcome. If that target is unknown too, it may be any voter.
 ///
 /// A master holds every write that it acknowledged, in any durability mode, and its promise ends its epoch. A killed
 /// master becomes intact again only under a later master, so an intact one has lost nothing.
@@ -27,8 +27,15 @@ record LastWriters(ClusterView view, Map<String, Candidate> promisers) {
     }
 
     /// Returns the possible last masters that may have acknowledged writes which `winner` lacks.
-    List<Voter> notCoveredBy(Candidate winner) {
-        return unbrokenMaster().or(this::recordedMaster).map(List::of).orElseGet(view.record()::voters).stream()
+    ///
+    /// @param lastTarget the last election's winner; any write that it lacked was reported when it won
+    List<Voter> notCoveredBy(Candidate winner, Optional<Voter> lastTarget) {
+        return unbrokenMaster()
+                .or(this::recordedMaster)
+                .or(() -> lastTarget.filter(_ -> !view.recordIsBehind() && !hasLaterData()))
+                .map(List::of)
+                .orElseGet(view.record()::voters)
+                .stream()
                 .filter(voter -> promiseOf(voter)
                         .filter(status -> status.intact() && status.position().compareTo(winner.position()) <= 0)
                         .isEmpty())

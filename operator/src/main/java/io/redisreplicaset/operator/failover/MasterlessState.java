@@ -41,10 +41,11 @@ final class MasterlessState {
         if (!mayFailOver()) {
             String disabled = why + "; failover is disabled. Restore the master, or set spec.failover.enabled to true";
             return waitWithoutMaster(
-                    Phase.BLOCKED,
-                    disabled,
-                    view.now().plus(Deadlines.COMMAND_RETRY),
-                    List.of(Action.emit(Reason.FAILOVER_BLOCKED, disabled)));
+                            Phase.BLOCKED,
+                            disabled,
+                            view.now().plus(Deadlines.COMMAND_RETRY),
+                            List.of(Action.emit(Reason.FAILOVER_BLOCKED, disabled)))
+                    .with(TopologyPlanner.recallVoters(view));
         }
         ElectionResult forecast = forecast(FailoverKind.FAILOVER, true);
         return switch (forecast) {
@@ -154,11 +155,13 @@ final class MasterlessState {
     }
 
     private FailoverStep blocked(String why, ElectionResult forecast) {
-        return BlockedElection.step(view, memory, why, forecast, TopologyPlanner.alwaysSafeActions(view));
+        return BlockedElection.step(view, memory, why, forecast, TopologyPlanner.alwaysSafeActions(view))
+                .with(TopologyPlanner.recallVoters(view));
     }
 
     private ElectionResult forecast(FailoverKind kind, boolean bootstrapWaitOver) {
-        Election election = new Election(view, kind, Optional.empty(), Optional.empty(), bootstrapWaitOver);
+        Election election =
+                new Election(view, memory.outage(), kind, Optional.empty(), Optional.empty(), bootstrapWaitOver);
         return StoppedMaster.awaitedIn(election.forecast(), view, memory);
     }
 

@@ -68,7 +68,7 @@ final class OpenAttempt {
     private Election election() {
         // Pass `true` so that a new replica set does not wait for more nodes to start. Enough of them had answered when
         // this election began.
-        return new Election(view, attempt.kind(), attempt.target(), attempt.votersToBe(), true);
+        return new Election(view, memory.outage(), attempt.kind(), attempt.target(), attempt.votersToBe(), true);
     }
 
     FailoverStep fence() {

@@ -7,6 +7,7 @@ import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.MasterSign;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.Voter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -84,6 +85,13 @@ public record OutageMemory(
                                         view.record().config().size()))
                         .filter(_ -> answering > 0),
                 noSuccessorEpoch);
+    }
+
+    /// Returns the winner of the last election that had one, if this process saw it.
+    Optional<Voter> lastTarget(SetRecord record) {
+        return promoting
+                .filter(attempt -> attempt.epoch() == record.targetedEpoch())
+                .flatMap(Attempt::target);
     }
 
     boolean hasLasted(Duration duration, Instant now) {

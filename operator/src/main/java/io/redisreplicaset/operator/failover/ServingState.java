@@ -90,6 +90,9 @@ final class ServingState {
             // because it may fix the node that is in the way.
             actions.addAll(TopologyPlanner.update(view, master).actions());
         }
+        if (possible.isEmpty() && !view.recordedMasterIsLatest()) {
+            actions.addAll(TopologyPlanner.recallVoters(view));
+        }
         requests.stream()
                 .flatMap(request -> memory.missed().backoffEnd(request, view).or(memory::backOffUntil).stream())
                 .filter(view.now()::isBefore)
@@ -123,7 +126,7 @@ final class ServingState {
 
     private ElectionResult reelection() {
         Optional<Voter> master = record.master().map(MasterRecord::node);
-        return new Election(view, FailoverKind.FAILOVER, master, Optional.empty(), true).forecast();
+        return new Election(view, memory.outage(), FailoverKind.FAILOVER, master, Optional.empty(), true).forecast();
     }
 
     /// Returns a lower-priority change to try when no planned one can start. There are two cases:
@@ -228,7 +231,7 @@ final class ServingState {
         }
         return switch (kindOf(request)) {
             case SWITCHOVER, VOTERS ->
-                new Election(view, kindOf(request), master, Optional.empty(), true)
+                new Election(view, memory.outage(), kindOf(request), master, Optional.empty(), true)
                         .lackingPromises(_ -> true)
                         .or(() -> memory.missed()
                                 .backoffEnd(request, view)

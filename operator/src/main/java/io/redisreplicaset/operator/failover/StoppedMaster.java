@@ -3,9 +3,11 @@ package io.redisreplicaset.operator.failover;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.Reachability;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.plan.SwitchoverTargets;
+import java.util.stream.Stream;
 
 /// Delays an `Async` election for a master that may have saved its last writes and is about to return.
 ///
@@ -31,9 +33,12 @@ final class StoppedMaster {
                 : result;
     }
 
-    /// Whether no replica can take over from the serving master.
+    /// Whether no replica can take over from the serving master. During an election the replicas are fenced,
+    /// so only their deletion shows it.
     static boolean lacksSuccessor(ClusterView view) {
-        return view.record().attempt().isEmpty() && SwitchoverTargets.all(view).isEmpty();
+        return view.record().attempt().isEmpty()
+                ? SwitchoverTargets.all(view).isEmpty()
+                : view.observed().nodes().stream().allMatch(ObservedNode::deleting);
     }
 
     private static boolean anyNodeOutlived(Voter writer, ClusterView view) {
@@ -61,10 +66,9 @@ final class StoppedMaster {
                 .orElse(view.now())
                 .plus(Deadlines.STOPPED_MASTER)
                 .isAfter(view.now());
-        return view.intent().names().stream()
-                .filter(name -> writer.isNamed()
-                        ? name.equals(writer.name())
-                        : view.fresh(name).isEmpty())
-                .anyMatch(name -> isInTime || new Reachability(view).isLoading(name));
+        Stream<String> names = writer.isNamed()
+                ? Stream.of(writer.name())
+                : view.intent().names().stream().filter(name -> view.fresh(name).isEmpty());
+        return names.anyMatch(name -> isInTime || new Reachability(view).isLoading(name));
     }
 }

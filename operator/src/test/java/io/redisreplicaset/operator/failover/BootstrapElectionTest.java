@@ -61,8 +61,9 @@ final class BootstrapElectionTest {
         set.isRestored = true;
         set.allowDataLoss = OptionalLong.of(0);
 
-        ElectionResult impatient =
-                new Election(set.view(), FailoverKind.BOOTSTRAP, Optional.empty(), Optional.empty(), true).forecast();
+        ElectionResult impatient = new Election(
+                        set.view(), OutageMemory.NONE, FailoverKind.BOOTSTRAP, Optional.empty(), Optional.empty(), true)
+                .forecast();
 
         assertThat(lacking(impatient).why()).isEqualTo("bootstrap waits for cache-0, which restores the backup");
     }
@@ -116,8 +117,10 @@ final class BootstrapElectionTest {
     @Test
     void a_first_start_waits_for_all_nodes_and_after_a_while_for_a_majority() {
         SetFixture set = SetFixture.newlyCreated(3).with(2, NodeFixture::silent);
-        Election patient = new Election(set.view(), FailoverKind.BOOTSTRAP, Optional.empty(), Optional.empty(), false);
-        Election impatient = new Election(set.view(), FailoverKind.BOOTSTRAP, Optional.empty(), Optional.empty(), true);
+        Election patient = new Election(
+                set.view(), OutageMemory.NONE, FailoverKind.BOOTSTRAP, Optional.empty(), Optional.empty(), false);
+        Election impatient = new Election(
+                set.view(), OutageMemory.NONE, FailoverKind.BOOTSTRAP, Optional.empty(), Optional.empty(), true);
 
         assertThat(lacking(patient.forecast()).why()).isEqualTo("bootstrap waits for 3 of 3 nodes, 2 available");
         assertThat(winner(impatient.forecast())).isEqualTo("cache-0");

@@ -339,6 +339,7 @@ final class ElectionTest {
     private static ElectionResult change(SetFixture set, VoterGroup wanted) {
         return new Election(
                         set.reserved(EPOCH).view(),
+                        OutageMemory.NONE,
                         FailoverKind.VOTERS,
                         Optional.of(set.voter(0)),
                         Optional.of(wanted),
@@ -352,6 +353,7 @@ final class ElectionTest {
 
         List<String> asked = new Election(
                         set.view(),
+                        OutageMemory.NONE,
                         FailoverKind.VOTERS,
                         Optional.of(set.voter(0)),
                         Optional.of(set.groupOf(0, 1)),

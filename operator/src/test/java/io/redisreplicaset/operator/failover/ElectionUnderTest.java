@@ -15,7 +15,7 @@ final class ElectionUnderTest {
     private ElectionUnderTest() {}
 
     static Election election(SetFixture set, FailoverKind kind) {
-        return new Election(set.view(), kind, Optional.empty(), Optional.empty(), true);
+        return new Election(set.view(), OutageMemory.NONE, kind, Optional.empty(), Optional.empty(), true);
     }
 
     static ElectionResult result(SetFixture set, FailoverKind kind) {

@@ -8,6 +8,7 @@ import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
@@ -186,5 +187,19 @@ final class PossibleLossTest {
         set.node(0).role = NodeRole.FENCED;
 
         assertThat(StepUnderTest.of(set).saved()).isEmpty();
+    }
+
+    @Test
+    void after_an_interrupted_promotion_only_its_target_can_hold_unknown_writes() {
+        SetFixture set = restartedCleanly().with(2, NodeFixture::onNewDisk);
+        Attempt interrupted = set.attempt(EPOCH - 1, FailoverKind.VOTERS, FailoverStage.FENCING)
+                .promoting(set.voter(0), set.record.config());
+        set.record(record -> record.withTarget(interrupted, record.rootEpoch()));
+        CoordinatorState witness = StepUnderTest.of(set).step().memory();
+
+        assertThat(elected(set).events())
+                .as("an operator that did not see the target")
+                .contains(Reason.DATA_LOST);
+        assertThat(StepUnderTest.of(set, witness).events()).containsExactly(Reason.FAILOVER_TARGET_SELECTED);
     }
 }

@@ -72,7 +72,13 @@ final class RetainedVolumesTest {
     void all_nodes_get_their_time_to_come() {
         SetFixture set = createdAgain(3, 3).with(2, NodeFixture::silent);
 
-        assertThat(lacking(new Election(set.view(), FailoverKind.BOOTSTRAP, Optional.empty(), Optional.empty(), false)
+        assertThat(lacking(new Election(
+                                        set.view(),
+                                        OutageMemory.NONE,
+                                        FailoverKind.BOOTSTRAP,
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        false)
                                 .forecast())
                         .why())
                 .isEqualTo("bootstrap waits for 3 of 3 nodes, 2 available");

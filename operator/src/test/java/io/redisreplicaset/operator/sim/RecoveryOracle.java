@@ -66,7 +66,10 @@ final class RecoveryOracle {
         if (byDisk.values().stream().anyMatch(this::isForeign)) {
             return false;
         }
-        if (unbrokenMaster().isPresent() || latestMasterRestartedIntact() || allDisksOfACacheAreGone()) {
+        if (unbrokenMaster().isPresent()
+                || latestMasterRestartedIntact()
+                || allDisksOfACacheAreGone()
+                || aVoterHasNoPod()) {
             return true;
         }
         boolean anyHistory = record.groups().stream()
@@ -100,6 +103,13 @@ final class RecoveryOracle {
                         .map(master -> byDisk.get(master.node().nodeId()))
                         .filter(status -> status.intact() && status.historyEpoch() == record.targetedEpoch())
                         .isPresent();
+    }
+
+    /// The coordinator may not give up before it has started every voter that it can name.
+    private boolean aVoterHasNoPod() {
+        return record.voters().stream()
+                .anyMatch(voter ->
+                        voter.isNamed() && sim.cluster().pod(voter.name()).isEmpty());
     }
 
     private boolean allDisksOfACacheAreGone() {

@@ -247,4 +247,23 @@ final class RecoverySimTest {
 
         assertThat(at.sim().events()).doesNotContainKey(Reason.DATA_LOSS_RISK);
     }
+
+    @Test
+    void voters_that_stop_during_a_scale_in_are_started_again() {
+        Schedule at = begun(QUORUM);
+        wantsMaster(at, "n-2");
+        at.until(() -> at.isMasterOf("n-2", 2));
+        at.awaitConvergence();
+        at.writeWithout("n-2");
+        at.coordinator("alpha").crash();
+        at.sim().changeIntent(intent -> IntentChange.replicas(intent, 1));
+        at.sim().cluster().delete("n-1");
+        at.sim().cluster().delete("n-2");
+        at.advance(30_000);
+
+        at.coordinator("alpha").begin();
+        at.awaitConvergence();
+
+        assertThat(at.sim().store().record().lastDataLoss()).isEmpty();
+    }
 }

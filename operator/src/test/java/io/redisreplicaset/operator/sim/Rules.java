@@ -313,7 +313,11 @@ final class Rules {
                 epoch > before,
                 Rule.NOTHING_GOES_BACK,
                 node.name() + " is intact and was in epoch " + before + ", now " + epoch);
-        intactHistoryOf.put(disk, epoch);
+        // Until its disk stops claiming a clean shutdown, a data node acknowledges nothing and may return to that
+        // state.
+        if (node.pod().disk().meta().flatMap(NodeMeta::cleanShutdown).isEmpty()) {
+            intactHistoryOf.put(disk, epoch);
+        }
     }
 
     // ------------------------------------------------------------------ the record

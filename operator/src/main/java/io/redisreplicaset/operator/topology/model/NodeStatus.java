@@ -220,6 +220,11 @@ public record NodeStatus(
         return wanted.test(highestEpoch());
     }
 
+    /// Whether `node.meta` has the epoch of the data. A replica acknowledges no write of that epoch before.
+    public boolean hasStoredItsEpoch() {
+        return promisedEpoch() >= historyEpoch();
+    }
+
     public boolean hasPromised(long wantedEpoch, String coordinator) {
         return promise.epoch == wantedEpoch && promise.to.equals(coordinator);
     }

@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,13 +30,32 @@ public final class TopologyPlanner {
     /// Returns the actions that are safe at any time: creating missing data nodes, replacing [BrokenNodes] and
     /// updating peer lists.
     public static List<Action> alwaysSafeActions(ClusterView view) {
+        List<Action> actions = creations(view, CanaryStart.missing(view));
+        actions.addAll(BrokenNodes.replacements(view));
+        actions.addAll(PeerLists.updates(view));
+        return actions;
+    }
+
+    /// Starts the voters again that were scaled away and stopped before their removal was committed. An election that
+    /// lacks votes may need theirs, and their volumes may hold the only data.
+    public static List<Action> recallVoters(ClusterView view) {
+        return creations(
+                view,
+                view.record().voters().stream()
+                        .filter(Voter::isNamed)
+                        .map(Voter::name)
+                        .distinct()
+                        .filter(name -> !view.intent().wants(name)
+                                && view.observed().node(name).isEmpty())
+                        .toList());
+    }
+
+    private static List<Action> creations(ClusterView view, List<String> names) {
         List<Action> actions = new ArrayList<>();
-        for (String name : CanaryStart.missing(view)) {
+        for (String name : names) {
             actions.add(new Action.CreateNode(name, view.intent().revision()));
             actions.add(Action.emit(Reason.NODE_CREATED, "Creating node " + name, name));
         }
-        actions.addAll(BrokenNodes.replacements(view));
-        actions.addAll(PeerLists.updates(view));
         return actions;
     }
 
