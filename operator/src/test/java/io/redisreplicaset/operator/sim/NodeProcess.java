@@ -345,7 +345,7 @@ final class NodeProcess {
             }
             isLeaving = true;
             addTrace("term");
-            if (isMaster() && !membership.peerAddresses().isEmpty()) {
+            if (membership.needsSuccessor() && !membership.peerAddresses().isEmpty()) {
                 carryOut(membership.requestShutdown());
             }
             leaveWhenRelieved(now() + sim.settings().shutdownMillis() * VirtualTime.MS);
@@ -353,7 +353,8 @@ final class NodeProcess {
     }
 
     private void leaveWhenRelieved(long deadline) {
-        boolean mustWait = isMaster() && !membership.peerAddresses().isEmpty() && now() < deadline;
+        boolean mustWait =
+                membership.needsSuccessor() && !membership.peerAddresses().isEmpty() && now() < deadline;
         if (mustWait) {
             runIterationAfter(100 * VirtualTime.MS, () -> leaveWhenRelieved(deadline));
             return;
