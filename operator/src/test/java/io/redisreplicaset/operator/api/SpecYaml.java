@@ -44,7 +44,7 @@ public final class SpecYaml {
         return spec;
     }
 
-    static JsonNode tree(String yaml) {
+    public static JsonNode tree(String yaml) {
         try {
             return YAML.readTree(yaml);
         } catch (JsonProcessingException e) {

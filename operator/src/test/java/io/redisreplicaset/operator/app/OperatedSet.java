@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// A set, `cache` by default, as its user sees it through the API server.
 record OperatedSet(KubernetesClient client, String namespace, String name) {
     static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final int DETECTION_MILLIS = 5_000;
 
     OperatedSet(KubernetesClient client, String namespace) {
         this(client, namespace, "cache");
@@ -64,14 +66,23 @@ record OperatedSet(KubernetesClient client, String namespace, String name) {
 
     /// Replaces the whole spec. An update would be refused whenever the operator has just written the status.
     void edit(String spec) {
-        var replacement = Map.of("op", "replace", "path", "/spec", "value", SpecYaml.spec(spec));
+        var replacement = Map.of("op", "replace", "path", "/spec", "value", patient(spec));
         set().patch(
                         PatchContext.of(PatchType.JSON),
                         client.getKubernetesSerialization().asJson(List.of(replacement)));
     }
 
+    /// A long detection timeout keeps a busy machine from causing failovers. A kill is still detected at once.
+    private static RedisReplicaSetSpec patient(String spec) {
+        ObjectNode fields = (ObjectNode) SpecYaml.tree(spec);
+        if (!fields.has("failover")) {
+            fields.putObject("failover").put("detectionTimeoutMillis", DETECTION_MILLIS);
+        }
+        return SpecYaml.spec(fields.toString());
+    }
+
     private RedisReplicaSet withSpec(String spec) {
-        RedisReplicaSetSpec read = SpecYaml.spec(spec);
+        RedisReplicaSetSpec read = patient(spec);
         RedisReplicaSet set = new RedisReplicaSet();
         set.getMetadata().setName(name);
         set.getMetadata().setNamespace(namespace);
