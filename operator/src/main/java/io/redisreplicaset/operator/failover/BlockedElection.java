@@ -28,6 +28,7 @@ final class BlockedElection {
         boolean anyAnswers = view.observed().nodes().stream()
                 .anyMatch(node -> view.fresh(node).isPresent());
         String advice = why
+                + notIntact(view)
                 + (missing.isEmpty() ? "" : ". Wait for or restore " + String.join(", ", missing))
                 + (anyAnswers ? ". To accept data loss and continue with the reachable nodes, " + approval(view) : "");
         List<Action> all = new ArrayList<>();
@@ -38,6 +39,15 @@ final class BlockedElection {
         all.addAll(actions);
         all.add(new Action.WaitUntil(view.now().plus(Deadlines.COMMAND_RETRY), why));
         return new FailoverStep(all, memory, Phase.BLOCKED, advice);
+    }
+
+    private static String notIntact(ClusterView view) {
+        List<String> names = view.record().voters().stream()
+                .filter(voter ->
+                        view.fresh(voter).filter(status -> !status.intact()).isPresent())
+                .map(Voter::name)
+                .toList();
+        return names.isEmpty() ? "" : ". " + String.join(", ", names) + " may have lost writes, as after a kill";
     }
 
     private static boolean isOverdue(ClusterView view, CoordinatorState memory, String voter) {

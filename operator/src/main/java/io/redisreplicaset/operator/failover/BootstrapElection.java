@@ -115,12 +115,12 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
                         .map(risk -> DataLoss.APPROVED + "; " + risk);
     }
 
-    /// A shard without its PVCs was approved before it had pods. Its sharded set would otherwise ask again.
+    /// A re-created set without its PVCs is approved before it has pods, so no data node shows the loss.
     private Optional<String> approvedNewVolumes() {
         boolean isEmpty = !view.intent().isRestored()
                 && promisers.stream().noneMatch(candidate -> candidate.status().hasHistory());
-        return view.intent().isShard() && Election.dataLossIsAllowed(view) && isEmpty
-                ? Optional.of("the shard starts empty on new volumes")
+        return Election.dataLossIsAllowed(view) && isEmpty
+                ? Optional.of("it starts empty on new volumes")
                 : Optional.empty();
     }
 

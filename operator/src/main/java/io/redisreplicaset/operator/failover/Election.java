@@ -212,7 +212,7 @@ final class Election {
         }
         if (lacking.isPresent()) {
             return Election.dataLossIsAllowed(view) && kind != FailoverKind.VOTERS
-                    ? electWithDataLoss(promisers)
+                    ? electWithDataLoss(promisers, lacking.get())
                     : new ElectionResult.Lacking(lacking.get(), noVoterIsPending(groups) || allDesiredCanPromise());
         }
         return isRecoveryGroup() && !newVotersHoldAll(voters)
@@ -228,7 +228,7 @@ final class Election {
                 && isRisk
                 && voters.values().stream().anyMatch(Candidate::isBusy);
         return isHeldUp && dataLossIsAllowed(view) && kind != FailoverKind.VOTERS
-                ? electWithDataLoss(promisers)
+                ? electWithDataLoss(promisers, result.obstacle().orElseThrow())
                 : result;
     }
 
@@ -451,7 +451,7 @@ final class Election {
         return record.config();
     }
 
-    private ElectionResult electWithDataLoss(Map<String, Candidate> promisers) {
+    private ElectionResult electWithDataLoss(Map<String, Candidate> promisers, String risk) {
         List<Candidate> all = inOrder(promisers.values());
         return all.stream()
                 .filter(candidate -> !candidate.isBusy())
@@ -469,7 +469,7 @@ final class Election {
                         "holds " + winner.position().inWords()
                                 + ", the most recent among the reachable nodes; by allow-data-loss",
                         Optional.of(PossibleLoss.ofReplicatedData(DataLoss.APPROVED + ": "
-                                + view.intent().allowDataLoss().orElseThrow())),
+                                + view.intent().allowDataLoss().orElseThrow() + "; " + risk)),
                         List.of()))
                 .orElseGet(() -> new ElectionResult.Lacking("no reachable node can be promoted", false));
     }

@@ -29,7 +29,7 @@ final class ShardedStatusText {
         lines.add(name + " is " + status.phase().word() + ": " + status.phaseReason());
         LastDataLossStatus loss = status.lastDataLoss();
         if (loss != null) {
-            lines.add("Last data loss, at " + loss.at() + ": " + loss.how());
+            lines.add(StatusText.lastLoss(loss));
         }
         addTable(lines, SHARDS, status.shards(), ShardedStatusText::row);
         addTable(lines, MIGRATIONS, status.migrations(), migration -> row(set, migration));

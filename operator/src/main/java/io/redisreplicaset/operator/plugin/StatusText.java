@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.plugin;
 
 import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.DataNodeStatus;
+import io.redisreplicaset.operator.api.LastDataLossStatus;
 import io.redisreplicaset.operator.api.LastFailoverStatus;
 import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.NodeRole;
@@ -55,6 +56,7 @@ final class StatusText {
                         + condition.type().word() + ": " + condition.message())
                 .toList());
         Optional.ofNullable(status.lastFailover()).map(StatusText::lastChange).ifPresent(notes::add);
+        Optional.ofNullable(status.lastDataLoss()).map(StatusText::lastLoss).ifPresent(notes::add);
         if (!notes.isEmpty()) {
             lines.add("");
             lines.addAll(notes);
@@ -66,6 +68,10 @@ final class StatusText {
         Instant at = last.at().truncatedTo(ChronoUnit.SECONDS);
         String total = last.totalMillis() == LastFailover.UNKNOWN ? "an unknown time" : last.totalMillis() + " ms";
         return "Last change of master: at " + at + " to " + last.to() + ", in " + total + " (" + last.reason() + ")";
+    }
+
+    static String lastLoss(LastDataLossStatus loss) {
+        return "Last data loss, at " + loss.at().truncatedTo(ChronoUnit.SECONDS) + ": " + loss.how();
     }
 
     private static boolean needsAttention(SetCondition condition) {

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 /// Tests which elections the `allow-data-loss` annotation permits, and for which epochs.
 final class AllowDataLossTest {
     @Test
-    void a_shard_that_starts_on_new_volumes_records_the_approval() {
+    void a_set_that_starts_on_new_volumes_records_the_approval() {
         SetFixture set = SetFixture.newlyCreated(1);
-        set.isShard = true;
+
         set.allowDataLoss = OptionalLong.of(0);
         set.record(record ->
                 record.withAttempt(StepUnderTest.of(set).requireSaved().attempt()));

@@ -65,4 +65,12 @@ final class StatusTextTest {
         assertThat(StatusCommand.offset("# TYPE x\nrrs_node_replication_offset_bytes 1.2345678901E10\n"))
                 .contains(12_345_678_901L);
     }
+
+    @Test
+    void shows_the_last_data_loss() {
+        String status =
+                "{phase: Running, lastDataLoss: {epoch: 2, how: all disks are gone, at: '2026-05-01T12:00:00.5Z'}}";
+
+        assertThat(text(status, Map.of())).contains("Last data loss, at 2026-05-01T12:00:00Z: all disks are gone");
+    }
 }
