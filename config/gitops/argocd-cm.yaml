@@ -24,7 +24,7 @@ data:
       return {status = "Degraded", message = conditions.Stalled.message}
     elseif status.phase == "Paused" or status.phase == "Hibernated" then
       return {status = "Suspended", message = status.phaseReason}
-    elseif status.phase == "Blocked" or status.phase == "Degraded" then
+    elseif status.phase == "Blocked" or (status.phase == "Degraded" and (holds("Reconciling") or not holds("Ready"))) then
       return {status = "Degraded", message = status.phaseReason}
     elseif holds("Reconciling") then
       return {status = "Progressing", message = conditions.Reconciling.message}

@@ -98,7 +98,9 @@ class Pods(Deployment):
         status = resource.get("status", {})
         if status.get("phase") == "Invalid":
             raise Failure(f"the set's spec is invalid: {status.get('phaseReason')}")
-        return (status.get("phase") == "Running" and status.get("readyReplicas") == REPLICAS
+        is_steady = status.get("phase") == "Running" or any(
+            condition["reason"] == "FullOrUnlinked" for condition in status.get("conditions", []))
+        return (is_steady and status.get("readyReplicas") == REPLICAS
                 and status.get("observedGeneration") == resource["metadata"]["generation"]
                 and len(status.get("voters", {}).get("members", [])) == REPLICAS and not status.get("unfinishedVoters"))
 

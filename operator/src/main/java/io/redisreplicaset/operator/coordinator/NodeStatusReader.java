@@ -78,13 +78,17 @@ final class NodeStatusReader {
                 new NodeStatus.Promise(map.integer("promisedEpoch"), map.text("promisedTo", "")),
                 history(map),
                 new NodeStatus.Writes(
-                        map.flag("writesOpen", false), map.flag("paused", false), map.integer("committedEpoch", 0)),
+                        map.flag("writesOpen", false),
+                        map.flag("paused", false),
+                        map.integer("committedEpoch", 0),
+                        map.flag("lacksReplicas", false)),
                 link(map),
                 new NodeStatus.Disk(
                         map.flag("canPromise", true),
                         map.text("diskError", ""),
                         map.flag("awaitsDisk", false),
                         map.flag("awaitsSave", false),
+                        map.flag("awaitsCutover", false),
                         roundDown(map.integer("savedPercent", 100)),
                         new DiskSpace(
                                 map.integer("diskBytes", 0), Math.clamp(map.integer("diskUsedPercent", 0), 0, 100))),

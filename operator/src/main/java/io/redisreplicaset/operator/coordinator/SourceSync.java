@@ -7,6 +7,7 @@ import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.RespReply;
 import io.redisreplicaset.operator.source.DesiredSource;
+import io.redisreplicaset.operator.source.SavedCutover;
 import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.source.SourcePlan;
 import io.redisreplicaset.operator.source.SourcePlanner;
@@ -80,7 +81,7 @@ public final class SourceSync {
                             status -> statusReport.describe(status, view.now(), generation), Optional.empty()))
                     .orElse(Result.NOTHING);
         }
-        SourceReport report = master.get().source();
+        SourceReport report = SavedCutover.report(view, master.get(), before);
         boolean holdsData = !master.get().history().empty() || SourceStatusReport.wasInUse(before);
         SourcePlanner planner = new SourcePlanner(desired, report, holdsData);
         // Send nothing to a master that is busy with a long client command, because it would reject the request.

@@ -28,7 +28,11 @@ public final class Names {
     }
 
     public static String pvc(String set, int ordinal) {
-        return "data-" + node(set, ordinal);
+        return pvcOfPod(node(set, ordinal));
+    }
+
+    public static String pvcOfPod(String pod) {
+        return "data-" + pod;
     }
 
     /// The Service that routes to the master.

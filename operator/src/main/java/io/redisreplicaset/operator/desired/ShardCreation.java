@@ -3,12 +3,12 @@ package io.redisreplicaset.operator.desired;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.redisreplicaset.operator.api.Bounds;
-import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.ShardSpec;
 import io.redisreplicaset.operator.api.ShardedSetRules;
+import io.redisreplicaset.operator.api.SteadyState;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -90,7 +90,7 @@ public record ShardCreation(RedisShardedSet parent, int index) {
             return Optional.of("spec.template must equal the spec of " + subject + ", so change one of them: "
                     + Problem.sentences(differences));
         }
-        return ShardRollout.isSettled(present) && present.getStatus().phase() == Phase.RUNNING
+        return ShardRollout.isSettled(present) && SteadyState.holds(present.getStatus())
                 ? Optional.empty()
                 : Optional.of(subject + " can be adopted only while it is Running and up to date");
     }

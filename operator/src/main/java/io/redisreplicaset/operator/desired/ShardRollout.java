@@ -8,6 +8,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.api.SteadyState;
 import io.redisreplicaset.operator.api.TlsMode;
 import java.util.EnumSet;
 import java.util.List;
@@ -112,7 +113,7 @@ public final class ShardRollout {
         }
         TlsMode tls = status.tls() == null ? TlsMode.NO : status.tls().mode();
         return status.phase() == Phase.HIBERNATED
-                || (status.phase() == Phase.RUNNING
+                || (SteadyState.holds(status)
                         && status.updatedReplicas() == shard.getSpec().replicas()
                         && tls == tlsMode(shard.getSpec())
                         && status.conditions().stream().noneMatch(ShardRollout::haltsRollout));

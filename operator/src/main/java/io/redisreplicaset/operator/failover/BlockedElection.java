@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.topology.model.Reachability;
 import io.redisreplicaset.operator.topology.model.Voter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /// Reports an election that cannot be held: the cause, the missing voters, and the command that continues without them.
 final class BlockedElection {
@@ -29,6 +30,7 @@ final class BlockedElection {
                 .anyMatch(node -> view.fresh(node).isPresent());
         String advice = why
                 + notIntact(view)
+                + ignoredApproval(view)
                 + (missing.isEmpty() ? "" : ". Wait for or restore " + String.join(", ", missing))
                 + (anyAnswers ? ". To accept data loss and continue with the reachable nodes, " + approval(view) : "");
         List<Action> all = new ArrayList<>();
@@ -53,6 +55,13 @@ final class BlockedElection {
     private static boolean isOverdue(ClusterView view, CoordinatorState memory, String voter) {
         return memory.outage().hasLasted(Deadlines.MISSING_VOTER, view.now())
                 && !new Reachability(view).isLoading(voter);
+    }
+
+    private static String ignoredApproval(ClusterView view) {
+        OptionalLong named = view.intent().allowDataLoss();
+        return named.isEmpty() || Election.dataLossIsAllowed(view)
+                ? ""
+                : ". allow-data-loss is ignored: wanted " + view.record().epoch() + ", got " + named.getAsLong();
     }
 
     private static String approval(ClusterView view) {

@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.failover;
 
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,6 +11,12 @@ import java.util.List;
 public record FailoverStep(List<Action> actions, CoordinatorState memory, Phase phase, String phaseReason) {
     public FailoverStep {
         actions = List.copyOf(actions);
+    }
+
+    /// The phase that decides whether maintenance may begin. A set that is only full, or unlinked from its source,
+    /// counts as `Running`.
+    public Phase maintenancePhase(ClusterView view) {
+        return phase == Phase.DEGRADED && SetPhase.hasOnlyExternalFault(view) ? Phase.RUNNING : phase;
     }
 
     FailoverStep with(List<Action> more) {

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.failover;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.MasterFault;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.util.List;
@@ -17,15 +18,8 @@ final class SetPhase {
 
     static FailoverStep of(ClusterView view, List<Action> actions, CoordinatorState memory) {
         int wanted = view.intent().replicas();
-        long serving = view.intent().names().stream()
-                .filter(name ->
-                        view.fresh(name).filter(status -> serves(view, status)).isPresent())
-                .count();
-        Optional<String> fault = view.servingMaster().flatMap(master -> masterFault(view, master));
-        boolean isWhole = serving == wanted
-                && fault.isEmpty()
-                && view.record().updatingTo().isEmpty()
-                && !isShrinking(view);
+        long serving = serving(view);
+        Optional<MasterFault> fault = MasterFault.of(view);
         String count = serving + " of " + wanted + " nodes serve";
         String reason = view.record()
                 .updatingTo()
@@ -34,8 +28,26 @@ final class SetPhase {
         return new FailoverStep(
                 actions,
                 memory,
-                isWhole ? Phase.RUNNING : whileChanging(view),
-                reason + fault.map("; "::concat).orElse(""));
+                fault.isEmpty() && isWhole(view, serving) ? Phase.RUNNING : whileChanging(view),
+                reason + fault.map(found -> clause(view, found)).orElse(""));
+    }
+
+    /// Whether only an [external][MasterFault#isExternal] fault keeps the set from `Running`.
+    static boolean hasOnlyExternalFault(ClusterView view) {
+        return MasterFault.of(view).filter(MasterFault::isExternal).isPresent()
+                && view.record().attempt().isEmpty()
+                && isWhole(view, serving(view));
+    }
+
+    private static boolean isWhole(ClusterView view, long serving) {
+        return serving == view.intent().replicas() && view.record().updatingTo().isEmpty() && !isShrinking(view);
+    }
+
+    private static long serving(ClusterView view) {
+        return view.intent().names().stream()
+                .filter(name ->
+                        view.fresh(name).filter(status -> serves(view, status)).isPresent())
+                .count();
     }
 
     /// Returns the phase of a set that has a master but is not `Running`.
@@ -54,18 +66,10 @@ final class SetPhase {
         return view.wantedNodes().size() < view.observed().nodes().size();
     }
 
-    private static Optional<String> masterFault(ClusterView view, NodeStatus master) {
-        String name = view.record().master().orElseThrow().node().name();
-        if (master.lacksMajority()) {
-            return Optional.of(name + " rejects writes until a majority of the voters answers");
-        }
-        if (!master.hasHealthyDisk()) {
-            return Optional.of(name + " may reject writes, because its disk is failing");
-        }
-        return view.observed()
-                .endpoint()
-                .filter(endpoint -> !endpoint.node().equals(name))
-                .map(_ -> "the Service does not route to " + name);
+    /// A busy or full master gets no clause, because the status says so in every phase.
+    private static String clause(ClusterView view, MasterFault fault) {
+        String master = view.record().master().orElseThrow().node().name();
+        return fault == MasterFault.BUSY || fault == MasterFault.MEMORY_FULL ? "" : "; " + fault.describe(master);
     }
 
     /// Whether the node is a voter, has saved its last full sync, and is a working master or a synced replica. Its

@@ -1,12 +1,14 @@
 package io.redisreplicaset.operator.local;
 
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.DataNodeStatus;
 import io.redisreplicaset.operator.api.NodeRole;
-import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.SourceStatus;
+import io.redisreplicaset.operator.api.SteadyState;
 import io.redisreplicaset.operator.topology.model.Action;
 import java.io.PrintStream;
 import java.time.InstantSource;
@@ -72,14 +74,16 @@ final class PlainDisplay implements Display {
             print(hasHeader ? List.of(lines.getLast()) : lines);
             hasHeader = true;
         }
-        List<String> details = set.getStatus().phase() == Phase.RUNNING ? shardLines : ShardColumns.migrations(set);
+        boolean isReady = set.getStatus().conditions().stream()
+                .anyMatch(each -> each.type() == ConditionType.READY && each.status() == ConditionStatus.TRUE);
+        List<String> details = isReady ? shardLines : ShardColumns.migrations(set);
         if (details.size() > 1 && !details.equals(lastDetails)) {
             lastDetails = details;
             print(details.stream().map(line -> "  " + line).toList());
         }
     }
 
-    /// Whether the replica set is Running, all nodes are ready, and `status.nodes`, which can lag briefly, names
+    /// Whether the replica set is steady, all nodes are ready, and `status.nodes`, which can lag briefly, names
     /// the same master as `status.master`.
     private static boolean isStable(RedisReplicaSet set) {
         RedisReplicaSetStatus status = set.getStatus();
@@ -87,7 +91,7 @@ final class PlainDisplay implements Display {
                 .filter(node -> node.role() == NodeRole.MASTER)
                 .map(DataNodeStatus::name)
                 .toList();
-        return status.phase() == Phase.RUNNING
+        return SteadyState.holds(status)
                 && status.readyReplicas() == set.getSpec().replicas()
                 && masters.equals(List.of(orEmpty(status.master())));
     }

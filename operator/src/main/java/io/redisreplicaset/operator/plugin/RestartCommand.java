@@ -1,10 +1,10 @@
 package io.redisreplicaset.operator.plugin;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SteadyState;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.RestartRequest;
 import io.redisreplicaset.operator.resource.MaintenanceIntentReader;
@@ -92,7 +92,7 @@ final class RestartCommand implements Callable<Integer> {
             RedisReplicaSet set = named.read();
             RedisReplicaSetStatus status = set.getStatus();
             if (left.isEmpty()
-                    && status.phase() == Phase.RUNNING
+                    && SteadyState.holds(status)
                     && status.updatingTo() == null
                     && status.readyReplicas() == set.getSpec().replicas()) {
                 return;

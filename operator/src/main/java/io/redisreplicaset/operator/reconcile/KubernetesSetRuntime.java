@@ -526,7 +526,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         RedisReplicaSet annotated = stored;
         AcceptedSpecStatus accepted = AcceptedSpecStatus.of(desiredSet).orElse(null);
         reachability.reconcile(desiredSet, view, step.phase());
-        placement.reconcile(desiredSet, view, step.phase());
+        placement.reconcile(desiredSet, view, step.maintenancePhase(view));
         for (int tries = 0; tries < REPORT_TRIES; tries++) {
             RedisReplicaSetStatus status = StatusReport.of(
                             stored.getStatus(),
@@ -541,7 +541,7 @@ final class KubernetesSetRuntime implements SetRuntime {
                             desiredSet.getSpec(),
                             stored.getStatus(),
                             cluster.dataNodeImage(),
-                            step.phase(),
+                            step.maintenancePhase(view),
                             BrokenNodes.desiredSpecCannotRun(view)))
                     .build();
             status = tls.describe(desiredSet, volumes.observe(desiredSet, view, status));

@@ -8,15 +8,14 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.api.StatusBuilder;
+import io.redisreplicaset.operator.api.SteadyState;
 import io.redisreplicaset.operator.failover.FailoverStep;
 import io.redisreplicaset.operator.topology.model.Action;
-import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.ClusterView;
-import io.redisreplicaset.operator.topology.model.MasterEndpoint;
+import io.redisreplicaset.operator.topology.model.MasterFault;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.Reachability;
-import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -103,7 +102,7 @@ public final class ConditionReport {
                     "NodesNotReady",
                     count + StatusReport.activities(view, "") + StatusReport.nodeFailures(view));
         }
-        if (isUnrouted()) {
+        if (MasterFault.of(view).equals(Optional.of(MasterFault.UNROUTED))) {
             return unrouted(ConditionType.READY);
         }
         boolean holds = view.servingMaster().isPresent();
@@ -121,52 +120,42 @@ public final class ConditionReport {
             String message = name.isEmpty() ? "The set has no master yet" : name + " does not serve as master";
             return condition(ConditionType.MASTER_AVAILABLE, false, NO_MASTER, message + ": " + step.phaseReason());
         }
-        if (isUnrouted()) {
-            return unrouted(ConditionType.MASTER_AVAILABLE);
-        }
-        Optional<String> busy = view.busyNodes().describe(master.get());
-        if (busy.isPresent()) {
-            String message = name + " is master of epoch " + master.get().epoch() + ", and " + busy.get();
-            return condition(ConditionType.MASTER_AVAILABLE, false, "MasterBusy", message);
-        }
-        if (!master.get().hasHealthyDisk()) {
-            return condition(
-                    ConditionType.MASTER_AVAILABLE,
-                    false,
-                    Reason.DISK_FAILING.word(),
-                    name + " is master of epoch " + master.get().epoch()
-                            + " and may refuse writes, because its disk is failing: "
-                            + master.get().disk().error()
-                            // A master that cannot write its election vote to disk may block its own replacement. In
-                            // that case append the phase reason, which gives the details.
-                            + (master.get().canPromise() ? "" : ". " + step.phaseReason()));
-        }
-        if (master.get().source().stage().isReadOnly()) {
-            String message = name + " is master of epoch " + master.get().epoch() + ", and read-only: see SourceLinked";
-            return condition(ConditionType.MASTER_AVAILABLE, true, "ReadOnly", message);
-        }
-        boolean takesWrites = !master.get().lacksMajority();
-        return condition(
-                ConditionType.MASTER_AVAILABLE,
-                takesWrites,
-                takesWrites ? "MasterServes" : "WritesClosed",
-                takesWrites
-                        ? name + " is master of epoch " + master.get().epoch()
-                        : name + " is master of epoch " + master.get().epoch()
-                                + " but rejects writes: it cannot reach a majority of the set");
+        String subject = name + " is master of epoch " + master.get().epoch();
+        return MasterFault.of(view)
+                .map(fault -> ofFault(fault, master.get(), subject))
+                .orElseGet(() -> available(master.get(), subject));
     }
 
-    /// Whether the master is up but its Service does not route to it. During a switchover the Service may already
-    /// point to the next master. That counts as routed, because that node forwards clients to the current master.
-    private boolean isUnrouted() {
-        Optional<String> target =
-                view.record().attempt().flatMap(Attempt::target).map(Voter::name);
-        return view.servingMaster().isPresent()
-                && view.observed()
-                        .endpoint()
-                        .map(MasterEndpoint::node)
-                        .filter(node -> !view.record().isMaster(node) && !target.equals(Optional.of(node)))
-                        .isPresent();
+    private SetCondition ofFault(MasterFault fault, NodeStatus master, String subject) {
+        return switch (fault) {
+            case UNROUTED -> unrouted(ConditionType.MASTER_AVAILABLE);
+            case BUSY ->
+                unavailable(
+                        "MasterBusy",
+                        subject + ", and " + view.busyNodes().describe(master).orElseThrow());
+            // A master that cannot store its vote may block its own replacement, which the phase reason explains.
+            case DISK_FAILING ->
+                unavailable(
+                        Reason.DISK_FAILING.word(),
+                        subject + " and may refuse writes, because its disk is failing: "
+                                + master.disk().error() + (master.canPromise() ? "" : ". " + step.phaseReason()));
+            case NO_MAJORITY ->
+                unavailable("WritesClosed", subject + " but rejects writes: it cannot reach a majority of the set");
+            case TOO_FEW_REPLICAS -> unavailable("TooFewReplicas", fault.describe(subject + " but"));
+            // These have their own conditions, and must not raise the alert for a missing master.
+            case UNLINKED, MEMORY_FULL -> available(master, subject);
+        };
+    }
+
+    private SetCondition available(NodeStatus master, String subject) {
+        return master.source().stage().isReadOnly()
+                ? condition(
+                        ConditionType.MASTER_AVAILABLE, true, "ReadOnly", subject + ", and read-only: see SourceLinked")
+                : condition(ConditionType.MASTER_AVAILABLE, true, "MasterServes", subject);
+    }
+
+    private SetCondition unavailable(String reason, String message) {
+        return condition(ConditionType.MASTER_AVAILABLE, false, reason, message);
     }
 
     private SetCondition unrouted(ConditionType type) {
@@ -258,7 +247,8 @@ public final class ConditionReport {
                     case CREATING, FAILING_OVER, SWITCHING_OVER, UPDATING, SCALING, HIBERNATING -> true;
                     case RUNNING, DEGRADED, BLOCKED, PAUSED, HIBERNATED, INVALID -> false;
                 };
-        return condition(ConditionType.PROGRESSING, holds, holds ? phase.word() : "AtRest", step.phaseReason());
+        String atRest = step.maintenancePhase(view) == phase ? "AtRest" : SteadyState.FULL_OR_UNLINKED;
+        return condition(ConditionType.PROGRESSING, holds, holds ? phase.word() : atRest, step.phaseReason());
     }
 
     private SetCondition dataLossRisk() {

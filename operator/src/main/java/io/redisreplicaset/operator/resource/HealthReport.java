@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.api.SteadyState;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -120,7 +121,7 @@ public final class HealthReport {
         if (phase == Phase.HIBERNATED) {
             return Optional.empty();
         }
-        if (phase != Phase.RUNNING) {
+        if (!SteadyState.holds(status)) {
             return Optional.of(new Finding(phase.word(), Objects.toString(phaseReason(), "")));
         }
         if (status.updatedReplicas() < status.replicas()) {

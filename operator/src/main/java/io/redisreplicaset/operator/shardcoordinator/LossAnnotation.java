@@ -16,6 +16,7 @@ record LossAnnotation(RedisShardedSet set) {
         String namespace = set.getMetadata().getNamespace();
         return new LossApproval.Needed(
                 term(),
+                text(),
                 "kubectl" + (namespace == null ? "" : " -n " + namespace) + " annotate --overwrite rrsharded "
                         + set.getMetadata().getName() + " " + IntentReader.ALLOW_DATA_LOSS + "=");
     }
@@ -25,10 +26,14 @@ record LossAnnotation(RedisShardedSet set) {
         return term().stream().anyMatch(term -> term < set.getStatus().term());
     }
 
-    private OptionalLong term() {
+    private String text() {
         Map<String, String> annotations =
                 Objects.requireNonNullElse(set.getMetadata().getAnnotations(), Map.of());
-        String text = annotations.getOrDefault(IntentReader.ALLOW_DATA_LOSS, "").strip();
+        return annotations.getOrDefault(IntentReader.ALLOW_DATA_LOSS, "").strip();
+    }
+
+    private OptionalLong term() {
+        String text = text();
         return text.matches("\\d{1,18}") ? OptionalLong.of(Long.parseLong(text)) : OptionalLong.empty();
     }
 }

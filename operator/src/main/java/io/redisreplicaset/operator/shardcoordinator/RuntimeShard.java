@@ -7,6 +7,7 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.api.SteadyState;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.desired.ShardRollout;
 import io.redisreplicaset.operator.resource.HealthReport;
@@ -62,9 +63,13 @@ public record RuntimeShard(
     /// Explains the shard's state. A shard that rejects a setting stays `Running`, and only its conditions say why.
     String explanation() {
         return stalled()
-                .filter(_ -> phase() == Phase.RUNNING)
+                .filter(_ -> isSteady())
                 .map(SetCondition::message)
                 .orElseGet(() -> Objects.toString(resource.getStatus().phaseReason(), "it has no status yet"));
+    }
+
+    boolean isSteady() {
+        return SteadyState.holds(resource.getStatus());
     }
 
     boolean isDeleting() {
@@ -88,7 +93,7 @@ public record RuntimeShard(
         RedisReplicaSetStatus status = resource.getStatus();
         long generation = resource.getMetadata().getGeneration();
         boolean isApplyingSpec = generation != status.observedGeneration()
-                || (phase() == Phase.RUNNING && isReady() && !ShardRollout.isSettled(resource));
+                || (isSteady() && isReady() && !ShardRollout.isSettled(resource));
         return hasHadMaster()
                 && ((isApplyingSpec && (generation > 1 || stalled().isPresent()))
                         || phase() == Phase.UPDATING

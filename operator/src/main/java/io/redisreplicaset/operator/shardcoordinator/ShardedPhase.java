@@ -1,5 +1,7 @@
 package io.redisreplicaset.operator.shardcoordinator;
 
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.desired.ShardRollout;
 import io.redisreplicaset.operator.resource.Obstacle;
@@ -14,13 +16,14 @@ import java.util.stream.Stream;
 /// The phase of a sharded set and its explanation. The most urgent state wins. Pure.
 ///
 /// @param needsUser whether the sharded set itself is blocked. A blocked shard may recover alone, as after a restart
-record ShardedPhase(Phase phase, String reason, boolean needsUser) {
+/// @param isSteady whether the set is `Running`, or would be if no shard were full
+record ShardedPhase(Phase phase, String reason, boolean needsUser, boolean isSteady) {
     private ShardedPhase(Phase phase, String reason) {
-        this(phase, reason, false);
+        this(phase, reason, false, phase == Phase.RUNNING);
     }
 
     private static ShardedPhase blocked(String reason) {
-        return new ShardedPhase(Phase.BLOCKED, reason, true);
+        return new ShardedPhase(Phase.BLOCKED, reason, true, false);
     }
 
     /// Computes the phase, which is `Running` only if every slot is served and nothing remains to be done.
@@ -45,8 +48,8 @@ record ShardedPhase(Phase phase, String reason, boolean needsUser) {
                 .filter(obstacle -> obstacle.cause().isRefusal() || obstacle.cause() == Obstacle.Cause.NAME_CONFLICT)
                 .findFirst()
                 .map(refusal -> blocked(refusal.message() + more))
-                .orElseGet(() ->
-                        new ShardedPhase(retrying, failures.getFirst() + more + "; " + found.reason, found.needsUser));
+                .orElseGet(() -> new ShardedPhase(
+                        retrying, failures.getFirst() + more + "; " + found.reason, found.needsUser, false));
     }
 
     private static boolean isStuck(Phase phase) {
@@ -54,7 +57,7 @@ record ShardedPhase(Phase phase, String reason, boolean needsUser) {
     }
 
     private static boolean isHealthy(RuntimeShard shard) {
-        return shard.phase() == Phase.RUNNING && shard.isReady();
+        return shard.isSteady() && shard.isReady();
     }
 
     private static Optional<ShardedPhase> suspended(ShardedSetSnapshot set) {
@@ -153,15 +156,23 @@ record ShardedPhase(Phase phase, String reason, boolean needsUser) {
     /// Keeps the previous phase until all data nodes have their settings and the map, so that clients can rely on
     /// both after `Running`.
     private static ShardedPhase steady(ShardedSetSnapshot set, boolean isMapCurrent) {
-        String unsettled = previous(set) == Phase.RUNNING ? "" : unsettledShard(set);
+        boolean wasSteady = previous(set) == Phase.RUNNING
+                || (previous(set) == Phase.DEGRADED
+                        && set.resource().getStatus().conditions().stream()
+                                .anyMatch(each ->
+                                        each.type() == ConditionType.READY && each.status() == ConditionStatus.TRUE));
+        String unsettled = wasSteady ? "" : unsettledShard(set);
         if (!unsettled.isEmpty()) {
             return new ShardedPhase(previous(set), "waiting for the shards to apply their settings" + unsettled);
         }
         int count = set.shards().size();
         String subject = count == 1 ? "1 shard serves" : count + " shards serve";
-        return isMapCurrent || previous(set) == Phase.RUNNING
-                ? new ShardedPhase(Phase.RUNNING, subject + " all slots")
-                : new ShardedPhase(previous(set), "sending the routing map to the data nodes");
+        if (!isMapCurrent && !wasSteady) {
+            return new ShardedPhase(previous(set), "sending the routing map to the data nodes");
+        }
+        return ofShard(set.shards().stream().filter(shard -> shard.phase() == Phase.DEGRADED))
+                .map(full -> new ShardedPhase(Phase.DEGRADED, full.reason, false, true))
+                .orElseGet(() -> new ShardedPhase(Phase.RUNNING, subject + " all slots"));
     }
 
     /// Describes the first of these shards, none of which is healthy.

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// @param failures the operator's requests that are failing
 record ShardedStatusReport(
         ShardedSetSnapshot set, ShardedPhase summary, List<String> failures, Optional<ImportPlan> importing) {
-    private static final Set<Phase> AT_REST = Set.of(Phase.RUNNING, Phase.PAUSED, Phase.HIBERNATED);
+    private static final Set<Phase> SUSPENDED = Set.of(Phase.PAUSED, Phase.HIBERNATED);
     private static final int COMPLETE = 100;
 
     /// @param ofPlatform updates the platform's own conditions
@@ -140,10 +140,11 @@ record ShardedStatusReport(
         int served = set.servedSlots();
         boolean servesAll = served == SlotRanges.SLOT_COUNT;
         SetCondition stalled = stalled();
-        boolean isReconciling = !AT_REST.contains(phase) && stalled.status() == ConditionStatus.FALSE;
+        boolean isReconciling =
+                !summary.isSteady() && !SUSPENDED.contains(phase) && stalled.status() == ConditionStatus.FALSE;
         return List.of(
                 ConditionReport.accepted(set.view().now(), generation()),
-                ofPhase(ConditionType.READY, phase == Phase.RUNNING),
+                ofPhase(ConditionType.READY, summary.isSteady()),
                 condition(
                         ConditionType.MASTER_AVAILABLE,
                         servesAll,

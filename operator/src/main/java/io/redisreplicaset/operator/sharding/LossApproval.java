@@ -11,6 +11,7 @@ public sealed interface LossApproval {
     /// once.
     ///
     /// @param term the term that the user has named
+    /// @param text the annotation's value, which may be no term; empty without the annotation
     /// @param command the command that approves, up to the term
-    record Needed(OptionalLong term, String command) implements LossApproval {}
+    record Needed(OptionalLong term, String text, String command) implements LossApproval {}
 }

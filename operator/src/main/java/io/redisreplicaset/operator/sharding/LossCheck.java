@@ -109,14 +109,18 @@ final class LossCheck {
     Optional<String> refusal() {
         long term = Math.max(view.state().term(), view.highestReportedTerm());
         if (missingData.isEmpty()
-                || !(view.lossApproval() instanceof LossApproval.Needed(OptionalLong approved, String command))
+                || !(view.lossApproval()
+                        instanceof LossApproval.Needed(OptionalLong approved, String text, String command))
                 || approved.equals(OptionalLong.of(term))) {
             return Optional.empty();
         }
         int unnamed = missingData.size() - MAX_NAMED_SHARDS;
-        return Optional.of(missingData.stream().limit(MAX_NAMED_SHARDS).collect(Collectors.joining(", "))
-                + (unnamed > 0 ? " (and " + unnamed + " more)" : "")
-                + ": the shard's volumes are new or outdated. Restore its PVCs, or continue without those keys: "
-                + command + term);
+        String ignored =
+                text.isEmpty() ? "" : "allow-data-loss is ignored: wanted %d, got '%.20s'; ".formatted(term, text);
+        return Optional.of(
+                ignored + missingData.stream().limit(MAX_NAMED_SHARDS).collect(Collectors.joining(", "))
+                        + (unnamed > 0 ? " (and " + unnamed + " more)" : "")
+                        + ": the shard's volumes are new or outdated. Restore its PVCs, or continue without those keys: "
+                        + command + term);
     }
 }

@@ -105,6 +105,12 @@ public record SourceStatusReport(SourceState state, String message, OptionalLong
         }
 
         SourceStatusReport cutOver() {
+            if (!report.isSettled()) {
+                return withoutLag(
+                        SourceState.CUTTING_OVER,
+                        "The set takes writes. Keep " + address
+                                + " until the master and a write quorum have saved the cut-over");
+            }
             String how = report.note().isEmpty() ? "" : ": " + report.note();
             return withoutLag(
                     SourceState.CUT_OVER, "The set was cut over from " + address + how + ". Remove spec.source");

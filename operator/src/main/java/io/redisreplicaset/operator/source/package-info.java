@@ -10,6 +10,7 @@
 /// | [DesiredSource] | the desired state: `spec.source` and two annotations |
 /// | [SourceAccess] | the source's address and credentials, encoded for a data node |
 /// | [SourcePlanner], [SourcePlan] | decides the next command for the master; that decision |
+/// | [SavedCutover] | when a cut-over is final |
 /// | [SourceStatusReport] | the state and message shown in the status |
 @NullMarked
 package io.redisreplicaset.operator.source;

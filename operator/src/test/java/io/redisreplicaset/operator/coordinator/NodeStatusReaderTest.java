@@ -55,14 +55,14 @@ final class NodeStatusReaderTest {
                                 true,
                                 false,
                                 40),
-                        new NodeStatus.Writes(false, false, 0),
+                        new NodeStatus.Writes(false, false, 0, false),
                         new NodeStatus.Link(
                                 Optional.of("10.0.0.1:6379"),
                                 LinkStatus.UP,
                                 -1,
                                 true,
                                 "could not apply 'hset' of its master"),
-                        new NodeStatus.Disk(true, "", false, true, 60, DiskSpace.UNKNOWN),
+                        new NodeStatus.Disk(true, "", false, true, false, 60, DiskSpace.UNKNOWN),
                         false,
                         100,
                         List.of(
@@ -143,9 +143,9 @@ final class NodeStatusReaderTest {
                         new NodeStatus.Promise(4, ""),
                         new NodeStatus.History(
                                 new NodeStatus.Marker(2, 1, List.of(), 0), 1234567890123L, false, false, 100),
-                        new NodeStatus.Writes(false, false, 0),
+                        new NodeStatus.Writes(false, false, 0, false),
                         new NodeStatus.Link(Optional.empty(), LinkStatus.NONE, -1, false, ""),
-                        new NodeStatus.Disk(true, "", false, false, 100, DiskSpace.UNKNOWN),
+                        new NodeStatus.Disk(true, "", false, false, false, 100, DiskSpace.UNKNOWN),
                         false,
                         100,
                         List.of(),

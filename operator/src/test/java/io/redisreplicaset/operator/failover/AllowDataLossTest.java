@@ -13,6 +13,7 @@ import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
+import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +55,21 @@ final class AllowDataLossTest {
         assertThat(Election.dataLossIsAllowed(set.view())).isFalse();
         set.allowDataLoss = OptionalLong.of(5);
         assertThat(Election.dataLossIsAllowed(set.view())).isTrue();
+    }
+
+    @Test
+    void a_blocked_set_says_that_it_ignores_the_approval_of_another_epoch() {
+        SetFixture set = SetFixture.running(3).with(0, NodeFixture::silent).with(2, NodeFixture::silent);
+        set.allowDataLoss = OptionalLong.of(999);
+
+        FailoverStep step = BlockedElection.step(
+                set.view(),
+                CoordinatorState.fresh(SetFixture.COORDINATOR, set.view().now()),
+                "too few voters",
+                failover(twoPromised().with(2, NodeFixture::silent)),
+                List.of());
+
+        assertThat(step.phaseReason()).contains("allow-data-loss is ignored: wanted 1, got 999");
     }
 
     @Test

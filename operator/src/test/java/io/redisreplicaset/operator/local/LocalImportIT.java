@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Import from an external source that fails, and cut-over between two sets.
 final class LocalImportIT {
@@ -62,6 +64,7 @@ final class LocalImportIT {
             set.awaitPrinted("can't be reached");
             set.save(RunningSet.spec(1));
             awaitState(set, SourceState.DETACHED);
+            set.awaitDegraded(1, "is read-only and follows no source");
             assertThat(TestNodeClient.ask(set.port(), "INCR", "theirs")).startsWith("-READONLY");
 
             set.save(spec(1, redis.port(), "cutover: 'force:" + dataName(set) + "'"));
@@ -78,6 +81,7 @@ final class LocalImportIT {
             redis.ask("ACL", "SETUSER", "default", "-psync", "-sync");
             redis.ask("CLIENT", "KILL", "TYPE", "replica");
             awaitState(set, SourceState.FAILING);
+            set.awaitDegraded(1, "is read-only and follows no source");
 
             set.save(spec(1, redis.port(), "cutover: unfenced"));
             awaitStatusOfNode(set, "cutover waiting cutoverKind unfenced");
@@ -93,6 +97,30 @@ final class LocalImportIT {
             redis.ask("ACL", "SETUSER", "default", "+config|set");
             set.awaitPrinted("no write was lost");
             awaitReply(set, "OK", "SET", "open", "1");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no", "yes"})
+    void a_reported_cut_over_survives_a_kill_of_all_data_nodes(String appendOnly) throws IOException {
+        try (RealRedis redis = new RealRedis(directory.resolve("redis"), FreePorts.findConsecutive(1))) {
+            String config = "  config: {appendonly: '" + appendOnly + "'}\n";
+            RunningSet set = start("set", spec(2, redis.port()) + config);
+            awaitState(set, SourceState.FOLLOWING);
+            set.awaitHealthy(2);
+            redis.ask("SET", "streamed", "1");
+            set.save(spec(2, redis.port(), "cutover: unfenced") + config);
+            awaitState(set, SourceState.CUT_OVER);
+
+            long epoch = set.status().masterEpoch();
+            redis.kill();
+            for (long pid : set.nodePids()) {
+                UnixSignal.KILL.to(pid);
+            }
+            set.awaitThat("a later master", () -> set.status().masterEpoch() > epoch);
+            set.awaitHealthy(2);
+
+            assertThat(TestNodeClient.ask(set.port(), "INCR", "streamed")).isEqualTo("2");
         }
     }
 
@@ -115,7 +143,7 @@ final class LocalImportIT {
         long epoch = east.status().masterEpoch();
         UnixSignal.KILL.to(east.pidOf(east.master()));
         east.awaitThat("a later master", () -> east.status().masterEpoch() > epoch);
-        east.awaitHealthy(2);
+        east.awaitDegraded(2, "is read-only and follows no source");
         awaitReply(east, "-READONLY This set was cut over to another one", "SET", "late", "1");
 
         TestNodeClient.ask(west.port(), "FLUSHALL");

@@ -227,6 +227,17 @@ final class RunningSet {
         return this;
     }
 
+    /// Waits until all data nodes serve, but the set is `Degraded` for the given cause.
+    void awaitDegraded(int nodes, String cause) {
+        awaitThat("Degraded: " + cause, () -> {
+            RedisReplicaSetStatus status = status();
+            String reason = String.valueOf(status.phaseReason());
+            return status.phase() == Phase.DEGRADED
+                    && reason.startsWith(nodes + " of " + nodes + " nodes serve")
+                    && reason.contains(cause);
+        });
+    }
+
     private boolean isHealthy(int nodes) {
         RedisReplicaSetStatus status = status();
         var voters = status.voters();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
@@ -51,6 +52,7 @@ final class MemoryReportTest {
         RedisReplicaSetStatus status =
                 HealthReport.describe(report(EMPTY, capped().full()), List.of(), ViewFixture.NOW);
 
+        assertThat(status.phase()).isEqualTo(Phase.DEGRADED);
         assertThat(status.phaseReason()).isEqualTo("3 of 3 nodes serve; memory is full");
         assertThat(condition(status, ConditionType.READY).status()).isEqualTo(ConditionStatus.TRUE);
         assertThat(condition(status, ConditionType.STALLED).status()).isEqualTo(ConditionStatus.FALSE);

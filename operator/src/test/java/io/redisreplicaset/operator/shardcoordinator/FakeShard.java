@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.api.SteadyState;
 import io.redisreplicaset.operator.coordinator.FakeRuntime;
 import io.redisreplicaset.operator.sim.FaultlessShards;
 import io.redisreplicaset.operator.topology.NodeFixture;
@@ -62,6 +63,20 @@ final class FakeShard extends FakeRuntime {
                 .readyReplicas(NODES)
                 .updatedReplicas(NODES)
                 .condition(new SetCondition(ConditionType.READY, ready, phase.word(), "", Instant.EPOCH, generation))
+                .build());
+    }
+
+    void reportFull() {
+        resource.setStatus(resource.getStatus().toBuilder()
+                .phase(Phase.DEGRADED)
+                .phaseReason("it is full")
+                .condition(new SetCondition(
+                        ConditionType.PROGRESSING,
+                        ConditionStatus.FALSE,
+                        SteadyState.FULL_OR_UNLINKED,
+                        "",
+                        Instant.EPOCH,
+                        1L))
                 .build());
     }
 

@@ -71,6 +71,18 @@ final class ShardLossTest {
         assertThat(set.status.phase()).isEqualTo(Phase.BLOCKED);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"999", "yes"})
+    void the_status_says_that_a_wrong_approval_is_ignored(String value) {
+        start("shards: 2, " + VOLUMES);
+        deleteWithVolumes(1);
+
+        set.annotate(IntentReader.ALLOW_DATA_LOSS, value);
+        set.run(A_WHILE);
+
+        assertThat(set.status.phaseReason()).contains("allow-data-loss is ignored: wanted 1, got '" + value + "'");
+    }
+
     @Test
     void the_approval_of_a_blocked_shard_also_gives_it_its_slots() {
         start("shards: 2, " + VOLUMES);

@@ -8,6 +8,7 @@ import io.redisreplicaset.operator.api.MigrationStatus;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
+import io.redisreplicaset.operator.desired.ShardRollout;
 import io.redisreplicaset.operator.sim.FaultlessShards;
 import io.redisreplicaset.operator.topology.NodeFixture;
 import java.time.Duration;
@@ -93,6 +94,23 @@ final class ShardedSetCoordinatorTest {
         assertThat(set.status.phaseReason()).startsWith("8192 slots are not served");
         assertThat(set.trueConditions()).doesNotContain(ConditionType.READY, ConditionType.MASTER_AVAILABLE);
         assertThat(set.maps()).allMatch(map -> map.contains("8192-16383:1:"));
+    }
+
+    @Test
+    void a_set_with_a_full_shard_is_degraded_but_ready_and_can_scale_out() {
+        FakeShardedSet set = FakeShardedSet.running(2);
+        set.shard(1).reportFull();
+        set.signalChange();
+        assertThat(set.status.phase()).isEqualTo(Phase.DEGRADED);
+        assertThat(set.status.phaseReason()).endsWith("-s1: it is full");
+        assertThat(set.trueConditions()).contains(ConditionType.READY).doesNotContain(ConditionType.RECONCILING);
+        assertThat(ShardRollout.isSettled(set.shard(1).resource)).isTrue();
+
+        set.apply("shards: 4");
+        assertThat(set.status.phase()).isEqualTo(Phase.SCALING);
+        set.runUntil(Phase.DEGRADED);
+
+        assertBalanced(set, 4);
     }
 
     @Test

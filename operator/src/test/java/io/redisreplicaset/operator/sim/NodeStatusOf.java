@@ -30,7 +30,7 @@ final class NodeStatusOf {
                 status.epoch(),
                 new NodeStatus.Promise(status.promisedEpoch(), status.promisedTo()),
                 history(status, node),
-                new NodeStatus.Writes(status.writesOpen(), status.paused(), status.committedEpoch()),
+                new NodeStatus.Writes(status.writesOpen(), status.paused(), status.committedEpoch(), false),
                 new NodeStatus.Link(
                         status.upstream().map(Upstream::address),
                         node.upstream().status(),
@@ -42,6 +42,7 @@ final class NodeStatusOf {
                         node.log().trouble().orElse(node.disk().trouble()),
                         node.membership().awaitsDisk(),
                         node.membership().copy().awaitsSave(),
+                        false,
                         100,
                         DiskSpace.UNKNOWN),
                 status.shuttingDown(),

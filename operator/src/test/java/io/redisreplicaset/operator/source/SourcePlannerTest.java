@@ -137,6 +137,7 @@ final class SourcePlannerTest {
         cutover = Optional.of("safe");
         stage = Stage.CUT_OVER;
         isSettled = false;
+        assertThat(statusReport().state()).isEqualTo(SourceState.CUTTING_OVER);
         assertThat(plan()).isEqualTo(IDLE);
 
         isSettled = true;

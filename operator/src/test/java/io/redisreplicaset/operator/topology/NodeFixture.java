@@ -63,6 +63,7 @@ public final class NodeFixture {
     public boolean canPromise = true;
     public boolean awaitsDisk;
     public boolean awaitsSave;
+    public boolean awaitsCutover;
     public String diskError = "";
     public List<PeerReport> peers = new ArrayList<>();
     public NodeStatus.Timing timing = NodeStatus.Timing.NONE;
@@ -236,9 +237,10 @@ public final class NodeFixture {
                         intact,
                         empty,
                         100),
-                new NodeStatus.Writes(role == NodeRole.MASTER && hasMajority, paused, committedEpoch),
+                new NodeStatus.Writes(role == NodeRole.MASTER && hasMajority, paused, committedEpoch, false),
                 new NodeStatus.Link(upstream, linkStatus, linkDownMillis, synced, upstreamError),
-                new NodeStatus.Disk(canPromise, diskError, awaitsDisk, awaitsSave, 100, DiskSpace.UNKNOWN),
+                new NodeStatus.Disk(
+                        canPromise, diskError, awaitsDisk, awaitsSave, awaitsCutover, 100, DiskSpace.UNKNOWN),
                 shuttingDown,
                 priority,
                 peers,

@@ -397,4 +397,10 @@ public final class ReplicaRegistry {
                 env.settings().getLong(Directives.MIN_REPLICAS_MAX_LAG_SECONDS),
                 env.clock().nanos());
     }
+
+    /// Whether `min-replicas-to-write` is not met.
+    public boolean lacksGood() {
+        long wanted = env.settings().getLong(Directives.MIN_REPLICAS_TO_WRITE);
+        return wanted > 0 && env.settings().getLong(Directives.MIN_REPLICAS_MAX_LAG_SECONDS) > 0 && good() < wanted;
+    }
 }

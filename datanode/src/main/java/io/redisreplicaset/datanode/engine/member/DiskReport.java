@@ -8,6 +8,7 @@ package io.redisreplicaset.datanode.engine.member;
 /// @param isAwaited whether some writes must reach the disk before the node acknowledges them
 /// @param lacksBase whether the node must finish an AOF rewrite before it acknowledges any write
 /// @param awaitsSave whether the data of the last full sync has yet to reach the disk
+/// @param awaitsCutover see [StageSaves#awaitsCutover]
 /// @param savedPercent the progress of a long save; 100 if none is running
 record DiskReport(
         boolean canPromise,
@@ -15,5 +16,6 @@ record DiskReport(
         boolean isAwaited,
         boolean lacksBase,
         boolean awaitsSave,
+        boolean awaitsCutover,
         int savedPercent,
         MetaStore.Space space) {}

@@ -47,6 +47,7 @@ final class MemberMachine {
     private final boolean waitsForDisk;
     private final StatusWatchers watchers;
     private final ServingClock serving;
+    private final StageSaves stageSaves = new StageSaves();
     private @Nullable Ports ports;
     private @Nullable MetaWriter meta;
     private @Nullable NodeMembership membership;
@@ -55,6 +56,7 @@ final class MemberMachine {
     private boolean hasStopped;
     private boolean isLeaving;
     private boolean lackedBase;
+    private boolean awaitedCutover;
     private long appendedOffset;
     private long appendedEpoch;
     private @Nullable Importer importer;
@@ -117,6 +119,7 @@ final class MemberMachine {
 
     void begin(NodeMembership.Boot boot) {
         membership = boot.membership();
+        stageSaves.booted(boot.membership().source().stage());
         writePath.replyGate().on(holdsReplies);
         shard.ifPresent(control -> control.booted(boot.membership().nodeId()));
         applyEffects(boot.effects());
@@ -212,6 +215,7 @@ final class MemberMachine {
                         membership().awaitsDisk(),
                         lacksBase(),
                         membership().copy().awaitsSave(),
+                        stageSaves.awaitsCutover(),
                         ports().saves().savedPercent(),
                         meta().space()),
                 source());
@@ -376,10 +380,14 @@ final class MemberMachine {
         meta().onSaveResult(ports().saves().lastError());
         meta().endOfIteration(nowNanos);
         releaseReplies();
-        if (completeCopySave() || (lackedBase && !lacksBase())) {
+        if (membership != null && !dataset.state().isLoading()) {
+            stageSaves.track(membership.source().stage(), ports().saves());
+        }
+        if (completeCopySave() || (lackedBase && !lacksBase()) || (awaitedCutover && !stageSaves.awaitsCutover())) {
             watchers.push("synced");
         }
         lackedBase = lacksBase();
+        awaitedCutover = stageSaves.awaitsCutover();
         watchers.keepAlive(nowNanos);
         pubSub.recent().expire(nowNanos);
     }

@@ -75,6 +75,9 @@ final class MemberStatus {
         fields.flag("synced", link.isSynced() && !disk.lacksBase());
         fields.text("upstreamError", link.failure());
         fields.flag("writesOpen", status.writesOpen());
+        if (status.writesOpen() && replication.lacksGoodReplicas()) {
+            fields.flag("lacksReplicas", true);
+        }
         fields.flag("paused", status.paused());
         fields.flag("shuttingDown", status.shuttingDown());
         fields.integer("priority", settings.getLong(Directives.REPLICA_PRIORITY));
@@ -84,6 +87,9 @@ final class MemberStatus {
         fields.flag("awaitsDisk", disk.isAwaited());
         if (disk.awaitsSave()) {
             fields.flag("awaitsSave", true);
+        }
+        if (disk.awaitsCutover()) {
+            fields.flag("awaitsCutover", true);
         }
         fields.integer("diskBytes", disk.space().totalBytes());
         fields.integer("diskUsedPercent", disk.space().usedPercent());

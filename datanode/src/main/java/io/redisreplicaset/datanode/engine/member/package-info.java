@@ -12,6 +12,7 @@
 /// | [PromiseAnswer] | a reply that waits until `node.meta` is on disk |
 /// | [MetaWriter], [MetaStore] | asynchronous writes of `node.meta`; its storage |
 /// | [MemberStatus], [DiskReport] | REPLICASET STATUS |
+/// | [StageSaves] | the save after a cut-over |
 /// | [ServingClock] | how long this master has been able to acknowledge writes |
 /// | [StatusSnapshot], [Activity] | a thread-safe copy of the status; its busy and stalled fields |
 /// | [BusyResponder] | answers the operator and the peers while the main thread is busy |

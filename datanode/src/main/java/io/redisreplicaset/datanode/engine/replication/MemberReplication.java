@@ -23,6 +23,9 @@ public interface MemberReplication {
     /// to it are kept from timing out.
     void peerAnswered(PeerAddress peer, HeartbeatAnswer answer);
 
+    /// Whether `min-replicas-to-write` is not met.
+    boolean lacksGoodReplicas();
+
     /// Restarts the timeouts of the replication links, because the busy main thread has not been reading them.
     void resetLinkTimeouts();
 

@@ -406,10 +406,7 @@ public final class Replication
 
     /// `min-replicas-to-write` is not met.
     public boolean lacksGoodReplicas() {
-        long wanted = env.settings().getLong(Directives.MIN_REPLICAS_TO_WRITE);
-        return wanted > 0
-                && env.settings().getLong(Directives.MIN_REPLICAS_MAX_LAG_SECONDS) > 0
-                && roster.good() < wanted;
+        return roster.lacksGood();
     }
 
     @Override

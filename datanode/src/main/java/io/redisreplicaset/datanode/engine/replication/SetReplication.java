@@ -64,6 +64,11 @@ final class SetReplication implements MemberReplication {
     }
 
     @Override
+    public boolean lacksGoodReplicas() {
+        return roster.lacksGood();
+    }
+
+    @Override
     public void peerIsBack(PeerAddress peer, long lostAtNanos) {
         UpstreamLink link = follower.link();
         if (link.host().equals(peer.host()) && link.port() == peer.port()) {

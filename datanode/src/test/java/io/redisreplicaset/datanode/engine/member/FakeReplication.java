@@ -37,6 +37,11 @@ final class FakeReplication implements MemberReplication {
     public void peerAnswered(PeerAddress peer, HeartbeatAnswer answer) {}
 
     @Override
+    public boolean lacksGoodReplicas() {
+        return false;
+    }
+
+    @Override
     public void resetLinkTimeouts() {}
 
     @Override

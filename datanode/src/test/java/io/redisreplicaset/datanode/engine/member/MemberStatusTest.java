@@ -59,7 +59,7 @@ final class MemberStatusTest {
                 core.dataset(),
                 core.memoryLimits().use(),
                 replication,
-                new DiskReport(true, "", false, false, false, 100, new MetaStore.Space(1000, 145)),
+                new DiskReport(true, "", false, false, false, false, 100, new MetaStore.Space(1000, 145)),
                 Optional.empty());
         RespWriter whole = new RespWriter();
         HeartbeatAnswer heartbeat = new HeartbeatAnswer("disk-1", "cache-1", 4, "replica", 3, 0);

@@ -4,11 +4,11 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SteadyState;
 import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
@@ -95,7 +95,7 @@ public final class AnnotationCommands {
         // On a healthy set, an approval would stay and apply to a loss that the user has not seen.
         boolean allowanceIsOver = annotation(set, IntentReader.ALLOW_DATA_LOSS).isPresent()
                 && status.failover() == null
-                && (status.masterEpoch() > allowedEpoch(set) || status.phase() == Phase.RUNNING);
+                && (status.masterEpoch() > allowedEpoch(set) || SteadyState.holds(status));
         if (allowanceIsOver) {
             remove(set, IntentReader.ALLOW_DATA_LOSS);
         }

@@ -7,12 +7,15 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
+import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodeContainer;
 import io.redisreplicaset.operator.desired.RestoreContainer;
 import io.redisreplicaset.operator.topology.model.NodeFailure;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +34,8 @@ public final class PodFailureReason {
     private static final String SCHEDULING_REMEDY =
             "Uncordon or add Kubernetes nodes, or change the set's resources, placement or StorageClass";
 
+    private static final Pattern MISSING_PVC = Pattern.compile("persistentvolumeclaim \"([^\"]+)\" not found");
+
     private PodFailureReason() {}
 
     /// Whether the container is still being created, with no error from the kubelet.
@@ -48,7 +53,7 @@ public final class PodFailureReason {
             return Optional.empty();
         }
         String name = pod.getMetadata().getName();
-        return unscheduled(status)
+        return unscheduled(name, status)
                 .or(() -> restoreFailure(status))
                 .or(() -> node(status).flatMap(PodFailureReason::notRunning))
                 .or(() -> node(status)
@@ -68,14 +73,25 @@ public final class PodFailureReason {
                 .orElse(true);
     }
 
-    private static Optional<NodeFailure> unscheduled(PodStatus status) {
+    private static Optional<NodeFailure> unscheduled(String pod, PodStatus status) {
         return status.getConditions().stream()
                 .filter(condition ->
                         "PodScheduled".equals(condition.getType()) && "False".equals(condition.getStatus()))
                 .map(PodCondition::getMessage)
-                .map(message ->
-                        new NodeFailure("cannot be scheduled: " + sentence(message) + " " + SCHEDULING_REMEDY, false))
+                .map(message -> new NodeFailure(whyUnscheduled(pod, sentence(message)), false))
                 .findFirst();
+    }
+
+    private static String whyUnscheduled(String pod, String message) {
+        Matcher missing = MISSING_PVC.matcher(message);
+        if (!missing.find()) {
+            return "cannot be scheduled: " + message + " " + SCHEDULING_REMEDY;
+        }
+        String pvc = missing.group(1);
+        return "waits for PVC " + pvc
+                + (pvc.equals(Names.pvcOfPod(pod))
+                        ? ", which the operator creates"
+                        : ". Create the PVC, or correct spec.podTemplate");
     }
 
     /// Reports a failure of the restore init container, which counts like a failure of the data node itself.

@@ -89,7 +89,8 @@ public record NodeStatus(
     ///
     /// @param committedEpoch the latest epoch (election number) in which this node was master and a quorum
     ///     acknowledged its promotion
-    public record Writes(boolean open, boolean paused, long committedEpoch) {}
+    /// @param lacksReplicas whether `min-replicas-to-write` is not met
+    public record Writes(boolean open, boolean paused, long committedEpoch, boolean lacksReplicas) {}
 
     /// The state of a data node's replication link.
     ///
@@ -105,12 +106,14 @@ public record NodeStatus(
     /// @param error the disk error message; empty if the disk is healthy
     /// @param isAwaited in `QuorumFsync` mode, whether some writes still await fsync and so do not count yet
     /// @param awaitsSave whether the data of its last full sync has yet to reach the disk
+    /// @param awaitsCutover whether a cut-over to its set has yet to happen, or to reach the disk
     /// @param savedPercent progress of a long save in steps of 10; 100 if none is running
     public record Disk(
             boolean canPromise,
             String error,
             boolean isAwaited,
             boolean awaitsSave,
+            boolean awaitsCutover,
             int savedPercent,
             DiskSpace space) {}
 

@@ -25,6 +25,15 @@ public record SourceReport(
     public static final SourceReport NONE =
             new SourceReport(Stage.NONE, false, "", Link.NONE, "", 0, Cutover.NONE, "", "", "");
 
+    public SourceReport withSettled(boolean settled) {
+        return new SourceReport(stage, settled, token, link, error, lagSeconds, cutover, cutoverKind, note, dataName);
+    }
+
+    /// Whether the master replicates from its source, or is connecting and has not failed yet.
+    boolean isFollowing() {
+        return !token.isEmpty() && error.isEmpty() && link != Link.DIVERGED;
+    }
+
     /// How far the import from an external Redis server has progressed. The stage is recorded in the replication
     /// stream.
     public enum Stage {

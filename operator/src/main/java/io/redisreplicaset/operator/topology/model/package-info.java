@@ -7,6 +7,7 @@
 /// | [KubernetesNodes] | the zones of their Kubernetes nodes, and which are being drained |
 /// | [Observation] | a timestamped observation: unknown does not mean absent |
 /// | [NodeStatus], [DiskSpace] | a data node's reported status; its disk usage |
+/// | [MasterFault] | why the master takes no writes |
 /// | [Activity] | how long a data node has been busy or stalled |
 /// | [SourceReport] | the master's report on replication from an external source |
 /// | [PeerReport], [RejectedCommand] | a peer's heartbeat state; the last rejected command |

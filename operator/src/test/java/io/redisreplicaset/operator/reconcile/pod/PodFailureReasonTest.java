@@ -146,6 +146,25 @@ final class PodFailureReasonTest {
     }
 
     @Test
+    void a_missing_pvc_is_not_blamed_on_the_kubernetes_nodes() {
+        assertThat(trouble(withoutPvc("data-cache-1")))
+                .contains("cache-1 waits for PVC data-cache-1, which the operator creates");
+        assertThat(trouble(withoutPvc("logs")).orElseThrow()).endsWith("Create the PVC, or correct spec.podTemplate");
+    }
+
+    private static Pod withoutPvc(String name) {
+        return new PodBuilder(TestPods.created("cache-1"))
+                .editStatus()
+                .addNewCondition()
+                .withType("PodScheduled")
+                .withStatus("False")
+                .withMessage("0/3 nodes are available: persistentvolumeclaim \"" + name + "\" not found. not found")
+                .endCondition()
+                .endStatus()
+                .build();
+    }
+
+    @Test
     void a_terminating_pod_has_no_failure_reason() {
         assertThat(trouble(TestPods.deleting(crashed("CrashLoopBackOff", 1, "Error", "no"), "2026-11-25T12:00:00Z")))
                 .isEmpty();
