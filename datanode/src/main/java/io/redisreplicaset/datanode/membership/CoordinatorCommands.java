@@ -183,14 +183,16 @@ public final class CoordinatorCommands {
     }
 
     /// Whether this node, which stepped down for an election, may simply resume as master. That is safe while its
-    /// vote is not on disk, because no election can have counted the vote yet.
+    /// vote is not on disk, because no election can have counted the vote yet. A peer's later promise rules it
+    /// out: that heartbeat reply would have deposed a master, and must not renew its lease.
     private boolean canUndoFence() {
         return node.role() == Role.FENCED
                 && node.epoch() > 0
                 && !node.history.isLost()
                 && node.promises.durable().promisedEpoch() <= node.epoch()
                 && node.promises.isPromiseUnwritten()
-                && !node.promises.hasStopped();
+                && !node.promises.hasStopped()
+                && !node.peers.anyPromised(epoch -> epoch > node.epoch() && !node.promises.isTooFarAhead(epoch));
     }
 
     /// `REPLICASET PEERS`: sets the data nodes to exchange heartbeats with.

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /// Stores each peer's last heartbeat reply, and when that heartbeat was *sent*.
@@ -82,6 +83,10 @@ final class PeerTable {
 
     boolean heardMasterAfter(long epoch) {
         return masterEpoch > epoch;
+    }
+
+    boolean anyPromised(LongPredicate epoch) {
+        return byName.values().stream().anyMatch(peer -> epoch.test(peer.answer.promisedEpoch()));
     }
 
     boolean anyConnected(Predicate<HeartbeatAnswer> matches) {

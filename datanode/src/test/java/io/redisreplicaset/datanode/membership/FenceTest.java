@@ -331,4 +331,14 @@ final class FenceTest {
         assertThat(master.status().role()).isEqualTo(Role.FENCED);
         assertThat(master.node.upstreamEpoch()).isZero();
     }
+
+    @Test
+    void a_fenced_master_does_not_resume_once_a_peer_has_promised_a_later_epoch() {
+        NodeUnderTest master = fencedOnABadDisk().withTwoPeers();
+        master.receiveHeartbeat("cache-1", NodeUnderTest.ONE, master.now, 2);
+
+        master.node.commands().pause(SET, 0, master.now);
+
+        assertThat(master.status().role()).isEqualTo(Role.FENCED);
+    }
 }

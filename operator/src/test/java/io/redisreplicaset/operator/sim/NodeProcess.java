@@ -301,6 +301,7 @@ final class NodeProcess {
     /// Executes a client write that has passed the write gate.
     void execute(int id, int length) {
         data.append(new Entry.Content.Write(id), length);
+        membership.appended(data.end().endOffset());
         sim.rules().wrote(this);
     }
 
