@@ -35,6 +35,6 @@ final class StageSaves {
     }
 
     private static boolean rejectsWrites(Optional<SourceStage> stage) {
-        return stage.isPresent() && stage.get() != SourceStage.CUT_OVER;
+        return stage.flatMap(SourceStage::refusal).isPresent();
     }
 }

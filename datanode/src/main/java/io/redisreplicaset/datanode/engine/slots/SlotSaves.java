@@ -107,15 +107,18 @@ final class SlotSaves implements ShardDisks {
             return false;
         }
         track(record);
+        // Peers of an older release count without having saved, so the master's own copy may be the only one.
+        if (!isOnDisk.getAsBoolean()) {
+            return false;
+        }
         Set<String> saved = new HashSet<>();
+        saved.add(membership().nodeId());
         for (HeartbeatAnswer answer : answers.values()) {
             if (answer.savedSlots() == digest || answer.savedSlots() == NOT_TRACKED) {
                 saved.add(answer.nodeId());
             }
         }
-        if (isOnDisk.getAsBoolean()) {
-            saved.add(membership().nodeId());
-        }
+
         HistoryMarker marker = membership().marker().orElseThrow();
         saved.retainAll(marker.voters());
         return saved.size() >= marker.writeQuorum();
