@@ -63,8 +63,6 @@ spec:
     env:
     - name: "RRS_NODE_PASSWORD_FILE"
       value: "/etc/rrs/password"
-    - name: "RRS_NODE_GRACE_PERIOD_SECONDS"
-      value: "30"
     - name: "RRS_NODE_NAMESPACE"
       valueFrom:
         fieldRef:

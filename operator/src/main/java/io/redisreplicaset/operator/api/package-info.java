@@ -52,7 +52,6 @@
 /// | [LastFailoverStatus], [LastDataLossStatus] | the last change of master; the last data loss |
 /// | [VoterGroupStatus], [VoterStatus] | the voters; one voter |
 /// | [AcceptedSpecStatus] | the last valid spec, for an operator that starts while the spec is invalid |
-/// | [SteadyState] | whether a status allows maintenance |
 /// | [StatusBuilder] | copies a status with some fields changed |
 /// | [Problem] | one validation error |
 /// | `JacksonProblem` | turns a Jackson error into a validation error |

@@ -95,7 +95,10 @@ public final class NodeContainer {
         ResourcesSpec resources = spec.resources();
         List<EnvVar> variables = new ArrayList<>();
         variables.add(variable(PASSWORD_FILE_VARIABLE, PASSWORD_DIRECTORY + "/" + PASSWORD_PATH));
-        variables.add(variable(GRACE_PERIOD_VARIABLE, String.valueOf(spec.terminationGracePeriodSeconds())));
+        // A drain may grant less than the spec. A master with a volume must not risk its final save for a handover.
+        if (!spec.persistence().enabled()) {
+            variables.add(variable(GRACE_PERIOD_VARIABLE, String.valueOf(spec.terminationGracePeriodSeconds())));
+        }
         variables.add(InternalPasswordFile.variable());
         Quantity limit = resources == null ? null : resources.limits().get(MEMORY);
         List<String> options = new ArrayList<>(ScratchSpace.of(spec).javaOptions());

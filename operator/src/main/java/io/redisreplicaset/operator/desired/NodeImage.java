@@ -1,8 +1,10 @@
 package io.redisreplicaset.operator.desired;
 
 import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import java.util.Optional;
 
 /// Selects the container image of the data nodes. The first of these that is set wins:
 ///
@@ -12,8 +14,8 @@ import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 /// `status.image` is the running image, so a pod re-created after an operator upgrade matches the other pods. A healthy
 /// replica set moves to a new default image by a normal rolling update, replicas first.
 ///
-/// A replica set also takes the default if it has never started, is in a rolling update, or cannot run its pods. Its
-/// current image may be broken, and this lets an administrator replace it or remove it from the spec.
+/// A replica set that has never started, or is in a rolling update, also takes a new default. Its current image may be
+/// broken, and this lets an administrator replace it. So does a set whose `spec.image` is removed, in any phase.
 public final class NodeImage {
     private NodeImage() {}
 
@@ -27,14 +29,19 @@ public final class NodeImage {
     /// Returns the container image to write to `status.image`.
     ///
     /// @param phase the replica set's newly computed phase; the one in `status` may be outdated
-    /// @param cannotRun whether the pods with the current image keep failing
-    public static String next(
-            RedisReplicaSetSpec spec,
-            RedisReplicaSetStatus status,
-            String defaultImage,
-            Phase phase,
-            boolean cannotRun) {
-        boolean mayChange = phase == Phase.RUNNING || phase == Phase.UPDATING || cannotRun;
-        return spec.image() == null && mayChange ? defaultImage : of(spec, status, defaultImage);
+    public static String next(RedisReplicaSet set, RedisReplicaSetStatus status, String defaultImage, Phase phase) {
+        boolean mayChange = phase == Phase.RUNNING
+                || phase == Phase.UPDATING
+                || status.updatingTo() != null
+                || previousSpecNamedOne(set, status);
+        return set.getSpec().image() == null && mayChange ? defaultImage : of(set.getSpec(), status, defaultImage);
+    }
+
+    private static boolean previousSpecNamedOne(RedisReplicaSet set, RedisReplicaSetStatus status) {
+        return Optional.ofNullable(status.acceptedSpec())
+                .filter(accepted -> accepted.generation() != set.getMetadata().getGeneration())
+                .flatMap(accepted -> accepted.applyTo(set))
+                .map(previous -> previous.getSpec().image())
+                .isPresent();
     }
 }

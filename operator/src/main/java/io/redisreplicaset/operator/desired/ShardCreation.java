@@ -8,7 +8,6 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.ShardSpec;
 import io.redisreplicaset.operator.api.ShardedSetRules;
-import io.redisreplicaset.operator.api.SteadyState;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

@@ -8,7 +8,6 @@ import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.SetCondition;
-import io.redisreplicaset.operator.api.SteadyState;
 import io.redisreplicaset.operator.api.TlsMode;
 import java.util.EnumSet;
 import java.util.List;

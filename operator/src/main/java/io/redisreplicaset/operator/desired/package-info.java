@@ -40,6 +40,7 @@
 /// | [GracePeriod] | whether the termination grace period allows a final save |
 /// | [ShardSets], [ShardRollout] | the replica set of each shard; which shard gets a changed template next |
 /// | [ShardCreation] | whether a shard may be created over an existing replica set or its PVCs |
+/// | [SteadyState] | whether a status allows maintenance |
 @NullMarked
 package io.redisreplicaset.operator.desired;
 

@@ -8,7 +8,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.SourceStatus;
-import io.redisreplicaset.operator.api.SteadyState;
+import io.redisreplicaset.operator.desired.SteadyState;
 import io.redisreplicaset.operator.topology.model.Action;
 import java.io.PrintStream;
 import java.time.InstantSource;

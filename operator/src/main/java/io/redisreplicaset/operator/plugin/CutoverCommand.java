@@ -86,7 +86,8 @@ final class CutoverCommand implements Callable<Integer> {
             if (System.nanoTime() - began > TIMEOUT.toNanos()) {
                 throw new PluginException("the cut-over is not finished after " + TIMEOUT.toSeconds() + " s. "
                         + set.sourceMessage()
-                        + ". The request is still pending; to cancel it: kubectl -n " + named.namespace()
+                        + ". The request is still pending. Once the set takes writes it cannot be undone;"
+                        + " before that, to cancel it: kubectl -n " + named.namespace()
                         + " annotate " + set.kind() + " "
                         + named.name() + " " + DesiredSource.CUTOVER + "-");
             }

@@ -59,7 +59,6 @@ import io.redisreplicaset.operator.topology.model.KubernetesNodes;
 import io.redisreplicaset.operator.topology.model.RolloutGates;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.plan.BrokenNodes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -538,11 +537,7 @@ final class KubernetesSetRuntime implements SetRuntime {
                     .condition(Objects.requireNonNull(configured, "advanceChanges must run before report"))
                     .acceptedSpec(accepted)
                     .image(NodeImage.next(
-                            desiredSet.getSpec(),
-                            stored.getStatus(),
-                            cluster.dataNodeImage(),
-                            step.maintenancePhase(view),
-                            BrokenNodes.desiredSpecCannotRun(view)))
+                            desiredSet, stored.getStatus(), cluster.dataNodeImage(), step.maintenancePhase(view)))
                     .build();
             status = tls.describe(desiredSet, volumes.observe(desiredSet, view, status));
             status = backups.describe(desiredSet, restore.describe(desiredSet, status));

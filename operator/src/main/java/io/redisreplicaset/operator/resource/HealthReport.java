@@ -6,7 +6,7 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
-import io.redisreplicaset.operator.api.SteadyState;
+import io.redisreplicaset.operator.desired.SteadyState;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,8 @@
 package io.redisreplicaset.operator.shardcoordinator;
 
+import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.sharding.LossApproval;
 import java.util.Map;
@@ -21,9 +23,9 @@ record LossAnnotation(RedisShardedSet set) {
                         + set.getMetadata().getName() + " " + IntentReader.ALLOW_DATA_LOSS + "=");
     }
 
-    /// Whether it names a term that is over.
-    boolean isSpent() {
-        return term().stream().anyMatch(term -> term < set.getStatus().term());
+    /// Whether it names a term that is over, or is on a healthy set, where it would approve an unseen loss.
+    boolean isSpent(RedisShardedSetStatus next) {
+        return term().stream().anyMatch(term -> term < set.getStatus().term() || next.phase() == Phase.RUNNING);
     }
 
     private String text() {

@@ -172,7 +172,7 @@ public final class ShardedSetCoordinator implements AutoCloseable {
                 new ShardedStatusReport(set, phase, failures, importing).status(save, runtime::conditions);
         if (!mayDefer(set, step, status) && store(set, status, save) && !set.isPaused()) {
             importing.ifPresent(plan -> clusterImport.execute(set, plan));
-            if (new LossAnnotation(set.resource()).isSpent()) {
+            if (new LossAnnotation(set.resource()).isSpent(status)) {
                 runtime.removeAnnotation(set.resource(), IntentReader.ALLOW_DATA_LOSS);
             }
         }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.Phase;
-import io.redisreplicaset.operator.api.SteadyState;
+import io.redisreplicaset.operator.desired.SteadyState;
 import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Path;

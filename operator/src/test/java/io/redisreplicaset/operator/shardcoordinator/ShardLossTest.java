@@ -206,4 +206,15 @@ final class ShardLossTest {
         assertThat(set.events).containsOnlyOnce(Reason.DATA_LOST);
         assertThat(set.status).extracting("lastDataLoss.how").isEqualTo(how);
     }
+
+    @Test
+    void an_approval_on_a_healthy_set_does_not_cover_a_later_loss() {
+        start("shards: 2, " + VOLUMES);
+        set.annotate(IntentReader.ALLOW_DATA_LOSS, "1");
+        set.run(A_WHILE);
+
+        deleteWithVolumes(1);
+
+        assertThat(set.status.phase()).isEqualTo(Phase.BLOCKED);
+    }
 }

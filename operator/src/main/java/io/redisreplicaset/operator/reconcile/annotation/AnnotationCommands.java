@@ -8,7 +8,7 @@ import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
-import io.redisreplicaset.operator.api.SteadyState;
+import io.redisreplicaset.operator.desired.SteadyState;
 import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;

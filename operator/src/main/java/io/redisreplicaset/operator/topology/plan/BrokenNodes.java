@@ -52,15 +52,6 @@ public final class BrokenNodes {
                         || node.failure().filter(NodeFailure::staysDown).isPresent());
     }
 
-    /// Whether a data node with the desired spec keeps failing, and none runs with it.
-    public static boolean desiredSpecCannotRun(ClusterView view) {
-        List<ObservedNode> upToDate = view.wantedNodes().stream()
-                .filter(node -> isUpToDate(view, node))
-                .toList();
-        return upToDate.stream().noneMatch(new Reachability(view)::answers)
-                && upToDate.stream().flatMap(node -> node.failure().stream()).anyMatch(NodeFailure::staysDown);
-    }
-
     /// A pod that has run may run again, so it keeps its spec while the new one fails elsewhere.
     private static boolean newSpecFails(ClusterView view) {
         return view.wantedNodes().stream()

@@ -1,4 +1,8 @@
-package io.redisreplicaset.operator.api;
+package io.redisreplicaset.operator.desired;
+
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 
 /// Reads from a status whether all data nodes serve and no change is under way. That holds for a `Running` set, and for
 /// one that is `Degraded` only because it is full or follows no source.
