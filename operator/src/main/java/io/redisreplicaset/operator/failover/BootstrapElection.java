@@ -36,13 +36,14 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
                 : promisers.stream()
                         .filter(candidate -> rootEpochs.isEmpty() && mayHaveLostData(candidate.status()))
                         .findFirst()
-                        .map(BootstrapElection::wasKilled);
+                        .map(BootstrapElection::describeEmpty);
     }
 
-    /// Whether a node may be empty because it lost its data, and not because it is new. True if it was killed and
-    /// has voted in an election that the status does not know. That vote proves that the replica set ran before.
+    /// Whether a node may be empty because it lost its data, and not because it is new. True if it has voted in
+    /// an election that the status does not know, and was killed or had a master. Then the replica set ran before.
     private boolean mayHaveLostData(NodeStatus status) {
-        return !status.intact() && status.promisedEpoch() > view.record().epoch();
+        return (!status.intact() || status.epoch() > 0)
+                && status.promisedEpoch() > view.record().epoch();
     }
 
     /// Whether the first election must wait for node 0, which is still downloading the backup to restore. Any other
@@ -130,10 +131,11 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
                 .filter(candidate ->
                         Election.dataLossIsAllowed(view) && !candidate.status().intact())
                 .findFirst()
-                .map(BootstrapElection::wasKilled);
+                .map(BootstrapElection::describeEmpty);
     }
 
-    private static String wasKilled(Candidate candidate) {
-        return candidate.voter().name() + " is empty and may have lost data: its process was killed";
+    private static String describeEmpty(Candidate candidate) {
+        return candidate.voter().name() + " is empty and may have lost data: "
+                + (candidate.status().intact() ? "it had a master" : "its process was killed");
     }
 }

@@ -202,4 +202,13 @@ final class PossibleLossTest {
                 .contains(Reason.DATA_LOST);
         assertThat(StepUnderTest.of(set, witness).events()).containsExactly(Reason.FAILOVER_TARGET_SELECTED);
     }
+
+    @Test
+    void an_empty_replica_of_a_forgotten_master_does_not_start_the_set_unasked() {
+        SetFixture set = SetFixture.newlyCreated(1).with(0, node -> node.promised(6));
+        set.node(0).role = NodeRole.REPLICA;
+        set.node(0).epoch = 6;
+
+        assertThat(StepUnderTest.of(set).events()).contains(Reason.DATA_LOSS_RISK);
+    }
 }

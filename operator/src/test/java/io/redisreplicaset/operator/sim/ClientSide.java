@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Client handling of a simulated data node: executes or parks commands, and holds replies until the write quorum is
 /// met.
@@ -42,12 +43,21 @@ final class ClientSide {
 
     /// Whether any client is waiting for a held reply or a parked command, and so may still regard this node as master.
     boolean hasWaiting() {
-        return !held.isEmpty() || clients.stream().anyMatch(client -> client.parked.isPresent());
+        return !held.isEmpty() || anyClient(client -> client.parked.isPresent());
     }
 
     /// Whether a client that this node served as master is still connected.
     boolean hasMastersClients() {
-        return clients.stream().anyMatch(client -> client.wasServedByMaster);
+        return anyClient(client -> client.wasServedByMaster);
+    }
+
+    private boolean anyClient(Predicate<Client> matches) {
+        for (Client client : clients) {
+            if (matches.test(client)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Parks all further writes, because the process is about to exit.

@@ -233,9 +233,9 @@ final class Coordinator {
             }
             // As in production, a status that repeats the last one causes no step unless it was announced.
             if (wasAnnounced
-                    || seen.isChangedBy(fact)
                     || refusal.isPresent()
-                    || known().record.flatMap(SetRecord::attempt).isPresent()) {
+                    || known().record.flatMap(SetRecord::attempt).isPresent()
+                    || seen.isChangedBy(fact)) {
                 scheduleStep();
             }
             seen.learn(fact);

@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.operator.topology.model.SetIntent;
+import io.redisreplicaset.operator.topology.model.StorageKind;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -12,6 +13,7 @@ final class IntentChange {
     static SetIntent replicas(SetIntent intent, int replicas) {
         return of(
                 intent,
+                intent.disks(),
                 replicas,
                 intent.writeQuorum(),
                 intent.revision(),
@@ -22,6 +24,7 @@ final class IntentChange {
     static SetIntent revision(SetIntent intent, String revision) {
         return of(
                 intent,
+                intent.disks(),
                 intent.replicas(),
                 intent.writeQuorum(),
                 revision,
@@ -30,16 +33,31 @@ final class IntentChange {
     }
 
     static SetIntent switchover(SetIntent intent, Optional<String> target) {
-        return of(intent, intent.replicas(), intent.writeQuorum(), intent.revision(), target, intent.allowDataLoss());
+        return of(
+                intent,
+                intent.disks(),
+                intent.replicas(),
+                intent.writeQuorum(),
+                intent.revision(),
+                target,
+                intent.allowDataLoss());
     }
 
     static SetIntent writeQuorum(SetIntent intent, OptionalInt quorum) {
-        return of(intent, intent.replicas(), quorum, intent.revision(), intent.switchoverTo(), intent.allowDataLoss());
+        return of(
+                intent,
+                intent.disks(),
+                intent.replicas(),
+                quorum,
+                intent.revision(),
+                intent.switchoverTo(),
+                intent.allowDataLoss());
     }
 
     static SetIntent allowDataLoss(SetIntent intent, long epoch) {
         return of(
                 intent,
+                intent.disks(),
                 intent.replicas(),
                 intent.writeQuorum(),
                 intent.revision(),
@@ -47,8 +65,21 @@ final class IntentChange {
                 OptionalLong.of(epoch));
     }
 
+    /// The operator marks a set that is created on the volumes of an earlier one.
+    static SetIntent inheritVolumes(SetIntent intent) {
+        return of(
+                intent,
+                StorageKind.INHERITED_VOLUMES,
+                intent.replicas(),
+                intent.writeQuorum(),
+                intent.revision(),
+                intent.switchoverTo(),
+                intent.allowDataLoss());
+    }
+
     private static SetIntent of(
             SetIntent intent,
+            StorageKind disks,
             int replicas,
             OptionalInt quorum,
             String revision,
@@ -62,7 +93,7 @@ final class IntentChange {
                 intent.topology(),
                 intent.detectionTimeout(),
                 intent.busyTimeout(),
-                intent.disks(),
+                disks,
                 intent.failoverEnabled(),
                 revision,
                 switchoverTo,

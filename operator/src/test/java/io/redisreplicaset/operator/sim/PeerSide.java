@@ -18,6 +18,9 @@ final class PeerSide {
     private static final long CONNECT_TIMEOUT = VirtualTime.SECOND;
     private static final int MAX_OPEN_QUESTIONS = 32;
 
+    /// A silent connection is replaced much later than in production, so that old replies can still arrive.
+    private static final long REPLY_TIMEOUT = 40 * VirtualTime.SECOND;
+
     private final Sim sim;
     private final NodeProcess node;
     private final List<Peer> peers = new ArrayList<>();
@@ -117,7 +120,7 @@ final class PeerSide {
         void beat() {
             if (wire == null) {
                 connect();
-            } else if (isOpen) {
+            } else if (isOpen && (askedAt.isEmpty() || node.now() - askedAt.getFirst() < REPLY_TIMEOUT)) {
                 ask();
             } else if (node.now() - openingSince > CONNECT_TIMEOUT) {
                 close(true);

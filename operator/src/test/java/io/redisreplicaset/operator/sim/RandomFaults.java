@@ -362,6 +362,9 @@ final class RandomFaults implements Faults {
     /// @param withAllNodes whether the set is deleted with its pods and recreated on its disks, some of which
     ///     attach late
     private void forget(boolean withAllNodes) {
+        if (withAllNodes) {
+            sim.inheritVolumes();
+        }
         for (Pod pod : withAllNodes ? List.copyOf(sim.cluster().pods()) : List.<Pod>of()) {
             if (random.nextInt(3) == 0) {
                 pod.disk().attachesAt(sim.time().now() + random.nextLong(30) * VirtualTime.SECOND);

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.sim;
 import io.redisreplicaset.datanode.membership.MembershipStatus;
 import io.redisreplicaset.datanode.membership.Role;
 import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.StorageKind;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.Comparator;
@@ -92,8 +93,10 @@ final class RecoveryOracle {
                         && latest.voters().stream()
                                 .allMatch(id ->
                                         byDisk.containsKey(id) && byDisk.get(id).intact()))
-                .orElseGet(() -> byDisk.values().stream()
-                        .allMatch(status -> status.intact() || status.promisedEpoch() <= record.epoch()));
+                .orElseGet(() -> sim.intent().disks() != StorageKind.INHERITED_VOLUMES
+                        && byDisk.values().stream()
+                                .allMatch(status -> (status.intact() && status.epoch() == 0)
+                                        || status.promisedEpoch() <= record.epoch()));
     }
 
     private boolean latestMasterRestartedIntact() {
@@ -124,7 +127,11 @@ final class RecoveryOracle {
                 .toList();
         long intact = there.stream().filter(MembershipStatus::intact).count();
         if (sim.settings().holdsReplies()) {
-            return intact >= group.electionQuorum();
+            // After a lost record, the votes must also overlap an unknown earlier group with one voter more.
+            boolean hasUnknownPredecessor =
+                    record.unfinished().filter(record.config()::isSameAs).isPresent()
+                            && record.rootEpoch() != record.targetedEpoch();
+            return intact >= Math.min(group.size(), group.electionQuorum() + (hasUnknownPredecessor ? 1 : 0));
         }
         int needed = group.size() <= 2 ? 1 : group.majority();
         return intact >= needed || (!there.isEmpty() && group.voters().stream().allMatch(this::isAccountedFor));

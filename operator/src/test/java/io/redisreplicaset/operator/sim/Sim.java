@@ -189,6 +189,11 @@ final class Sim {
         cluster.changed();
     }
 
+    /// The coordinators learn of it with the next change of a pod.
+    void inheritVolumes() {
+        intent = IntentChange.inheritVolumes(intent);
+    }
+
     boolean pingsAreOn() {
         return pingsAreOn;
     }

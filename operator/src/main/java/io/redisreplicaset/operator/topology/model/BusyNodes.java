@@ -94,10 +94,13 @@ public record BusyNodes(ClusterView view) {
     /// Schedules another status check while any data node is in a long command or lagging. Data nodes do not notify
     /// the operator when such a delay crosses a timeout.
     public Optional<Action> nextCheck() {
-        boolean isAnyDelayed = view.observed().nodes().stream()
-                .flatMap(node -> view.fresh(node).stream())
-                .map(NodeStatus::activity)
-                .anyMatch(activity -> activity.isOccupied() || activity.isLagging());
+        boolean isAnyDelayed = false;
+        for (ObservedNode node : view.observed().nodes()) {
+            isAnyDelayed |= view.fresh(node)
+                    .map(NodeStatus::activity)
+                    .filter(activity -> activity.isOccupied() || activity.isLagging())
+                    .isPresent();
+        }
         return isAnyDelayed
                 ? Optional.of(new Action.WaitUntil(
                         view.now().plus(view.intent().detectionTimeout().dividedBy(4)), "watching a busy data node"))

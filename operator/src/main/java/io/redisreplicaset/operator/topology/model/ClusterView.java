@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.topology.model;
 import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.NodeRole;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -130,8 +131,8 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
 
     /// Returns the existing data nodes whose ordinals are within the desired replica count.
     public List<ObservedNode> wantedNodes() {
-        return observed.nodes().stream()
-                .filter(node -> intent.wants(node.name()))
-                .toList();
+        List<ObservedNode> wanted = new ArrayList<>(observed.nodes());
+        wanted.removeIf(node -> !intent.wants(node.name()));
+        return wanted;
     }
 }

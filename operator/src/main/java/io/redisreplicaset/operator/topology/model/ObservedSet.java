@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.topology.model;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -10,9 +11,9 @@ import java.util.Optional;
 /// @param endpoint the master Service's endpoint; empty in a runtime that routes clients by the role label
 public record ObservedSet(List<ObservedNode> nodes, Optional<MasterEndpoint> endpoint, KubernetesNodes hosts) {
     public ObservedSet {
-        nodes = nodes.stream()
-                .sorted(Comparator.comparingInt(node -> SetIntent.ordinalOf(node.name())))
-                .toList();
+        List<ObservedNode> sorted = new ArrayList<>(nodes);
+        sorted.sort(Comparator.comparingInt(node -> SetIntent.ordinalOf(node.name())));
+        nodes = List.copyOf(sorted);
     }
 
     /// Creates an observation without information about Kubernetes nodes.

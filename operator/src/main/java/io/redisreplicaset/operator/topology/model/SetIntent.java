@@ -3,11 +3,11 @@ package io.redisreplicaset.operator.topology.model;
 import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.TopologyType;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.stream.IntStream;
 
 /// The desired state of a replica set, with all defaults resolved.
 ///
@@ -109,7 +109,11 @@ public record SetIntent(
 
     /// Returns the names of the desired data nodes, by ordinal.
     public List<String> names() {
-        return IntStream.range(0, replicas).mapToObj(this::name).toList();
+        List<String> names = new ArrayList<>(replicas);
+        for (int ordinal = 0; ordinal < replicas; ordinal++) {
+            names.add(name(ordinal));
+        }
+        return names;
     }
 
     public String name(int ordinal) {
