@@ -107,6 +107,8 @@ final class PartialResyncIT {
         try (master;
                 Server replica = start(pairing.replica, "replica")) {
             replica.follow(master);
+            // Redis counts no offset before its first replica, and cannot continue from offset 0 after a restart.
+            replica.awaitSyncedWith(master);
             traffic.run(master, 2000);
             replica.awaitSyncedWith(master);
             String id = master.info("master_replid");
