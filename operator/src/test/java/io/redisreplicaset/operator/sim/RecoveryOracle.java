@@ -126,14 +126,14 @@ final class RecoveryOracle {
                 .flatMap(voter -> Optional.ofNullable(byDisk.get(voter.nodeId())).stream())
                 .toList();
         long intact = there.stream().filter(MembershipStatus::intact).count();
+        // After a lost record, the votes must also overlap an unknown earlier group with one voter more.
+        boolean hasUnknownPredecessor =
+                record.unfinished().filter(record.config()::isSameAs).isPresent()
+                        && record.rootEpoch() != record.targetedEpoch();
         if (sim.settings().holdsReplies()) {
-            // After a lost record, the votes must also overlap an unknown earlier group with one voter more.
-            boolean hasUnknownPredecessor =
-                    record.unfinished().filter(record.config()::isSameAs).isPresent()
-                            && record.rootEpoch() != record.targetedEpoch();
             return intact >= Math.min(group.size(), group.electionQuorum() + (hasUnknownPredecessor ? 1 : 0));
         }
-        int needed = group.size() <= 2 ? 1 : group.majority();
+        int needed = group.size() <= 2 && !hasUnknownPredecessor ? 1 : group.majority();
         return intact >= needed || (!there.isEmpty() && group.voters().stream().allMatch(this::isAccountedFor));
     }
 
