@@ -56,11 +56,14 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
                                 || candidate.voter().name().equals(view.intent().name(0)));
     }
 
+    static String waitingFor(Voter holder) {
+        return "bootstrap waits for " + holder.name() + ", which holds data";
+    }
+
     ElectionResult result() {
         if (preferred.isPresent()
                 && promisers.stream().noneMatch(candidate -> candidate.status().hasHistory())) {
-            return new ElectionResult.Lacking(
-                    "bootstrap waits for " + preferred.get().name() + ", which holds data", false);
+            return new ElectionResult.Lacking(waitingFor(preferred.get()), false);
         }
         if (lacksTheBackup()) {
             return new ElectionResult.Lacking(

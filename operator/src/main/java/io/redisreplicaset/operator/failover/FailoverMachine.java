@@ -41,8 +41,9 @@ public final class FailoverMachine {
     }
 
     private static FailoverStep duringAttempt(ClusterView view, Attempt open, CoordinatorState memory) {
-        FailoverStep step =
+        FailoverStep decided =
                 memory.owns(open) ? new OpenAttempt(view, open, memory).step() : foreignAttempt(view, open, memory);
+        FailoverStep step = AbsentDataHolder.awaitedIn(decided, open, view);
         List<Action> actions = new ArrayList<>(step.actions());
         actions.addAll(TopologyPlanner.alwaysSafeActions(view));
         return new FailoverStep(actions, step.memory(), step.phase(), step.phaseReason());

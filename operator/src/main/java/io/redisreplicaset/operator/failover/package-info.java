@@ -32,6 +32,7 @@
 ///   [ElectionResult]: the outcome.
 /// - [LastWriters]: what the last master's promise proves. [PossibleLoss]: the report if a loss cannot be ruled out.
 ///   [StoppedMaster]: the wait that may avoid one. [BlockedElection]: the advice if no election can be held.
+///   [AbsentDataHolder]: the wait that keeps a bootstrap from forgetting data.
 /// - [BootstrapElection]: the bootstrap election. [LatestMarker]: recovers the voters if the record was lost.
 ///   [LostDisks]: detects that a cache has lost all its disks.
 /// - [SetPhase]: the phase while a master serves. [SafetyRules]: invariants checked on every step.

@@ -8,6 +8,7 @@ import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.operator.topology.model.Deadlines;
@@ -210,5 +211,27 @@ final class PossibleLossTest {
         set.node(0).epoch = 6;
 
         assertThat(StepUnderTest.of(set).events()).contains(Reason.DATA_LOSS_RISK);
+    }
+
+    @Test
+    void a_bootstrap_that_found_data_is_not_forgotten_while_the_holder_is_away() {
+        SetFixture set = SetFixture.newlyCreated(3).with(2, node -> node.empty = false);
+        set.record = StepUnderTest.of(set).requireSaved();
+        set.without(2).later(Duration.ofMinutes(1));
+        set.replicas = 2;
+        set.node(0).askedAt = set.now;
+        set.node(1).askedAt = set.now;
+
+        StepUnderTest waiting = StepUnderTest.of(set);
+        assertThat(waiting.saved()).isEmpty();
+        assertThat(waiting.step().phaseReason()).contains("cache-2, which holds data", "allow-data-loss=1");
+        assertThat(waiting.all(Action.CreateNode.class))
+                .extracting(Action.CreateNode::node)
+                .containsExactly("cache-2");
+
+        set.allowDataLoss = OptionalLong.of(1);
+        set.later(Deadlines.STAGE);
+        assertThat(StepUnderTest.of(set, waiting.step().memory()).requireSaved().attempt())
+                .isEmpty();
     }
 }

@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.datanode.membership.MembershipStatus;
 import io.redisreplicaset.datanode.membership.Role;
+import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.model.StorageKind;
 import io.redisreplicaset.operator.topology.model.Voter;
@@ -94,6 +95,7 @@ final class RecoveryOracle {
                                 .allMatch(id ->
                                         byDisk.containsKey(id) && byDisk.get(id).intact()))
                 .orElseGet(() -> sim.intent().disks() != StorageKind.INHERITED_VOLUMES
+                        && record.attempt().flatMap(Attempt::target).isEmpty()
                         && byDisk.values().stream()
                                 .allMatch(status -> (status.intact() && status.epoch() == 0)
                                         || status.promisedEpoch() <= record.epoch()));

@@ -39,9 +39,13 @@ public final class TopologyPlanner {
     /// Starts the voters again that were scaled away and stopped before their removal was committed. An election that
     /// lacks votes may need theirs, and their volumes may hold the only data.
     public static List<Action> recallVoters(ClusterView view) {
+        return recall(view, view.record().voters());
+    }
+
+    public static List<Action> recall(ClusterView view, List<Voter> voters) {
         return creations(
                 view,
-                view.record().voters().stream()
+                voters.stream()
                         .filter(Voter::isNamed)
                         .map(Voter::name)
                         .distinct()
