@@ -461,7 +461,7 @@ final class Election {
                         winner.voter(),
                         view.intent()
                                 .groupOf(all.stream()
-                                        .filter(candidate -> !candidate.isBusy())
+                                        .filter(candidate -> !candidate.isBusy() && canSync(candidate, winner))
                                         .map(Candidate::voter)
                                         .toList()),
                         winner.rootEpoch(view.record()),
@@ -472,6 +472,12 @@ final class Election {
                                 + view.intent().allowDataLoss().orElseThrow() + "; " + risk)),
                         List.of()))
                 .orElseGet(() -> new ElectionResult.Lacking("no reachable node can be promoted", false));
+    }
+
+    /// A master never overwrites a data set that began before its own. As a voter, such a replica could keep every
+    /// write from committing.
+    private boolean canSync(Candidate replica, Candidate master) {
+        return !replica.status().hasHistory() || replica.status().rootEpoch() >= master.rootEpoch(view.record());
     }
 
     private static List<Candidate> inOrder(Collection<Candidate> candidates) {

@@ -89,6 +89,12 @@ final class FailoverSimTest {
         assertThat(whole).isGreaterThan(outcomes.size() * 3L / 4);
     }
 
+    /// All three voters must acknowledge. The approved master is empty, and one replica holds an earlier data set.
+    @Test
+    void an_approved_election_leaves_out_a_replica_that_the_winner_cannot_sync() {
+        assertThat(new SimRun(191_364, Mutation.NONE).run()).isEqualTo(End.BLOCKED);
+    }
+
     @Test
     void a_seed_gives_the_same_run_again() {
         for (long seed = 1; seed <= 5; seed++) {

@@ -101,8 +101,10 @@ final class RecoveryOracle {
                                         || status.promisedEpoch() <= record.epoch()));
     }
 
+    /// A promise beyond the record shows a forgotten election, which may have chosen a later master.
     private boolean latestMasterRestartedIntact() {
-        return record.voters().stream().allMatch(this::isAccountedFor)
+        return byDisk.values().stream().allMatch(status -> status.promisedEpoch() <= record.epoch())
+                && record.voters().stream().allMatch(this::isAccountedFor)
                 && record.master()
                         .filter(master -> master.epoch() == record.targetedEpoch())
                         .map(master -> byDisk.get(master.node().nodeId()))
