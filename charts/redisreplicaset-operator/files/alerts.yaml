@@ -161,6 +161,12 @@ groups:
         annotations:
           summary: "{{ $labels.namespace }}/{{ $labels.pod }} is more than two minutes behind its master."
           runbook_url: RUNBOOK.md#rrsreplicabehind
+      - alert: RrsFullSyncsRepeating
+        expr: sum by (namespace, redisreplicaset_io_set) (increase(rrs_node_sync_full_repeats_total[30m])) >= 3
+        labels: {severity: warning}
+        annotations:
+          summary: "Replicas of {{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} need one full sync after another."
+          runbook_url: RUNBOOK.md#rrsfullsyncsrepeating
 
   - name: redisreplicaset-operator
     rules:

@@ -2921,12 +2921,53 @@ spec:
                 description: "The data nodes, by name."
                 items:
                   properties:
+                    backlog:
+                      description: "Its replication backlog. Set on the master, and on a replica whose disk backlog fails."
+                      properties:
+                        diskError:
+                          description: Why the backlog cannot be kept on disk.
+                          maxLength: 320
+                          type: string
+                        reachSeconds:
+                          description: "The backlog holds at least this many seconds of writes: 0, 60, 600 or 3600."
+                          format: int32
+                          type: integer
+                        throttledBy:
+                          description: Name or address of the replica for which writes were slowed recently.
+                          maxLength: 320
+                          type: string
+                      type: object
                     busy:
                       description: Whether one command or script has occupied it for the detection timeout or longer.
                       type: boolean
                     intact:
                       description: Whether it can prove that it holds every write that it ever acknowledged.
                       type: boolean
+                    lastFullSync:
+                      description: Its running or last full sync.
+                      properties:
+                        at:
+                          description: When the last attempt began.
+                          format: date-time
+                          type: string
+                        attempts:
+                          description: Number of attempts so far.
+                          format: int32
+                          type: integer
+                        from:
+                          description: Name of the data node that sent the data.
+                          maxLength: 63
+                          type: string
+                        reason:
+                          description: "Why a partial resync was impossible, such as NoHistory or BacklogExceeded."
+                          maxLength: 63
+                          type: string
+                      required:
+                      - at
+                      - attempts
+                      - from
+                      - reason
+                      type: object
                     linkStatus:
                       description: State of its replication link.
                       enum:

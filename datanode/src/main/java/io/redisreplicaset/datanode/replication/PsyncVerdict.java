@@ -10,18 +10,26 @@ public sealed interface PsyncVerdict {
 
     /// Why a partial sync is impossible. The text is logged.
     enum Reason {
-        ASKED_FOR_EVERYTHING("the replica has no replication ID to resume from"),
-        UNKNOWN_HISTORY("the replica's replication ID matches neither the current nor the previous one"),
-        PAST_THE_FORK("the replica's offset is past the end of the previous replication ID"),
-        NO_BACKLOG("there is no replication backlog"),
-        FALLEN_BEHIND("the requested offset is no longer in the backlog"),
-        AHEAD_OF_US("the requested offset is ahead of this node"),
-        FIELDS_EXPIRED("the requested range uses hash field TTLs, which the replica may not support");
+        ASKED_FOR_EVERYTHING("NoHistory", "the replica has no replication ID to resume from"),
+        UNKNOWN_HISTORY(
+                "UnknownHistory", "the replica's replication ID matches neither the current nor the previous one"),
+        PAST_THE_FORK("Diverged", "the replica's offset is past the end of the previous replication ID"),
+        NO_BACKLOG("NoBacklog", "there is no replication backlog"),
+        FALLEN_BEHIND("BacklogExceeded", "the requested offset is no longer in the backlog"),
+        AHEAD_OF_US("AheadOfUpstream", "the requested offset is ahead of this node"),
+        FIELDS_EXPIRED("FieldTtls", "the requested range uses hash field TTLs, which the replica may not support");
 
+        private final String word;
         private final String sentence;
 
-        Reason(String sentence) {
+        Reason(String word, String sentence) {
+            this.word = word;
             this.sentence = sentence;
+        }
+
+        /// The name in the status and in metrics.
+        public String word() {
+            return word;
         }
 
         public String sentence() {

@@ -10,6 +10,7 @@
 /// | [PsyncRequest], [PsyncVerdict] | a replica's PSYNC request; the master's decision |
 /// | [CommitNotice] | the commit offset on a replication link, outside the stream |
 /// | [SnapshotFraming] | how a replica detects the end of the RDB in a full sync |
+/// | [FullSyncLog] | the reason and the attempts of each replica's last full sync |
 @NullMarked
 package io.redisreplicaset.datanode.replication;
 

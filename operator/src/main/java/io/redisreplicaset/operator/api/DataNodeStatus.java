@@ -56,7 +56,31 @@ public record DataNodeStatus(
                 "Whether it is a replica that answers, but has applied none of its upstream's writes for the detection"
                         + " timeout or longer.")
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-        boolean stalled) {
+        boolean stalled,
+
+        @JsonPropertyDescription("Its running or last full sync.") @Nullable
+        FullSyncStatus lastFullSync,
+
+        @JsonPropertyDescription(
+                "Its replication backlog. Set on the master, and on a replica whose disk backlog fails.")
+        @Nullable
+        BacklogStatus backlog) {
+
+    /// A data node that reports no full sync and no backlog.
+    public DataNodeStatus(
+            String name,
+            @Nullable NodeRole role,
+            @Nullable String upstream,
+            boolean ready,
+            @Nullable LinkStatus linkStatus,
+            boolean intact,
+            @Nullable String revision,
+            @Nullable String nodeId,
+            @Nullable String runId,
+            boolean busy,
+            boolean stalled) {
+        this(name, role, upstream, ready, linkStatus, intact, revision, nodeId, runId, busy, stalled, null, null);
+    }
 
     /// A data node that is neither busy nor stalled.
     public DataNodeStatus(

@@ -31,6 +31,13 @@ public enum Reason {
             Severity.WARNING,
             "A data node cannot write to its disk; a master switches over to a healthy replica."),
     NODE_RESYNCING("NodeResyncing", Severity.NORMAL, "A replica is doing a full sync."),
+    FULL_SYNC_STARTED("FullSyncStarted", Severity.NORMAL, "A full sync began; the message has its reason and attempt."),
+    FULL_SYNC_FAILING("FullSyncFailing", Severity.WARNING, "A full sync needs a third or later attempt."),
+    WRITES_THROTTLED("WritesThrottled", Severity.WARNING, "The master slows writes so that a replica can keep up."),
+    DISK_BACKLOG_FAILING(
+            "DiskBacklogFailing",
+            Severity.WARNING,
+            "A data node cannot keep its replication backlog on disk, so full syncs are more likely."),
     REPLICATION_FAILED(
             "ReplicationFailed",
             Severity.WARNING,

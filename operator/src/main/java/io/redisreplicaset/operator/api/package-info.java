@@ -46,6 +46,7 @@
 /// | [SetCondition] | one entry of `status.conditions` |
 /// | [ConditionType], [ConditionStatus] | a condition's type; its three status values |
 /// | [DataNodeStatus] | one entry of `status.nodes` |
+/// | [FullSyncStatus], [BacklogStatus] | its last full sync; its replication backlog |
 /// | [NodeRole], [LinkStatus] | a data node's role; the state of its replication link |
 /// | [FailoverStatus] | `status.failover`: an epoch change in progress |
 /// | [FailoverKind], [FailoverStage] | its purpose; its progress |

@@ -106,7 +106,8 @@ final class NodeStatusReader {
                 new RuntimeChanges(
                         map.has("runtimeSettings") ? map.texts("runtimeSettings") : List.of(),
                         map.has("runtimeUsers") ? map.texts("runtimeUsers") : List.of()),
-                map.has("shard") ? OptionalInt.of((int) map.integer("shard")) : OptionalInt.empty());
+                map.has("shard") ? OptionalInt.of((int) map.integer("shard")) : OptionalInt.empty(),
+                ReplicationReportReader.read(map));
     }
 
     private static Optional<NodeStatus.MemoryBudget> memoryBudget(StatusMap map) throws StatusMap.MissingField {

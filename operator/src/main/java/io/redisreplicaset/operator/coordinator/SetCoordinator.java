@@ -296,7 +296,13 @@ public final class SetCoordinator implements AutoCloseable {
     private void emitChanges(ClusterView view, Consumer<Action.Emit> emit) {
         ObservedChanges.ofNodes(lastSeen, view).forEach(emit);
         for (ObservedNode node : view.observed().nodes()) {
-            node.status().known().ifPresent(known -> lastSeen.put(node.name(), new LastSeen(known, node.deleting())));
+            node.status().known().ifPresent(known -> {
+                LastSeen before = lastSeen.put(node.name(), new LastSeen(known, node.deleting()));
+                if (before != null) {
+                    ReplicationEvents.between(before.status(), known, node.name(), view.observed())
+                            .forEach(emit);
+                }
+            });
         }
         // Forget only the nodes that were scaled away. Any other missing node will be re-created, and its new status is
         // then compared with the old one.

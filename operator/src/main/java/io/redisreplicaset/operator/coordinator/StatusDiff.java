@@ -58,7 +58,8 @@ public final class StatusDiff {
                 withoutAges(status.activity()),
                 status.durability(),
                 status.runtimeChanges(),
-                status.shard());
+                status.shard(),
+                status.replication().withoutReach());
     }
 
     /// Returns the memory figures whose change should trigger a reconcile. Only the master's figures affect status

@@ -42,6 +42,8 @@
 /// | [MonotonicClock] | the monotonic clock |
 /// | [SourceSync], `SourceReportReader` | configures the master's external source; parses its report |
 /// | [RuntimeConfigSync], [ProfileStore] | distributes settings, users and passwords; persists them |
+/// | `ReplicationReportReader` | parses the status fields about full syncs and the backlog |
+/// | `ReplicationEvents` | the Events about full syncs, throttling and the disk backlog |
 @NullMarked
 package io.redisreplicaset.operator.coordinator;
 

@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
 public final class KeepAliveTemplate {
     private static final String HEADER = "*3\r\n$10\r\nreplicaset\r\n$5\r\nalive\r\n";
     private static final Set<String> COUNTER_FIELDS =
-            Set.of("offset", "committedOffset", "heardMasterMs", "servingMs", "usedMemory");
+            Set.of("offset", "committedOffset", "heardMasterMs", "servingMs", "usedMemory", "backlogSeconds");
 
     // The positions of the counters in the rows of `replicas` and `peers`.
     private static final int REPLICA_OFFSET = 2;

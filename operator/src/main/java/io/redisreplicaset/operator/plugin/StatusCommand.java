@@ -5,12 +5,14 @@ import io.redisreplicaset.operator.api.DataNodeStatus;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -34,12 +36,29 @@ final class StatusCommand implements Callable<Integer> {
             if (sharded.isPresent()) {
                 ShardedStatusText.lines(sharded.get())
                         .forEach(spec.commandLine().getOut()::println);
+                printReplication(named, sharded.get());
                 return 0;
             }
             RedisReplicaSet set = named.read();
             StatusText.lines(set, offsets(named, set))
                     .forEach(spec.commandLine().getOut()::println);
             return 0;
+        }
+    }
+
+    private void printReplication(NamedSet named, RedisShardedSet set) {
+        try {
+            List<String> lines = set.getStatus().shards().stream()
+                    .map(shard -> new NamedSet(named.client(), named.namespace(), shard.name()))
+                    .flatMap(shard -> Stream.ofNullable(shard.resource().get()))
+                    .flatMap(shard -> ReplicationText.lines(shard.getStatus()).stream())
+                    .toList();
+            if (!lines.isEmpty()) {
+                spec.commandLine().getOut().println();
+                lines.forEach(spec.commandLine().getOut()::println);
+            }
+        } catch (KubernetesClientException failed) {
+            spec.commandLine().getErr().println("Cannot read the shards: " + PluginException.messageOf(failed));
         }
     }
 

@@ -57,6 +57,7 @@ final class StatusText {
                 .toList());
         Optional.ofNullable(status.lastFailover()).map(StatusText::lastChange).ifPresent(notes::add);
         Optional.ofNullable(status.lastDataLoss()).map(StatusText::lastLoss).ifPresent(notes::add);
+        notes.addAll(ReplicationText.lines(status));
         if (!notes.isEmpty()) {
             lines.add("");
             lines.addAll(notes);

@@ -16,6 +16,7 @@
 /// | `BundleCommand`, `Bundle` | `support-bundle`; the zip archive, with a list of the items that failed |
 /// | `PluginException` | an error that the user can fix |
 /// | `ShardedStatusText` | the output of `status` for a sharded set |
+/// | `ReplicationText` | the lines of `status` about backlogs and full syncs |
 @NullMarked
 package io.redisreplicaset.operator.plugin;
 

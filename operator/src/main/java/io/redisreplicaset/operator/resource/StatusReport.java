@@ -51,7 +51,7 @@ public final class StatusReport {
                         .filter(node -> node.revision().equals(revision))
                         .count())
                 .durability(durability(status, view))
-                .nodes(nodes.stream().map(node -> node(view, node)).toList());
+                .nodes(nodes.stream().map(node -> node(view, node, status)).toList());
         for (SetCondition condition : ConditionReport.of(view, step, generation)) {
             builder.condition(condition);
         }
@@ -121,7 +121,10 @@ public final class StatusReport {
                         Optional.of("its full sync is not on disk yet" + cause).filter(_ -> disk.awaitsSave()));
     }
 
-    private static DataNodeStatus node(ClusterView view, ObservedNode node) {
+    private static DataNodeStatus node(ClusterView view, ObservedNode node, RedisReplicaSetStatus before) {
+        Optional<DataNodeStatus> stored = before.nodes().stream()
+                .filter(entry -> entry.name().equals(node.name()))
+                .findFirst();
         Optional<NodeStatus> status = view.fresh(node);
         return new DataNodeStatus(
                 node.name(),
@@ -136,7 +139,11 @@ public final class StatusReport {
                 status.map(NodeStatus::nodeId).orElse(null),
                 status.map(NodeStatus::runId).orElse(null),
                 status.filter(view.busyNodes()::isBusy).isPresent(),
-                status.filter(view.busyNodes()::isStalled).isPresent());
+                status.filter(view.busyNodes()::isStalled).isPresent(),
+                status.flatMap(known -> NodeReplication.lastFullSync(view, known, stored))
+                        .orElse(null),
+                status.flatMap(known -> NodeReplication.backlog(view, known, stored))
+                        .orElse(null));
     }
 
     /// Describes, for each data node named in the `fenced-nodes` annotation, whether it has been taken out of service.

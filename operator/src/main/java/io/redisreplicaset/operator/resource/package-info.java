@@ -15,6 +15,7 @@
 /// | [Obstacle], [HealthReport] | a failed action with its remedy; the conditions that summarize the status |
 /// | `MaintenanceIntentReader` | the part of an intent about fan-out, updates, fenced nodes and hibernation |
 /// | [VolumePlan] | which PVC to expand next, and whether all have free space |
+/// | `NodeReplication` | the last full sync and the backlog of one data node |
 @NullMarked
 package io.redisreplicaset.operator.resource;
 

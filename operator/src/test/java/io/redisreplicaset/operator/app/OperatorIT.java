@@ -19,6 +19,9 @@ import io.redisreplicaset.operator.ApiServer;
 import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.DataNodeStatus;
+import io.redisreplicaset.operator.api.FullSyncStatus;
+import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.topology.model.Action;
 import java.io.IOException;
@@ -109,6 +112,13 @@ final class OperatorIT {
                                 ConditionType.MEMORY_AVAILABLE,
                                 ConditionType.MAX_MEMORY_FITS,
                                 ConditionType.RESOURCES_REQUESTED));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(set.status().nodes())
+                        .filteredOn(node -> node.role() == NodeRole.REPLICA)
+                        .map(DataNodeStatus::lastFullSync)
+                        .doesNotContainNull()
+                        .map(FullSyncStatus::reason)
+                        .containsExactly("NoHistory", "NoHistory"));
         assertNothingIsWritten();
     }
 

@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.topology.model.Activity;
 import io.redisreplicaset.operator.topology.model.DiskSpace;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.PeerReport;
+import io.redisreplicaset.operator.topology.model.ReplicationReport;
 import io.redisreplicaset.operator.topology.model.RuntimeChanges;
 import io.redisreplicaset.operator.topology.model.SourceReport;
 import java.util.ArrayList;
@@ -75,7 +76,8 @@ final class NodeStatusReaderTest {
                         Activity.IDLE,
                         Optional.of(Durability.ASYNC),
                         RuntimeChanges.NONE,
-                        OptionalInt.empty())));
+                        OptionalInt.empty(),
+                        ReplicationReport.NONE)));
     }
 
     @Test
@@ -156,7 +158,8 @@ final class NodeStatusReaderTest {
                         Activity.IDLE,
                         Optional.empty(),
                         RuntimeChanges.NONE,
-                        OptionalInt.empty()));
+                        OptionalInt.empty(),
+                        ReplicationReport.NONE));
     }
 
     static List<String> fieldsThatMatter() {

@@ -8,9 +8,11 @@ import io.redisreplicaset.operator.node.TestNodeClient;
 import io.redisreplicaset.operator.topology.model.DiskSpace;
 import io.redisreplicaset.operator.topology.model.HistoryPosition;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.ReplicationReport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -21,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// keeps the recording of the upcoming release equal to the real reply.
 final class RecordedStatusTest {
     @ParameterizedTest
-    @ValueSource(strings = {"0.1", "0.2", "0.3"})
+    @ValueSource(strings = {"0.1", "0.2", "0.3", "0.4"})
     void the_status_of_every_release_is_understood(String release) throws IOException {
         Reading reading = NodeStatusReader.read(TestNodeClient.reply(recorded(release)), "2f6c0f3e", "cache-1");
 
@@ -70,5 +72,17 @@ final class RecordedStatusTest {
                 .isInstanceOfSatisfying(
                         Reading.Parsed.class,
                         read -> assertThat(read.status().disk().space()).isEqualTo(new DiskSpace(1000, 85)));
+    }
+
+    @Test
+    void full_syncs_are_read() throws IOException {
+        assertThat(replication("0.4").fullSyncs())
+                .containsExactly(
+                        new ReplicationReport.FullSync("disk-2", "BacklogExceeded", 1, Instant.ofEpochSecond(5)));
+        assertThat(replication("0.3")).isEqualTo(ReplicationReport.NONE);
+    }
+
+    private static ReplicationReport replication(String release) throws IOException {
+        return NodeStatusReader.reread(TestNodeClient.reply(recorded(release))).replication();
     }
 }

@@ -73,4 +73,20 @@ final class StatusTextTest {
 
         assertThat(text(status, Map.of())).contains("Last data loss, at 2026-05-01T12:00:00Z: all disks are gone");
     }
+
+    @Test
+    void shows_the_backlog_throttling_and_full_syncs() {
+        String status = """
+                {phase: Running, nodes: [
+                  {name: a, backlog: {reachSeconds: 60, diskError: No space left on device, throttledBy: b}},
+                  {name: b, lastFullSync: {from: a, reason: Diverged, attempts: 2, at: "2026-01-02T03:04:05.678Z"}}]}
+                """;
+
+        assertThat(text(status, Map.of())).endsWith("""
+                The backlog of a holds at least 60 s of writes
+                The disk backlog of a fails: No space left on device
+                a slows writes so that b can keep up
+                Last full sync of b: at 2026-01-02T03:04:05Z from a (Diverged, attempt 2)
+                """);
+    }
 }

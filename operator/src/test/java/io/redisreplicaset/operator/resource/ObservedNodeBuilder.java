@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Observation;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.PeerReport;
+import io.redisreplicaset.operator.topology.model.ReplicationReport;
 import io.redisreplicaset.operator.topology.model.RuntimeChanges;
 import io.redisreplicaset.operator.topology.model.SourceReport;
 import io.redisreplicaset.operator.topology.model.Voter;
@@ -49,6 +50,8 @@ public final class ObservedNodeBuilder {
     private long linkDownMillis = -1;
     private long heardMillis = 3;
     private String revision = ViewFixture.REVISION;
+
+    private ReplicationReport replication = ReplicationReport.NONE;
 
     private ObservedNodeBuilder(int ordinal) {
         this.ordinal = ordinal;
@@ -182,6 +185,19 @@ public final class ObservedNodeBuilder {
         return this;
     }
 
+    public ObservedNodeBuilder served(String replica, int attempts, Instant at) {
+        replication = new ReplicationReport(
+                List.of(new ReplicationReport.FullSync(replica, "BacklogExceeded", attempts, at)),
+                replication.backlog());
+        return this;
+    }
+
+    public ObservedNodeBuilder withBacklog(long seconds, String error, String throttledBy) {
+        replication = new ReplicationReport(
+                replication.fullSyncs(), Optional.of(new ReplicationReport.Backlog(seconds, error, throttledBy, 0)));
+        return this;
+    }
+
     public ObservedNodeBuilder inFullSync() {
         link = LinkStatus.SYNC;
         synced = false;
@@ -276,7 +292,8 @@ public final class ObservedNodeBuilder {
                 Activity.IDLE,
                 Optional.empty(),
                 runtimeChanges,
-                OptionalInt.empty());
+                OptionalInt.empty(),
+                replication);
     }
 
     private List<PeerReport> peers() {

@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.topology.model.DiskSpace;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.PeerReport;
+import io.redisreplicaset.operator.topology.model.ReplicationReport;
 import io.redisreplicaset.operator.topology.model.RuntimeChanges;
 import io.redisreplicaset.operator.topology.model.SourceReport;
 import java.util.Optional;
@@ -55,7 +56,8 @@ final class NodeStatusOf {
                 node.mainThread().activity(),
                 Optional.of(sim.settings().durability()),
                 RuntimeChanges.NONE,
-                OptionalInt.empty());
+                OptionalInt.empty(),
+                ReplicationReport.NONE);
         return sim.mutation().reportedStatus(told, sim.intent());
     }
 

@@ -275,6 +275,7 @@ enum ProtocolBug implements Mutation {
                 reportedStatus.activity(),
                 reportedStatus.durability(),
                 RuntimeChanges.NONE,
-                reportedStatus.shard());
+                reportedStatus.shard(),
+                reportedStatus.replication());
     }
 }

@@ -12,6 +12,7 @@ import io.redisreplicaset.operator.topology.model.Observation;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.PeerReport;
 import io.redisreplicaset.operator.topology.model.RejectedCommand;
+import io.redisreplicaset.operator.topology.model.ReplicationReport;
 import io.redisreplicaset.operator.topology.model.RuntimeChanges;
 import io.redisreplicaset.operator.topology.model.SourceReport;
 import io.redisreplicaset.operator.topology.model.Voter;
@@ -251,7 +252,8 @@ public final class NodeFixture {
                 activity,
                 durability,
                 RuntimeChanges.NONE,
-                shard);
+                shard,
+                ReplicationReport.NONE);
     }
 
     public ObservedNode observed() {

@@ -1,5 +1,7 @@
 package io.redisreplicaset.datanode.command.stats;
 
+import io.redisreplicaset.datanode.replication.FullSyncLog;
+
 /// Server counters since startup or CONFIG RESETSTAT. They are plain fields because only the main thread uses them, on
 /// every command.
 public final class NodeStats {
@@ -24,6 +26,7 @@ public final class NodeStats {
     public long fullSyncs;
     public long partialSyncs;
     public long refusedPartialSyncs;
+    private final FullSyncLog fullSyncLog = new FullSyncLog();
     private long errorReplies;
     private final ErrorCounts errors = new ErrorCounts();
     public long dirty;
@@ -61,6 +64,11 @@ public final class NodeStats {
     public void failedWith(String text) {
         errorReplies++;
         errors.increment(text);
+    }
+
+    /// Survives CONFIG RESETSTAT, because it tracks running syncs.
+    public FullSyncLog fullSyncLog() {
+        return fullSyncLog;
     }
 
     public long errorReplies() {

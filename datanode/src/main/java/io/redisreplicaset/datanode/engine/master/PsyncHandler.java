@@ -12,6 +12,7 @@ import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.PsyncVerdict;
 import io.redisreplicaset.datanode.replication.ReplicationId;
+import io.redisreplicaset.datanode.replication.master.ReplicaSession;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.Optional;
 
@@ -118,6 +119,14 @@ public final class PsyncHandler {
             stats.refusedPartialSyncs++;
         }
         stats.fullSyncs++;
+        // Backups and other tools that only download an RDB are not replicas.
+        if (!bySync && !peer.wantsSnapshotOnly) {
+            // A new data node asks for the first byte under a replication id of its own.
+            boolean isNew =
+                    why == PsyncVerdict.Reason.UNKNOWN_HISTORY && in.request().asLong(2) == 1;
+            PsyncVerdict.Reason reported = isNew ? PsyncVerdict.Reason.ASKED_FOR_EVERYTHING : why;
+            stats.fullSyncLog().began(identity(peer), reported, clock.unixMillis(), clock.nanos());
+        }
         log.notice("Full resync requested by replica " + peer.name() + ": " + why.sentence());
         if (membership.isMember()) {
             lineage.createBacklogWithCurrentId();
@@ -126,5 +135,20 @@ public final class PsyncHandler {
         }
         roster.attach(peer);
         peer.awaitsSnapshot(bySync, clock.nanos());
+    }
+
+    /// Records which replicas have caught up after their full sync.
+    public void tick(long nowNanos) {
+        for (ReplicaPeer peer : roster.attached()) {
+            ReplicaSession session = peer.attachedSession();
+            stats.fullSyncLog()
+                    .observe(identity(peer), session.isOnline(), session.ackedOffset(), lineage.offset(), nowNanos);
+        }
+    }
+
+    /// Identifies a replica across its connections.
+    private static String identity(ReplicaPeer peer) {
+        ReplicaHello hello = peer.hello;
+        return hello == null ? peer.host() + ":" + peer.listeningPort : hello.nodeId();
     }
 }

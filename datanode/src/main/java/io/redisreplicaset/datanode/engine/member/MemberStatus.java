@@ -15,6 +15,7 @@ import io.redisreplicaset.datanode.engine.state.LoadProgress;
 import io.redisreplicaset.datanode.membership.HeardMaster;
 import io.redisreplicaset.datanode.membership.MembershipStatus;
 import io.redisreplicaset.datanode.membership.PeerStatus;
+import io.redisreplicaset.datanode.replication.FullSyncLog;
 import io.redisreplicaset.datanode.resp.MapWriter;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.resp.ServerVersion;
@@ -107,6 +108,7 @@ final class MemberStatus {
         fields.texts("runtimeUsers", diagnostics.runtimeChanges().users());
         replicas(fields.field("replicas"), replication);
         peers(fields.field("peers"), status.peers());
+        fullSyncs(fields.field("fullSyncs"), diagnostics.stats().fullSyncLog().syncs());
         if (settings.getLong(Directives.REPLICASET_SHARD) >= 0) {
             fields.integer("shard", settings.getLong(Directives.REPLICASET_SHARD));
         }
@@ -134,6 +136,17 @@ final class MemberStatus {
             reply.bulk(replica.nodeId());
             reply.bulk(replica.address());
             reply.integer(replica.ackedOffset());
+        }
+    }
+
+    private static void fullSyncs(RespWriter reply, List<FullSyncLog.Sync> syncs) {
+        reply.array(syncs.size());
+        for (FullSyncLog.Sync sync : syncs) {
+            reply.array(4);
+            reply.bulk(sync.replica());
+            reply.bulk(sync.reason().word());
+            reply.integer(sync.attempts());
+            reply.integer(sync.unixMillis());
         }
     }
 

@@ -440,6 +440,7 @@ public final class Replication
         cron.trimBacklog();
         follower().tick(nowNanos);
         cron.ping(nowNanos);
+        requests.tick(nowNanos);
         roster.tick(nowNanos);
         cron.endUnusedBacklog(nowNanos);
     }

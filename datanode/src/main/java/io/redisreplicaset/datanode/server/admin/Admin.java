@@ -231,7 +231,8 @@ public final class Admin implements EventLoopTask {
                 replication.link().downMillis(),
                 replicas,
                 diagnostics.stats().fullSyncs,
-                diagnostics.stats().partialSyncs);
+                diagnostics.stats().partialSyncs,
+                diagnostics.stats().fullSyncLog().totals());
     }
 
     private Optional<String> notReadyReason() {

@@ -10,6 +10,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.redisreplicaset.datanode.engine.member.Activity;
 import io.redisreplicaset.datanode.engine.member.ShardControl;
 import io.redisreplicaset.datanode.engine.port.Certificates;
+import io.redisreplicaset.datanode.replication.PsyncVerdict;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
@@ -61,8 +62,9 @@ final class NodeMetrics {
                     .register(registry);
         }
 
-        void counter(String name, String help, ToDoubleFunction<T> value) {
+        void counter(String name, String help, ToDoubleFunction<T> value, String... labelsAndValues) {
             FunctionCounter.builder(name, view, from -> value.applyAsDouble(group.apply(from.get())))
+                    .tags(labelsAndValues)
                     .description(help)
                     .register(registry);
         }
@@ -135,6 +137,18 @@ final class NodeMetrics {
                 NodeView.Replication::backlogBytes);
         replication.counter("rrs.node.sync.full", "Full syncs served.", NodeView.Replication::fullSyncs);
         replication.counter("rrs.node.sync.partial", "Partial syncs served.", NodeView.Replication::partialSyncs);
+        for (PsyncVerdict.Reason reason : PsyncVerdict.Reason.values()) {
+            replication.counter(
+                    "rrs.node.sync.full.attempts",
+                    "Attempts at a full sync of a replica, backups not counted.",
+                    now -> now.syncTotals().attempts().getOrDefault(reason, 0L),
+                    "reason",
+                    reason.word());
+        }
+        replication.counter(
+                "rrs.node.sync.full.repeats",
+                "Attempts within ten minutes of another one for the same replica.",
+                now -> now.syncTotals().repeats());
     }
 
     private static void describeSource(Group<NodeView.Source> source) {

@@ -13,6 +13,7 @@ import io.redisreplicaset.datanode.membership.PeerAddress;
 import io.redisreplicaset.datanode.membership.PeerStatus;
 import io.redisreplicaset.datanode.membership.Role;
 import io.redisreplicaset.datanode.membership.Upstream;
+import io.redisreplicaset.datanode.replication.PsyncVerdict;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.resp.ServerVersion;
 import java.io.IOException;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /// is therefore recorded, and the operator's `RecordedStatusTest` parses all of them.
 final class MemberStatusTest {
     /// The release in development. A published release's recording must not change: copy it for the next release.
-    private static final String RELEASE = "0.3";
+    private static final String RELEASE = "0.4";
 
     @Test
     void says_what_is_recorded_for_this_release() throws IOException {
@@ -50,6 +51,7 @@ final class MemberStatusTest {
         FakeReplication replication = new FakeReplication();
         replication.link = new LinkReport("up", -1, "");
         replication.attached.add(new AttachedReplica("disk-2", "10.0.0.3:6379", 1234567890000L));
+        core.diagnostics().stats().fullSyncLog().began("disk-2", PsyncVerdict.Reason.FALLEN_BEHIND, 5000, 0);
         MemberStatus.write(
                 reply,
                 MEMBER,

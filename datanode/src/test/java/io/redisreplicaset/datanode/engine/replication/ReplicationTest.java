@@ -7,6 +7,7 @@ import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.RequestText;
 import io.redisreplicaset.datanode.engine.replica.FakeUpstream;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFixture;
+import io.redisreplicaset.datanode.replication.FullSyncLog;
 import io.redisreplicaset.datanode.server.WiredNode;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,6 +59,26 @@ final class ReplicationTest {
         assertThat(replica.stream()).isEmpty();
         replica.sendWithoutReply("REPLCONF ACK 0");
         assertThat(replica.stream()).containsExactly("SELECT 0", "SET behind 2");
+    }
+
+    @Test
+    void attempts_are_counted_until_the_replica_has_caught_up_and_downloads_are_not() {
+        FullSyncLog log = node.engine.core.diagnostics().stats().fullSyncLog();
+        FakeReplica interrupted = new FakeReplica(node, 7009);
+        interrupted.sendAndReceive("PSYNC " + UPSTREAM_ID + " 1");
+        node.advance(200);
+        interrupted.client.disconnect();
+        FakeReplica second = FakeReplica.online(node, 7009);
+        node.advance(200);
+        second.acksAll();
+        node.advance(200);
+        assertThat(log.syncs()).map(FullSyncLog.Sync::attempts).containsExactly(2);
+
+        second.client.disconnect();
+        psync("?", -1);
+        node.client().send("SYNC");
+
+        assertThat(log.syncs()).map(FullSyncLog.Sync::attempts).containsExactly(1);
     }
 
     @Test

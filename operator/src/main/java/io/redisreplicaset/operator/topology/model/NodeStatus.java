@@ -36,7 +36,8 @@ public record NodeStatus(
         Activity activity,
         Optional<Durability> durability,
         RuntimeChanges runtimeChanges,
-        OptionalInt shard) {
+        OptionalInt shard,
+        ReplicationReport replication) {
     /// `used_memory` and the `maxmemory` in force, in bytes. Used for reports only.
     ///
     /// @param budget empty for a release that does not report it
@@ -200,7 +201,8 @@ public record NodeStatus(
                 newActivity,
                 durability,
                 runtimeChanges,
-                shard);
+                shard,
+                replication);
     }
 
     public HistoryPosition position() {

@@ -25,6 +25,7 @@
 /// | [RuntimeChanges] | settings and users that clients changed on one data node, and the warning about them |
 /// | [MasterSign] | when a master last responded to this coordinator |
 /// | [FailoverTimeline] | a failover's duration by stage, for reports and metrics |
+/// | [ReplicationReport] | a data node's full syncs, backlog and throttling |
 @NullMarked
 package io.redisreplicaset.operator.topology.model;
 

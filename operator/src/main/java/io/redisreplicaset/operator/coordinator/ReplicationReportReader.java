@@ -1,0 +1,47 @@
+package io.redisreplicaset.operator.coordinator;
+
+import io.redisreplicaset.operator.node.RespReply;
+import io.redisreplicaset.operator.node.StatusMap;
+import io.redisreplicaset.operator.topology.model.ReplicationReport;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Parses the fields of `REPLICASET STATUS` about full syncs and the backlog. Older releases have none of them.
+final class ReplicationReportReader {
+    private static final String FULL_SYNCS = "fullSyncs";
+    private static final int SYNC_FIELDS = 4;
+
+    private ReplicationReportReader() {}
+
+    static ReplicationReport read(StatusMap map) throws StatusMap.MissingField {
+        return new ReplicationReport(map.has(FULL_SYNCS) ? fullSyncs(map) : List.of(), backlog(map));
+    }
+
+    private static List<ReplicationReport.FullSync> fullSyncs(StatusMap map) throws StatusMap.MissingField {
+        List<ReplicationReport.FullSync> syncs = new ArrayList<>();
+        for (List<RespReply> row : map.rows(FULL_SYNCS)) {
+            if (row.size() < SYNC_FIELDS) {
+                throw new StatusMap.MissingField(FULL_SYNCS, "rows of " + SYNC_FIELDS);
+            }
+            syncs.add(new ReplicationReport.FullSync(
+                    StatusMap.text(row.get(0), FULL_SYNCS),
+                    StatusMap.text(row.get(1), FULL_SYNCS),
+                    (int) StatusMap.integer(row.get(2), FULL_SYNCS),
+                    Instant.ofEpochMilli(StatusMap.integer(row.get(3), FULL_SYNCS))));
+        }
+        return syncs;
+    }
+
+    private static Optional<ReplicationReport.Backlog> backlog(StatusMap map) throws StatusMap.MissingField {
+        if (!map.has("backlogSeconds")) {
+            return Optional.empty();
+        }
+        return Optional.of(new ReplicationReport.Backlog(
+                map.integer("backlogSeconds"),
+                map.text("backlogError", ""),
+                map.text("throttledBy", ""),
+                map.integer("dirMaxSize", 0)));
+    }
+}

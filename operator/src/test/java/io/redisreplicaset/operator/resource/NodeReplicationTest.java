@@ -1,0 +1,62 @@
+package io.redisreplicaset.operator.resource;
+
+import static io.redisreplicaset.operator.resource.ObservedNodeBuilder.master;
+import static io.redisreplicaset.operator.resource.ObservedNodeBuilder.replica;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.BacklogStatus;
+import io.redisreplicaset.operator.api.DataNodeStatus;
+import io.redisreplicaset.operator.api.FullSyncStatus;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class NodeReplicationTest {
+    private RedisReplicaSetStatus status = RedisReplicaSetStatus.empty();
+
+    private List<DataNodeStatus> report(ObservedNodeBuilder... nodes) {
+        ViewFixture scene = ViewFixture.of(nodes);
+        status = StatusReport.of(status, scene.view(), scene.step(), 1, "");
+        return status.nodes();
+    }
+
+    @Test
+    void the_newest_full_sync_outlasts_its_upstream_but_not_the_disk() {
+        String disk = replica(1).status().nodeId();
+        FullSyncStatus sync = new FullSyncStatus("cache-2", "BacklogExceeded", 2, ViewFixture.NOW);
+
+        assertThat(report(
+                        master(0).served(disk, 1, Instant.EPOCH),
+                        replica(1),
+                        replica(2).served(disk, 2, sync.at())))
+                .map(DataNodeStatus::lastFullSync)
+                .containsExactly(null, sync, null);
+        assertThat(report(master(0), replica(1)).getLast().lastFullSync()).isEqualTo(sync);
+        assertThat(report(master(0), replica(1).onDisk("new")).getLast().lastFullSync())
+                .isNull();
+    }
+
+    @Test
+    void the_reach_is_a_lower_bound_that_does_not_alternate_near_a_step() {
+        assertThat(Stream.of(59, 61, 120, 61, 59, 61, 9000, 700)
+                        .map(seconds -> report(master(0).withBacklog(seconds, "", ""))
+                                .getFirst()
+                                .backlog()))
+                .map(BacklogStatus::reachSeconds)
+                .containsExactly(0, 0, 60, 60, 0, 0, 3600, 600);
+    }
+
+    @Test
+    void a_replica_shows_its_backlog_only_if_it_fails() {
+        String address = replica(2).following(1).status().link().upstream().orElseThrow();
+
+        assertThat(report(
+                        master(0).withBacklog(0, "", address),
+                        replica(1).withBacklog(0, "", ""),
+                        replica(2).withBacklog(0, "I/O error", "")))
+                .map(DataNodeStatus::backlog)
+                .containsExactly(new BacklogStatus(0, "", "cache-1"), null, new BacklogStatus(0, "I/O error", ""));
+    }
+}
