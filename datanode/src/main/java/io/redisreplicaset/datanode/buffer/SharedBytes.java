@@ -7,6 +7,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// A reference-counted buffer outside the Java heap. Its contents never change once it is shared, so any thread may
@@ -23,6 +24,25 @@ public final class SharedBytes {
         /// Allocates a buffer of `length` bytes, or returns null if there is not enough memory.
         @Nullable
         SharedBytes allocate(int length);
+
+        /// Whether to put off the allocation. The source then pauses the input, and is asked again when more arrives.
+        default boolean defers(int length) {
+            return false;
+        }
+
+        static Source of(Source allocator, IntPredicate defers) {
+            return new Source() {
+                @Override
+                public @Nullable SharedBytes allocate(int length) {
+                    return allocator.allocate(length);
+                }
+
+                @Override
+                public boolean defers(int length) {
+                    return defers.test(length);
+                }
+            };
+        }
     }
 
     private final MemorySegment segment;

@@ -42,6 +42,7 @@ import io.redisreplicaset.datanode.engine.limits.ClientEviction;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
 import io.redisreplicaset.datanode.engine.limits.OutputBufferBudget;
+import io.redisreplicaset.datanode.engine.limits.WriteThrottle;
 import io.redisreplicaset.datanode.engine.port.EnginePorts;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
@@ -139,7 +140,7 @@ public final class Engine {
                 .readBarrier()
                 .suspendWhile(() ->
                         ports.replication().isReplica() || ports.state().gate().relaysSource());
-        ServerDeletions deletions = new ServerDeletions(env.settings(), writePath, memoryLimits.use(), clientState);
+        ServerDeletions deletions = new ServerDeletions(env.settings(), writePath, memoryLimits, clientState);
         Expiry expiry = new Expiry(
                 env,
                 diagnostics.stats(),
@@ -476,6 +477,10 @@ public final class Engine {
         return memoryLimits.outputBudget();
     }
 
+    public WriteThrottle writeThrottle() {
+        return memoryLimits.writeThrottle();
+    }
+
     public MemoryPressure pressure() {
         return memoryLimits.pressure();
     }
@@ -488,7 +493,9 @@ public final class Engine {
         if (writePath.aofBuffer().holdsUpstream()) {
             return "the disk is behind with the append-only file";
         }
-        if (memoryLimits.writeThrottle().holdsStream()) {
+        boolean isAwaited =
+                !env.settings().get(Directives.REPLICASET_DURABILITY).equals("async");
+        if (writeThrottle().holdsStream(isAwaited, env.clock().nanos())) {
             return "a snapshot needs the memory that further writes would take";
         }
         return pause.isPausedByClient(env.clock().unixMillis()) ? "CLIENT PAUSE" : "";
@@ -564,6 +571,7 @@ public final class Engine {
         writePath.replyGate().expire(now);
         memoryLimits.pressure().poll(now);
         reclaimer.endOfIteration();
+        writeThrottle().resumeUploads(env.clock());
         dispatcher.betweenIterations(false);
     }
 

@@ -132,7 +132,8 @@ public final class EngineCore {
     private static MemoryLimits newMemoryLimits(
             Environment env, Keyspace keyspace, WritePath writePath, ClientRegistry clients, FreeHeap freeHeap) {
         MemoryUse use = new MemoryUse(env.settings(), keyspace.memory(), writePath.stream(), clients);
-        MemoryPressure pressure = new MemoryPressure(use, keyspace, freeHeap, env.clock());
+        WriteThrottle throttle = new WriteThrottle(use, keyspace);
+        MemoryPressure pressure = new MemoryPressure(use, keyspace, throttle, freeHeap, env.clock());
         OutputBufferBudget outputBudget = new OutputBufferBudget(
                 clients,
                 writePath.replyGate(),
@@ -142,7 +143,7 @@ public final class EngineCore {
         return new MemoryLimits(
                 use,
                 pressure,
-                new WriteThrottle(use, keyspace),
+                throttle,
                 outputBudget,
                 new PropagationBudget(use, pressure, clients.queryBufferBudget(), writePath.propagation()));
     }

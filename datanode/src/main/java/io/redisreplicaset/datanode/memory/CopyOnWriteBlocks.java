@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.memory;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.VarHandle;
+import java.util.function.BooleanSupplier;
 
 /// The main thread's side of copy-on-write: saves a copy (image) of each block before its first change during a
 /// snapshot. `package-info` explains the memory ordering.
@@ -24,6 +25,7 @@ final class CopyOnWriteBlocks {
     private final MemorySegment directory;
     private final Spans spans;
     private final SpanTable table;
+    private final BooleanSupplier extendsBudget;
 
     private int running;
     private int last;
@@ -32,11 +34,13 @@ final class CopyOnWriteBlocks {
     private int nextImage;
     private int copiesLeft;
 
-    CopyOnWriteBlocks(MemorySegment data, MemorySegment directory, Spans spans, SpanTable table) {
+    CopyOnWriteBlocks(
+            MemorySegment data, MemorySegment directory, Spans spans, SpanTable table, BooleanSupplier extendsBudget) {
         this.data = data;
         this.directory = directory;
         this.spans = spans;
         this.table = table;
+        this.extendsBudget = extendsBudget;
     }
 
     /// The sequence number of the snapshot in progress; 0 if none is running.
@@ -62,7 +66,7 @@ final class CopyOnWriteBlocks {
     }
 
     boolean isOverBudget() {
-        return heldBytes > budgetBytes;
+        return heldBytes > budgetBytes && !extendsBudget.getAsBoolean();
     }
 
     SnapshotView begin(long budget, int unitShift) {

@@ -56,6 +56,12 @@ public class Memory implements DataReader, AutoCloseable {
         /// Whether the data set may grow by `bytes`. To make space, this may abort a running snapshot or free
         /// deleted values. It never moves live data, so pointers stay valid.
         boolean affords(long bytes);
+
+        /// Whether the running snapshot may exceed its budget. Freeing a value counts against the budget, although it
+        /// takes no more memory.
+        default boolean extendsSnapshotBudget() {
+            return false;
+        }
     }
 
     Memory(AddressSpace addresses) {
@@ -65,7 +71,8 @@ public class Memory implements DataReader, AutoCloseable {
         this.unitShift = data.byteSize() > DEFAULT_CAPACITY ? 4 : 3;
         SpanTable table = new SpanTable(addresses.spans());
         this.spans = new Spans(addresses, table);
-        this.copyOnWrite = new CopyOnWriteBlocks(data, addresses.directory(), spans, table);
+        this.copyOnWrite =
+                new CopyOnWriteBlocks(data, addresses.directory(), spans, table, () -> guard.extendsSnapshotBudget());
         this.allocator = new Allocator(unitShift, table, spans, copyOnWrite);
         this.shared = new SharedRuns(allocator);
     }

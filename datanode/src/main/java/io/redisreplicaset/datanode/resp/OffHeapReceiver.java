@@ -37,6 +37,10 @@ final class OffHeapReceiver {
         return missingBytes > 0 && arguments.getLast().content() != null ? missingBytes : 0;
     }
 
+    boolean defers(int length) {
+        return source.defers(length);
+    }
+
     /// Starts receiving a large argument off-heap. `buffer[from, to)` holds the bytes of it that have already arrived.
     void begin(int index, int length, byte[] buffer, int from, int to) {
         boolean isRefused = !arguments.isEmpty() && arguments.getLast().content() == null;

@@ -220,7 +220,11 @@ public final class RequestParser {
     /// client from allocating memory just by declaring a huge length.
     private void divertIfLarge(byte[] buffer, int start, int to) {
         int arrived = to - start;
-        if (goesOffHeap() && divertedLength == 0 && arrived >= Request.MAX_TEXT_BYTES && arrived < bulkLength) {
+        if (goesOffHeap()
+                && divertedLength == 0
+                && arrived >= Request.MAX_TEXT_BYTES
+                && arrived < bulkLength
+                && !offHeap.defers(bulkLength)) {
             divertedLength = bulkLength - arrived;
             offHeap.begin(relativeCount, bulkLength, buffer, start, to);
         }

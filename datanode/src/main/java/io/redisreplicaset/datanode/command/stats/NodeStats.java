@@ -12,6 +12,10 @@ public final class NodeStats {
     /// The number of background snapshots started, which corresponds to Redis's fork count.
     public long snapshotJobs;
 
+    public long snapshotsOutOfMemory;
+    public long snapshotsFailedOnDisk;
+    public long snapshotsCancelled;
+
     public long netInputBytes;
     public long netOutputBytes;
     public long replicationInputBytes;
@@ -124,6 +128,9 @@ public final class NodeStats {
         connectionsRejected = 0;
         commandsProcessed = 0;
         snapshotJobs = 0;
+        snapshotsOutOfMemory = 0;
+        snapshotsFailedOnDisk = 0;
+        snapshotsCancelled = 0;
         netInputBytes = 0;
         netOutputBytes = 0;
         replicationInputBytes = 0;

@@ -180,7 +180,7 @@ public final class ParkedClients {
         boolean isDue = switch (wait.until()) {
             case END_OF_ITERATION, CLUSTER_CHANGE -> true;
             case END_OF_PAUSE -> isPauseOver(nowNanos);
-            case MEMORY_IS_FREE -> !memoryLimits.writeThrottle().holds(wait.request());
+            case MEMORY_IS_FREE -> !memoryLimits.writeThrottle().holds(client, wait.request());
             case REPLIES_HAVE_LEFT -> mayResume(client);
         };
         if (isDue && !client.isClosing()) {
@@ -211,7 +211,7 @@ public final class ParkedClients {
         return client.blockReason() instanceof BlockReason.Postponed wait
                 && wait.until() == BlockReason.Until.MEMORY_IS_FREE
                 && !client.isClosing()
-                && !memoryLimits.writeThrottle().holds(wait.request());
+                && !memoryLimits.writeThrottle().holds(client, wait.request());
     }
 
     private boolean mayResume(Client client) {

@@ -63,7 +63,7 @@ final class Postponement {
                 && mayWait(client, spec)
                 && !client.isRetrying()
                 && !client.isControl()
-                && memoryLimits.writeThrottle().holds(request)) {
+                && memoryLimits.writeThrottle().holds(client, request)) {
             return BlockReason.Until.MEMORY_IS_FREE;
         }
         return !scriptYield.isPossible() && runsScript(client, flags) ? BlockReason.Until.END_OF_ITERATION : null;

@@ -143,9 +143,9 @@ public final class Eviction {
         return found;
     }
 
-    /// Whether to keep evicting. Eviction pauses while the AOF is congested, as client writes do.
+    /// Whether to keep evicting. Client writes wait too while eviction pauses for the AOF or a snapshot.
     private boolean shouldContinue() {
-        return use.isOverLimit() && !deletions.waitForDisk();
+        return use.isOverLimit() && !deletions.mustPause();
     }
 
     /// The time budget for a `maxmemory-eviction-tenacity`, as in Redis: 0.5 ms by default, unlimited at 100.

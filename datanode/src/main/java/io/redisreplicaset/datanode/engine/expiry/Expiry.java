@@ -267,7 +267,7 @@ public final class Expiry implements KeyLookup, InfoSource {
         if (isLocal && database.locallyExpiringSize() == 0) {
             return 0;
         }
-        Predicate<StoredKey> isOurs = key -> (!isLocal || key.expiresLocally()) && !deletions.waitForDisk();
+        Predicate<StoredKey> isOurs = key -> (!isLocal || key.expiresLocally()) && !deletions.mustPause();
         return sweepRound(
                         database.expiring(),
                         keyCursors,

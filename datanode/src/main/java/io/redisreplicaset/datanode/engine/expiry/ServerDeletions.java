@@ -5,7 +5,9 @@ import io.redisreplicaset.datanode.command.notify.WatchTable;
 import io.redisreplicaset.datanode.config.Directive;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.limits.WriteThrottle;
 import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
 import io.redisreplicaset.datanode.engine.propagation.Propagation;
 import io.redisreplicaset.datanode.engine.propagation.WritePath;
@@ -30,22 +32,25 @@ public final class ServerDeletions {
     private final Settings settings;
     private final AofBuffer aofBuffer;
     private final MemoryUse use;
+    private final WriteThrottle throttle;
     private final Propagation propagation;
     private final WatchTable watches;
     private final KeyspaceEvents events;
 
-    public ServerDeletions(Settings settings, WritePath writePath, MemoryUse memoryUse, ClientState clientState) {
+    public ServerDeletions(Settings settings, WritePath writePath, MemoryLimits memoryLimits, ClientState clientState) {
         this.settings = settings;
         this.aofBuffer = writePath.aofBuffer();
-        this.use = memoryUse;
+        this.use = memoryLimits.use();
+        this.throttle = memoryLimits.writeThrottle();
         this.propagation = writePath.propagation();
         this.watches = clientState.watches();
         this.events = clientState.events();
     }
 
-    /// Whether active expiry and eviction must pause, because too much data is still waiting to be written to the AOF.
-    boolean waitForDisk() {
-        return aofBuffer.bytes() > use.bufferLimits().valueBytes() / 2;
+    /// Whether active expiry and eviction must pause: too much data is still waiting to be written to the AOF, or
+    /// deleting keys would abort a snapshot.
+    boolean mustPause() {
+        return aofBuffer.bytes() > use.bufferLimits().valueBytes() / 2 || throttle.isSnapshotOutOfMemory();
     }
 
     void expired(Database database, StoredKey key) {

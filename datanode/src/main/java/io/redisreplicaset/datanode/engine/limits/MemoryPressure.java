@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 /// 5. Disconnect the clients with small buffers.
 /// 6. Evict keys or reject writes, even though `maxmemory` is not reached.
 ///
-/// A client request may trigger only steps 1 and 3 before it is rejected. If it has a large argument, stalled clients
-/// are disconnected too. Replication and data loading matter more, and may trigger steps 1 to 5.
+/// A large client request triggers only step 1 before it is rejected, and step 3 if the snapshot has stalled. If it has
+/// a large argument, stalled clients are disconnected too. Replication and data loading matter more, and may trigger
+/// steps 1 to 5.
 public final class MemoryPressure implements Memory.Guard {
     private static final long MEASURE_NANOS = 1_000_000;
 
@@ -56,6 +57,7 @@ public final class MemoryPressure implements Memory.Guard {
     private final MemoryUse use;
     private final Keyspace keyspace;
     private final Memory memory;
+    private final WriteThrottle throttle;
     private final FreeHeap heap;
     private final Clock clock;
     private Clients clients = (_, _) -> false;
@@ -65,12 +67,13 @@ public final class MemoryPressure implements Memory.Guard {
     private long nextDefragNanos;
     private long nextForcedNanos;
 
-    public MemoryPressure(MemoryUse use, Keyspace keyspace, FreeHeap heap, Clock clock) {
+    public MemoryPressure(MemoryUse use, Keyspace keyspace, WriteThrottle throttle, FreeHeap heap, Clock clock) {
         this.clock = clock;
         this.nextForcedNanos = clock.nanos();
         this.use = use;
         this.keyspace = keyspace;
         this.memory = keyspace.memory();
+        this.throttle = throttle;
         this.heap = heap;
         this.nextMeasureNanos = clock.nanos();
         this.nextDefragNanos = clock.nanos();
@@ -111,7 +114,24 @@ public final class MemoryPressure implements Memory.Guard {
         }
     }
 
+    /// Takes memory back for a snapshot that writes are waiting for: garbage, and if none is left, the buffers of
+    /// stalled clients. Must be called between commands.
+    public void reclaimForSnapshot() {
+        if (use.process().reclaimableBytes() > Math.max(use.budget().marginBytes(), use.spareBytes() / 4)) {
+            use.process().shrink(false);
+            use.measure();
+        }
+        if (throttle.isSnapshotOutOfMemory()) {
+            clients.closeLargestStuck(-use.spareBytes(), LARGE_CLIENT_BYTES);
+        }
+    }
+
     // ---- Checking whether the data set may grow
+
+    @Override
+    public boolean extendsSnapshotBudget() {
+        return throttle.protectsSnapshot() && use.freeBytes() > 0;
+    }
 
     @Override
     public boolean affords(long bytes) {
@@ -184,7 +204,10 @@ public final class MemoryPressure implements Memory.Guard {
 
     private boolean obtainForClient(long bytes) {
         boolean isLarge = bytes >= LARGE_BYTES;
-        long wanted = isLarge ? bytes + use.budget().marginBytes() : bytes;
+        boolean yieldsToSnapshot = isLarge && throttle.protectsSnapshot();
+        // With a single margin left, the next small allocation would abort the snapshot.
+        int margins = yieldsToSnapshot ? 2 : 1;
+        long wanted = isLarge ? bytes + margins * use.budget().marginBytes() : bytes;
         if (isFree(wanted)) {
             return true;
         }
@@ -192,9 +215,7 @@ public final class MemoryPressure implements Memory.Guard {
         if (isForced) {
             nextForcedNanos = clock.nanos() + FORCED_PAUSE_NANOS;
         }
-        // As a last resort, abort the running snapshot to free its memory. A snapshot that is being retried is not
-        // aborted for a large request, because repeated large requests could then prevent every full sync.
-        return reclaim(wanted, isForced) || (!(isLarge && memory.isSnapshotRetry()) && endSnapshotFor(wanted));
+        return reclaim(wanted, isForced) || (!yieldsToSnapshot && endSnapshotFor(wanted));
     }
 
     // ---- Reserving memory for the replication stream and the AOF
@@ -205,6 +226,11 @@ public final class MemoryPressure implements Memory.Guard {
     /// @return null only if the data set itself leaves no memory for it
     public @Nullable SharedBytes allocateForStream(int length) {
         return obtainForStream(length) ? allocate(length) : null;
+    }
+
+    /// Like [#allocateForStream], but an argument waits while a snapshot needs its memory.
+    public SharedBytes.Source upstreamArguments() {
+        return SharedBytes.Source.of(this::allocateForStream, throttle::pausesStreamArgument);
     }
 
     /// Frees heap for a replicated command, disconnecting clients if needed. Must be called between commands.

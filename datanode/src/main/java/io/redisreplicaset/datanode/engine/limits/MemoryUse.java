@@ -180,6 +180,11 @@ public final class MemoryUse {
         return budget.usableBytes() - memory.takenBytes() - processBytes;
     }
 
+    /// The free memory above the level at which [MemoryPressure] starts to act; negative below that level.
+    long spareBytes() {
+        return freeBytes() - budget.lowWaterBytes();
+    }
+
     /// Counts an upcoming heap or buffer allocation as used memory, until the next [#measure] reads the real usage.
     void reserved(long bytes) {
         processBytes += bytes;

@@ -88,7 +88,7 @@ final class UpstreamStream implements StreamReader.Applier {
         this.env = env;
         this.stats = stats;
         this.engine = engine;
-        this.reader = new StreamReader(pressure::allocateForStream, pressure::clearHeapForStream);
+        this.reader = new StreamReader(pressure.upstreamArguments(), pressure::clearHeapForStream);
         this.client = client;
         this.sink = sink;
         this.membership = membership;

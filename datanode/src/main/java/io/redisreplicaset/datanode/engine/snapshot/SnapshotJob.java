@@ -70,6 +70,7 @@ final class SnapshotJob implements SnapshotExecutor.Job {
     private volatile Stage stage = Stage.READING;
     private volatile End end = new End.Aborted();
     private volatile long keysWritten;
+    private volatile long bytesWritten;
     private volatile long progress;
 
     // The delay after each key. The main thread sets this field and the next two, and the snapshot thread reads them.
@@ -106,6 +107,10 @@ final class SnapshotJob implements SnapshotExecutor.Job {
 
     long keysWritten() {
         return keysWritten;
+    }
+
+    long bytesWritten() {
+        return bytesWritten;
     }
 
     /// A counter that grows while the job makes progress. If it stops, the disk is hung.
@@ -173,6 +178,8 @@ final class SnapshotJob implements SnapshotExecutor.Job {
         }
         checkNotCancelled();
         target.write(writer.buffer(), writer.size());
+        long written = bytesWritten + writer.size();
+        bytesWritten = written;
         writer.drained();
         noteProgress();
         if (isLast) {

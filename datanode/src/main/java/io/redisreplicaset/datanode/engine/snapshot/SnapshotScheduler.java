@@ -4,6 +4,7 @@ import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.limits.WriteThrottle;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// for the next snapshot.
 ///
 /// A snapshot ends when it is written, hits an I/O error, runs out of memory, or has no consumers left.
-/// [SnapshotThrottle] and [CopyOnWriteSchedule] limit its copy-on-write memory.
+/// The [WriteThrottle] slows writes so that its memory lasts.
 public final class SnapshotScheduler implements EventLoopTask {
     /// Receives the outcome of a snapshot job.
     public interface Listener {
@@ -83,10 +84,14 @@ public final class SnapshotScheduler implements EventLoopTask {
 
     private static final long MAX_DEFRAG_WAIT_NANOS = 60_000_000_000L;
 
+    /// The snapshot thread stops yielding the CPU once it has used 1/4 of its budget, or a write has had to wait.
+    private static final int HURRY_DIVISOR = 4;
+
     private final Environment env;
     private final NodeStats stats;
     private final Dataset dataset;
     private final MemoryLimits memoryLimits;
+    private final WriteThrottle throttle;
     private final Memory memory;
     private final SnapshotDisk disk;
     private final SnapshotExecutor worker;
@@ -97,7 +102,7 @@ public final class SnapshotScheduler implements EventLoopTask {
     private long backoffUntilNanos;
     private long lastHeldBytes;
     private boolean isReserved;
-    private CopyOnWriteSchedule schedule;
+    private long releasedNanos;
 
     /// The state of the running snapshot job.
     private static final class Running {
@@ -106,8 +111,14 @@ public final class SnapshotScheduler implements EventLoopTask {
         final List<Listener> listeners;
         final SnapshotStallDetector stallDetector;
         final long keys;
+        final long dataBytes;
         final long budgetBytes;
         long heldBytes;
+
+        /// The steps that count as progress for the [WriteThrottle].
+        long steps;
+
+        long delaysAtLastTick;
 
         /// False while all snapshot threads are still busy with cancelled jobs.
         boolean hasThread;
@@ -118,13 +129,22 @@ public final class SnapshotScheduler implements EventLoopTask {
                 List<Listener> listeners,
                 SnapshotStallDetector stallDetector,
                 long keys,
+                long dataBytes,
                 long budgetBytes) {
             this.job = job;
             this.target = target;
             this.listeners = new ArrayList<>(listeners);
             this.stallDetector = stallDetector;
             this.keys = keys;
+            this.dataBytes = dataBytes;
             this.budgetBytes = budgetBytes;
+        }
+
+        /// Estimates the saved fraction of the data. Keys alone stand still in a huge collection, and bytes alone fall
+        /// short if the data compresses well.
+        double done() {
+            double ofKeys = (double) job.keysWritten() / Math.max(1, keys);
+            return (ofKeys + Math.min(1, (double) job.bytesWritten() / Math.max(1, dataBytes))) / 2;
         }
     }
 
@@ -154,13 +174,13 @@ public final class SnapshotScheduler implements EventLoopTask {
         this.stats = stats;
         this.dataset = dataset;
         this.memoryLimits = memoryLimits;
+        this.throttle = memoryLimits.writeThrottle();
         this.memory = dataset.keyspace().memory();
         this.disk = disk;
         this.worker = worker;
         this.mainThread = mainThread;
         this.budget = budget;
         this.backoffUntilNanos = env.clock().nanos();
-        this.schedule = new CopyOnWriteSchedule(backoffUntilNanos);
     }
 
     /// Registers a consumer, which is offered every snapshot that starts.
@@ -188,11 +208,11 @@ public final class SnapshotScheduler implements EventLoopTask {
         isReserved = wanted;
     }
 
-    /// Whether to let defragmentation finish before retrying a snapshot that ran out of memory. Defragmentation
-    /// cannot run during a snapshot, so an immediate retry would have no more memory than before.
+    /// Whether to let defragmentation finish after a snapshot that was short of memory. Defragmentation cannot run
+    /// during a snapshot, so the next one would have even less.
     private boolean awaitsDefrag(long nowNanos) {
-        return memory.ranOutOfBudget()
-                && nowNanos - backoffUntilNanos < MAX_DEFRAG_WAIT_NANOS
+        return (memory.ranOutOfBudget() || throttle.snapshotDelays() > 0)
+                && nowNanos - releasedNanos < MAX_DEFRAG_WAIT_NANOS
                 && dataset.keyspace().isCompacting()
                 && memoryLimits.use().isDefragUrgent();
     }
@@ -233,15 +253,13 @@ public final class SnapshotScheduler implements EventLoopTask {
     private Running job(KeyWriter writer, SnapshotTarget target, List<Listener> listeners) {
         stats.snapshotJobs++;
         long budgetBytes = budget.getAsLong();
-
-        schedule = new CopyOnWriteSchedule(env.clock().nanos());
-        memoryLimits.writeThrottle().allowCopyOnWrite(Long.MAX_VALUE, false);
+        throttle.snapshotBegan(env.clock().nanos());
         KeyspaceReader keyspace = new KeyspaceReader(memory.beginSnapshot(budgetBytes));
         SnapshotJob job = new SnapshotJob(keyspace, writer, target, worker, () -> mainThread.execute(this::pollJob));
         SnapshotStallDetector stallDetector =
                 new SnapshotStallDetector(env.clock().nanos());
         Running begun = new Running(
-                job, target, listeners, stallDetector, dataset.keyspace().size(), budgetBytes);
+                job, target, listeners, stallDetector, dataset.keyspace().size(), memory.usedBytes(), budgetBytes);
         running = begun;
         job.keyDelay(keyDelayNanos());
         return begun;
@@ -296,7 +314,12 @@ public final class SnapshotScheduler implements EventLoopTask {
     private void releaseSnapshot(Running present) {
         updateHeldBytes(present);
         lastHeldBytes = present.heldBytes;
+        releasedNanos = env.clock().nanos();
         memory.endSnapshot();
+        if (throttle.snapshotDelays() > 0 && memoryLimits.use().isDefragUrgent()) {
+            // The writes that have waited need the memory that the snapshot leaves fragmented.
+            dataset.keyspace().beginCompaction(true);
+        }
     }
 
     private void notifyListeners(Running ended) {
@@ -325,7 +348,12 @@ public final class SnapshotScheduler implements EventLoopTask {
         }
     }
 
-    private static void notifyListeners(Running ended, SnapshotFailure why) {
+    private void notifyListeners(Running ended, SnapshotFailure why) {
+        switch (why.kind()) {
+            case MEMORY -> stats.snapshotsOutOfMemory++;
+            case DISK -> stats.snapshotsFailedOnDisk++;
+            case CANCELLED -> stats.snapshotsCancelled++;
+        }
         ended.listeners.forEach(listener -> listener.failed(why));
     }
 
@@ -333,7 +361,7 @@ public final class SnapshotScheduler implements EventLoopTask {
     public void leave(Listener listener) {
         Running present = running;
         if (present != null && present.listeners.remove(listener) && present.listeners.isEmpty()) {
-            end(present);
+            abort(present, SnapshotFailure.cancelled("it has no consumer left"));
         }
     }
 
@@ -404,6 +432,10 @@ public final class SnapshotScheduler implements EventLoopTask {
         Running present = running;
         if (present != null) {
             start(present);
+            if (throttle.snapshotDelays() > present.delaysAtLastTick) {
+                present.delaysAtLastTick = throttle.snapshotDelays();
+                memoryLimits.pressure().reclaimForSnapshot();
+            }
         }
         abortIfStalled(nowNanos);
     }
@@ -415,31 +447,25 @@ public final class SnapshotScheduler implements EventLoopTask {
             return;
         }
         present.job.keyDelay(keyDelayNanos());
-        long before = present.heldBytes;
         updateHeldBytes(present);
         if (!memory.hasSnapshot()) {
             return;
         }
         long budgetBytes = budget.getAsLong();
         memory.raiseSnapshotBudget(budgetBytes);
-        double done = (double) present.job.keysWritten() / Math.max(1, present.keys);
-        long allowance = schedule.allowance(present.heldBytes, budgetBytes, done, present.job.progress(), nowNanos);
-        // Do not block writes for a snapshot that `rdb-key-save-delay` slows on purpose.
-        memoryLimits
-                .writeThrottle()
-                .allowCopyOnWrite(keyDelayNanos() > 0 ? Long.MAX_VALUE : allowance, memory.isSnapshotRetry());
-        SnapshotThrottle pace = SnapshotThrottle.of(present.heldBytes, budgetBytes);
-        if (pace.isHurried()) {
-            present.job.stopYielding();
+        // A snapshot that `rdb-key-save-delay` slows on purpose counts as stalled, so that it does not block writes.
+        if (keyDelayNanos() == 0) {
+            present.steps = present.job.progress();
         }
-        if (present.heldBytes > before && pace.delayNanos() > 0) {
-            worker.pause(pace.delayNanos());
+        throttle.snapshotAdvanced(present.done(), present.steps, nowNanos);
+        if (present.heldBytes > budgetBytes / HURRY_DIVISOR || throttle.snapshotDelays() > 0) {
+            present.job.stopYielding();
         }
     }
 
     @Override
     public long nanosUntilNextRun(long nowNanos) {
-        return memoryLimits.writeThrottle().waitsForSnapshot() ? SCHEDULE_NANOS : Long.MAX_VALUE;
+        return memory.hasSnapshot() && throttle.snapshotDelays() > 0 ? SCHEDULE_NANOS : Long.MAX_VALUE;
     }
 
     private void updateHeldBytes(Running present) {

@@ -16,8 +16,6 @@
 /// |---|---|
 /// | [SnapshotScheduler] | starts and ends snapshot jobs, and tracks their consumers and memory budget |
 /// | `SnapshotJob` | one snapshot job, run by the snapshot thread |
-/// | `CopyOnWriteSchedule` | how much copy-on-write memory writes may cause at each point of a snapshot |
-/// | `SnapshotThrottle` | throttles writes as copy-on-write memory nears its budget |
 /// | `SnapshotStallDetector` | detects a snapshot job that is stalled on a hung disk |
 /// | [SnapshotFailure] | why a snapshot was not written |
 /// | [SnapshotLoad], [RdbKeyspaceLoader] | load one RDB in time slices, and insert its keys |

@@ -4,7 +4,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// written.
 ///
 /// ```
-///   writer:  begin --> write… --> end     saved: fsync, rename       not saved: unlinked, readers keep it open
+///   writer:  begin --> write… --> end     saved: fsync, rename       not saved: unlinked from the start
 ///                        '--disk error--> if replicas are reading: continues in memory, and is not saved
 ///   main:    SnapshotTail, SnapshotTail, …
 /// ```
@@ -109,9 +108,16 @@ public final class SharedSnapshotFile implements SnapshotTarget {
         String name = keptAs;
         SnapshotFile opened = disk.open(where, name == null ? NOT_KEPT : name);
         file = opened;
-        if (tails.isEmpty()) {
-            return;
+        if (!tails.isEmpty()) {
+            openForReaders(opened);
         }
+        if (name == null) {
+            // A save cannot join later, and readers that do share the open channel.
+            opened.unlink();
+        }
+    }
+
+    private void openForReaders(SnapshotFile opened) throws IOException {
         FileChannel readable = FileChannel.open(opened.temporary(), StandardOpenOption.READ);
         synchronized (sources) {
             sources.add(readable);
@@ -159,8 +165,6 @@ public final class SharedSnapshotFile implements SnapshotTarget {
         }
         keptAs = null;
         open(memoryDirectory);
-        // Unlink at once, so that other processes cannot open the file and it does not outlive this one.
-        Files.deleteIfExists(opened().temporary());
         long copied = 0;
         while (before != null && copied < length) {
             ByteBuf block = Unpooled.buffer(SnapshotTail.BLOCK_BYTES);

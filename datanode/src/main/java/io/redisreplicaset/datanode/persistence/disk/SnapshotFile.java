@@ -43,6 +43,12 @@ public final class SnapshotFile {
         return temporary;
     }
 
+    /// Removes the name of a file that will not be committed. It stays writable, and does not outlive the process.
+    void unlink() throws IOException {
+        behind.openDescriptor();
+        Files.deleteIfExists(temporary);
+    }
+
     /// Writes a block and releases it.
     ///
     /// @throws IOException with the file name and the cause; the caller must then discard the snapshot

@@ -37,9 +37,7 @@ final class WriteBehind {
         if (length - begun < PART_BYTES) {
             return;
         }
-        if (descriptor == NONE && SnapshotDisk.IS_LINUX) {
-            descriptor = LinuxCalls.open(file);
-        }
+        openDescriptor();
         if (descriptor < 0) {
             open.sync();
         } else {
@@ -50,6 +48,13 @@ final class WriteBehind {
         }
         stored = begun;
         begun = length;
+    }
+
+    /// Opens the file by its name, so it must be called before the file is unlinked.
+    void openDescriptor() {
+        if (descriptor == NONE && SnapshotDisk.IS_LINUX) {
+            descriptor = LinuxCalls.open(file);
+        }
     }
 
     /// Drops the rest of the file from the page cache. Called after the final fsync.

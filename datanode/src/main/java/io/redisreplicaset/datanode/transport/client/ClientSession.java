@@ -31,7 +31,8 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
 
     private final Engine engine;
     private final MainEventLoop mainLoop;
-    private final RequestParser parser = new RequestParser(this::allocateArgument);
+    private final RequestParser parser =
+            new RequestParser(SharedBytes.Source.of(this::allocateArgument, this::pausesUpload));
     private final QueryBuffer pending;
     private final RequestRunner runner;
     private final OutputBufferLimiter outputGuard;
@@ -165,6 +166,10 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
 
     private @Nullable SharedBytes allocateArgument(int length) {
         return engine.pressure().allocateArgument(length, parser.offHeapBytes());
+    }
+
+    private boolean pausesUpload(int length) {
+        return client != null && engine.writeThrottle().pausesUpload(client, length);
     }
 
     private boolean mayBuffer(long size, boolean isSmall) {

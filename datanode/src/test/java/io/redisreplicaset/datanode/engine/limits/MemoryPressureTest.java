@@ -55,6 +55,7 @@ final class MemoryPressureTest {
     private void holdInSnapshot(int bytes) {
         int piece = memory.allocate(bytes);
         memory.beginSnapshot(50L * MIB);
+        node.engine.writeThrottle().snapshotBegan(node.clock.nanos());
         memory.free(piece);
     }
 
@@ -112,16 +113,46 @@ final class MemoryPressureTest {
     }
 
     @Test
-    void a_large_request_ends_a_snapshot_but_not_its_retry() {
+    void a_large_request_ends_only_a_snapshot_that_has_stalled() {
         liveBytes = 60 * MIB;
         holdInSnapshot(24 * MIB);
         node.core.memoryLimits().use().measure();
-        assertThat(node.core.memoryLimits().pressure().reserve(20 * MIB)).isTrue();
-        assertThat(memory.hasSnapshot()).isFalse();
-
-        holdInSnapshot(24 * MIB);
         assertThat(node.core.memoryLimits().pressure().reserve(20 * MIB)).isFalse();
         assertThat(memory.hasSnapshot()).isTrue();
+
+        node.engine.writeThrottle().snapshotAdvanced(0, 0, node.clock.nanos() + SnapshotThrottle.STALLED_NANOS + 1);
+        assertThat(node.core.memoryLimits().pressure().reserve(20 * MIB)).isTrue();
+        assertThat(memory.hasSnapshot()).isFalse();
+    }
+
+    @Test
+    void a_stuck_reader_gives_way_only_to_a_snapshot_without_memory() {
+        holdInSnapshot(10 * MIB);
+        large.connection.pendingBytes = 20 * MIB;
+        node.advanceTime(1);
+        node.engine.pressure().reclaimForSnapshot();
+        assertThat(large.isDisconnected()).isFalse();
+
+        liveBytes = 63 * MIB;
+        node.advanceTime(1);
+        assertThat(large.isDisconnected()).isFalse();
+        node.engine.pressure().reclaimForSnapshot();
+        assertThat(large.isDisconnected()).isTrue();
+    }
+
+    @Test
+    void active_expiry_waits_for_a_snapshot_without_memory() {
+        writer.send("SET key value PX 10");
+        holdInSnapshot(10 * MIB);
+        liveBytes = 83 * MIB;
+        node.advanceTime(1);
+
+        node.advanceTime(200);
+        assertThat(node.stored(0)).isOne();
+
+        memory.endSnapshot();
+        node.advanceTime(200);
+        assertThat(node.stored(0)).isZero();
     }
 
     @Test
@@ -143,7 +174,8 @@ final class MemoryPressureTest {
     @Test
     void writes_wait_for_a_snapshot_that_is_behind_while_reads_go_on() {
         holdInSnapshot(10 * MIB);
-        node.core.memoryLimits().writeThrottle().allowCopyOnWrite(MIB, false);
+        liveBytes = 70 * MIB;
+        node.advanceTime(1);
 
         assertThat(writer.send("SET a 1")).isEmpty();
         assertThat(small.send("EXISTS a")).isEqualTo(":0");

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.engine.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler.User;
 import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
 import java.io.IOException;
@@ -159,38 +160,20 @@ final class SnapshotSchedulerTest {
     }
 
     @Test
-    void as_the_budget_fills_iterations_that_write_are_throttled() {
-        long budget = 300_000;
-        SnapshotScheduler scheduler = new SnapshotScheduler(
-                node.core.env(),
-                node.core.diagnostics().stats(),
-                node.core.dataset(),
-                node.core.memoryLimits(),
-                disk.disk,
-                node.snapshotRunner,
-                task -> {},
-                () -> budget);
-        scheduler.register(one);
-        scheduler.begin(RdbMetadataSource.NONE);
-        List<Long> helds = new ArrayList<>();
-        for (int i = 0; i < 300 && node.core.dataset().keyspace().memory().hasSnapshot(); i++) {
-            long held = node.core.dataset().keyspace().memory().heldBySnapshot();
-            node.snapshotRunner.longestPauseNanos = 0;
-            scheduler.endOfIteration(node.clock.nanos());
-            if (held <= budget / 2) {
-                assertThat(node.snapshotRunner.longestPauseNanos).isZero();
-            } else if (held > helds.getLast()) {
-                assertThat(node.snapshotRunner.longestPauseNanos).isBetween(1L, 1_000_000L);
-            }
-            // An event-loop iteration without writes is not throttled.
-            node.snapshotRunner.longestPauseNanos = 0;
-            scheduler.endOfIteration(node.clock.nanos());
-            assertThat(node.snapshotRunner.longestPauseNanos).isZero();
-            helds.add(held);
-            node.set(0, "key" + i, "changed");
-        }
-        assertThat(node.core.dataset().keyspace().memory().ranOutOfBudget()).isTrue();
-        assertThat(scheduler.progress().heldBytes()).isEqualTo(budget);
+    void aborts_are_counted_by_cause() {
+        NodeStats stats = node.core.diagnostics().stats();
+        begin();
+        disk.scheduler.fail(SnapshotFailure.SILENT_DISK);
+        begin();
+        disk.scheduler.cancel("the data was flushed");
+        begin();
+        disk.scheduler.leave(one);
+        disk.scheduler.leave(two);
+        begin();
+        disk.runIterations(1);
+
+        assertThat(List.of(stats.snapshotsOutOfMemory, stats.snapshotsFailedOnDisk, stats.snapshotsCancelled))
+                .containsExactly(0L, 1L, 2L);
     }
 
     @Test

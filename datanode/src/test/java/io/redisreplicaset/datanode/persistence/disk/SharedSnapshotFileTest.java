@@ -93,6 +93,20 @@ final class SharedSnapshotFileTest {
     }
 
     @Test
+    void a_file_that_is_not_kept_has_no_name_and_can_still_be_joined() throws IOException {
+        SnapshotTail first = file.tail(() -> {});
+        file.begin();
+        write("new ");
+        assertThat(names(directory)).containsExactly("dump.rdb");
+
+        SnapshotTail late = file.tail(() -> {});
+        write("data");
+        file.end();
+        assertThat(read(first)).asString(StandardCharsets.US_ASCII).isEqualTo("new data");
+        assertThat(read(late)).asString(StandardCharsets.US_ASCII).isEqualTo("new data");
+    }
+
+    @Test
     void leaves_the_one_before_when_it_is_discarded() throws IOException {
         file.saveAs("dump.rdb");
         file.begin();

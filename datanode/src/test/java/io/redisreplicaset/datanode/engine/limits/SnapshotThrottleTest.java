@@ -1,0 +1,68 @@
+package io.redisreplicaset.datanode.engine.limits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class SnapshotThrottleTest {
+    private static final long MIB = 1 << 20;
+    private static final long SPAN_BYTES = 64 << 10;
+    private static final long STEP_NANOS = 200_000_000;
+    private static final int STEPS = 1000;
+
+    private final SnapshotThrottle throttle = new SnapshotThrottle(100 * MIB, 0);
+
+    @Test
+    void a_write_is_charged_its_size_before_it_runs() {
+        assertThat(throttle.admits(75 * MIB, 100 * MIB)).isTrue();
+        assertThat(throttle.admits(76 * MIB, 100 * MIB)).isFalse();
+    }
+
+    @Test
+    void time_alone_releases_no_memory() {
+        for (int step = 1; step <= STEPS; step++) {
+            throttle.advance(25 * MIB, 0, step, step * STEP_NANOS);
+            assertThat(throttle.admits(1, 25 * MIB)).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 3", "10, 40"})
+    void a_greedy_writer_is_served_evenly_to_the_end_even_if_memory_is_lost_halfway(long lostMib, int maxWaitSteps) {
+        long spare = 100 * MIB;
+        int servedAt = 0;
+        for (int step = 0; step < STEPS; step++) {
+            spare -= step == STEPS / 2 ? lostMib * MIB : 0;
+            throttle.advance(spare, (double) step / STEPS, step, step * STEP_NANOS);
+            while (throttle.admits(100, spare)) {
+                spare -= SPAN_BYTES;
+                servedAt = step;
+            }
+            assertThat(step - servedAt).isLessThanOrEqualTo(maxWaitSteps);
+        }
+        assertThat(spare).isBetween(-SPAN_BYTES, SPAN_BYTES);
+    }
+
+    @Test
+    void memory_that_comes_back_is_shared_out_again() {
+        throttle.advance(0, 0.5, 1, 0);
+        throttle.advance(80 * MIB, 0.5, 2, 0);
+
+        assertThat(throttle.admits(70 * MIB, 80 * MIB)).isTrue();
+        assertThat(throttle.admits(71 * MIB, 80 * MIB)).isFalse();
+    }
+
+    @Test
+    void writes_do_not_wait_while_the_disk_hangs() {
+        throttle.advance(0, 0, 0, SnapshotThrottle.STALLED_NANOS);
+        assertThat(throttle.admits(1, 0)).isFalse();
+
+        throttle.advance(0, 0, 0, SnapshotThrottle.STALLED_NANOS + 1);
+        assertThat(throttle.admits(1, 0)).isTrue();
+
+        throttle.advance(0, 0, 1, SnapshotThrottle.STALLED_NANOS + 2);
+        assertThat(throttle.admits(1, 0)).isFalse();
+    }
+}

@@ -1,0 +1,190 @@
+package io.redisreplicaset.datanode.engine.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
+import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.persistence.disk.ManualDiskWorker;
+import io.redisreplicaset.datanode.persistence.disk.ManualSnapshotExecutor;
+import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A snapshot of 14 MiB in a budget of 20 MiB, on a disk that takes 200 ms for each block.
+final class SnapshotUnderLoadTest {
+    private static final int MIB = 1 << 20;
+    private static final int DATA_BYTES = 14 * MIB;
+    private static final int BLOCK_MILLIS = 200;
+    private static final String VALUE = "v".repeat(64_000);
+
+    private final EngineUnderTest node = new EngineUnderTest("rdbcompression no");
+    private final Memory memory = node.core.dataset().keyspace().memory();
+    private final ClientUnderTest writer = node.client();
+    private final ManualSnapshotExecutor executor = new ManualSnapshotExecutor(_ -> {});
+    private final SnapshotScheduler scheduler = new SnapshotScheduler(
+            node.core.env(),
+            node.core.diagnostics().stats(),
+            node.core.dataset(),
+            node.core.memoryLimits(),
+            new SnapshotDisk(new ManualDiskWorker(), Runnable::run, 1),
+            executor,
+            Runnable::run);
+    private int writes;
+
+    @BeforeEach
+    void budgetOf20Mib(@TempDir Path directory) {
+        node.core.env().settings().set(Directives.DIR, directory.toString());
+        long bytes = 20L * MIB;
+        node.core.memoryLimits().use().budget(new MemoryBudget(bytes, true, bytes, bytes, bytes, bytes, bytes));
+    }
+
+    private String overwrite(String command, String value) {
+        String reply = writer.send(command + writes++ % (DATA_BYTES / value.length()) + " " + value);
+        node.takePropagated();
+        return reply;
+    }
+
+    private void overwriteKeys(int count) {
+        for (int i = 0; i < count; i++) {
+            overwrite("SET key", VALUE);
+        }
+    }
+
+    private void fillAndBegin(String command, String value) {
+        while (writes < DATA_BYTES / value.length()) {
+            overwrite(command, value);
+        }
+        scheduler.begin(RdbMetadataSource.NONE);
+        passTime(0);
+    }
+
+    private void writeUntilHeld(String command, String value) {
+        while (!writer.client().isBlocked() && memory.hasSnapshot()) {
+            assertThat(overwrite(command, value)).doesNotContain("-");
+        }
+    }
+
+    private void passTime(long millis) {
+        node.advanceTime(millis);
+        scheduler.endOfIteration(node.clock.nanos());
+        node.runIteration();
+    }
+
+    private void saveBlock() {
+        executor.runSome(0);
+        passTime(BLOCK_MILLIS);
+    }
+
+    private void assertFinishes() {
+        executor.run();
+        passTime(0);
+        assertThat(scheduler.isIdle()).isTrue();
+        assertThat(memory.ranOutOfBudget()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SET key, 4000", "SET key, 500000", "HSET one field, 4000"})
+    void it_finishes_under_a_greedy_writer_that_is_still_served(String command, int length) {
+        String value = "v".repeat(length);
+        fillAndBegin(command, value);
+        writeUntilHeld(command, value);
+        int unthrottled = writes;
+
+        while (memory.hasSnapshot()) {
+            saveBlock();
+            writeUntilHeld(command, value);
+        }
+
+        assertFinishes();
+        assertThat(writes).isGreaterThan(unthrottled);
+        assertThat(writer.client().isBlocked()).isFalse();
+    }
+
+    @Test
+    void a_transaction_is_charged_for_all_its_commands_while_small_writes_go_on() {
+        fillAndBegin("SET key", VALUE);
+        overwriteKeys(35);
+        writer.send("MULTI");
+        overwriteKeys(20);
+
+        assertThat(writer.send("EXEC")).isEmpty();
+        assertThat(node.client().send("SET small 1")).isEqualTo("+OK");
+
+        assertFinishes();
+        assertThat(writer.received()).contains("+OK").doesNotContain("-");
+    }
+
+    @Test
+    void deleting_more_than_the_budget_neither_waits_nor_aborts_it() {
+        writer.send("SETRANGE large " + DATA_BYTES + " x");
+        scheduler.begin(RdbMetadataSource.NONE);
+
+        assertThat(writer.send("DEL large")).isEqualTo(":1");
+        saveBlock();
+        assertThat(writer.send("SET small 1")).isEqualTo("+OK");
+
+        assertFinishes();
+    }
+
+    @Test
+    void a_command_that_needs_its_memory_is_refused() {
+        fillAndBegin("SET key", VALUE);
+        overwriteKeys(35);
+
+        assertThat(writer.send("SETRANGE large 3000000 x")).startsWith("-OOM");
+
+        assertFinishes();
+    }
+
+    @Test
+    void a_hung_disk_costs_the_snapshot_and_not_the_writes() {
+        fillAndBegin("SET key", VALUE);
+        writeUntilHeld("SET key", VALUE);
+
+        passTime(1001);
+        writeUntilHeld("SET key", VALUE);
+        executor.run();
+
+        assertThat(writer.client().isBlocked()).isFalse();
+        assertThat(writer.send("INFO stats")).contains("snapshot_aborts_memory:1", "snapshot_aborts_disk:0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"async", "quorum"})
+    void a_replica_holds_a_large_value_back_unless_a_quorum_has_waited_for_a_second(String durability) {
+        node.core.env().settings().set(Directives.REPLICASET_DURABILITY, durability);
+        fillAndBegin("SET key", VALUE);
+        assertThat(node.engine.upstreamHoldReason()).isEmpty();
+
+        assertThat(node.engine.pressure().upstreamArguments().defers(5 * MIB)).isTrue();
+        for (int millis = 0; millis <= 1000; millis += BLOCK_MILLIS) {
+            assertThat(node.engine.upstreamHoldReason()).contains("a snapshot");
+            saveBlock();
+        }
+
+        assertThat(node.engine.upstreamHoldReason().isEmpty()).isEqualTo(durability.equals("quorum"));
+        assertFinishes();
+        assertThat(node.engine.upstreamHoldReason()).isEmpty();
+    }
+
+    @Test
+    void a_large_upload_is_not_read_until_it_fits() {
+        fillAndBegin("SET key", VALUE);
+
+        assertThat(node.engine.writeThrottle().pausesUpload(writer.client(), MIB))
+                .isTrue();
+        saveBlock();
+        assertThat(writer.connection.isRead()).isFalse();
+
+        assertFinishes();
+        assertThat(writer.connection.isRead()).isTrue();
+    }
+}
