@@ -4,20 +4,22 @@ import statistics
 import time
 from functools import partial
 
-from .client import Client, Failure
+from .client import Failure
 from .dataset import Dataset
-from .deployment import WAIT_SECONDS, Deployment, Node
+from .deployment import Deployment, Node
 from .run import Run
-from .soak_load import SoakLoad
+from .soak_load import SoakLoad, content
 from .workers import Workers
 
 SECONDS = 600
 FILL_VALUE_BYTES = 400
 PROGRESS_SECONDS = 60
-INFO_COUNTERS = ("evicted_keys", "evicted_clients", "sync_full")
+ABORT_COUNTERS = ("snapshot_aborts_memory", "snapshot_aborts_disk")
+INFO_COUNTERS = ("evicted_keys", "evicted_clients", "sync_full", *ABORT_COUNTERS)
 # A soak in which one of these never happened has not shown what it should.
-REQUIRED_COUNTS = ("writes", "snapshots finished on the master", "forced full syncs finished", "slow readers",
+REQUIRED_COUNTS = ("writes", "snapshots finished on the master", "forced full syncs with equal digests", "slow readers",
                    *(f"verified on the master: {kind}" for kind in ("string", "hash", "list", "set", "zset", "stream")))
+FORBIDDEN_COUNTS = ("snapshots abandoned", "forced full syncs: further attempts")
 
 
 def measure(run: Run) -> None:
@@ -52,11 +54,12 @@ def apply_load(run: Run, deployment: Deployment) -> None:
 
     try:
         with workers:
-            SoakLoad(deployment, workers, run.options.seed, seconds, run.options.write_rate).start()
+            load = SoakLoad(deployment, workers, run.options.seed, seconds, run.options.write_rate)
+            load.start()
             for node in deployment.nodes:
                 workers.repeat("INFO", partial(record_info, node), 1)
             next_progress = PROGRESS_SECONDS
-            while (elapsed := time.monotonic() - started) < seconds:
+            while (elapsed := load.elapsed()) < seconds:
                 if elapsed > next_progress:
                     run.report(f"after {next_progress} s", f"{workers.counts()['writes']:,} writes")
                     next_progress += PROGRESS_SECONDS
@@ -69,7 +72,7 @@ def apply_load(run: Run, deployment: Deployment) -> None:
             run.report(what, f"{count:,}")
         for name, info in latest.items():
             run.report(f"INFO of {name}", "; ".join(
-                f"{field} +{int(info[field]) - int(first[name][field]):,}" for field in INFO_COUNTERS))
+                f"{field} +{int(info[field]) - int(first[name][field]):,}" for field in INFO_COUNTERS if field in info))
         if fullness:
             run.report("used_memory / maxmemory of the master",
                        f"median {statistics.median(fullness):.0%}; {min(fullness):.0%} to {max(fullness):.0%}")
@@ -77,6 +80,12 @@ def apply_load(run: Run, deployment: Deployment) -> None:
         if not any(count and what.startswith(required) for what, count in workers.counts().items()):
             run.missed = True
             run.report("MISSED: never happened", required)
+    missed = [what for what, count in workers.counts().items() if count and what.startswith(FORBIDDEN_COUNTS)]
+    missed += [f"{field} on {name}" for name, info in latest.items() for field in ABORT_COUNTERS
+               if info.get(field) != first[name].get(field)]
+    for what in missed:
+        run.missed = True
+        run.report("MISSED: must not happen", what)
 
 
 def verify_restart(run: Run, deployment: Deployment) -> None:
@@ -106,8 +115,3 @@ def stable_content(deployment: Deployment) -> str:
     if len(set(contents.values())) > 1:
         raise Failure(f"the data nodes have different data: {contents}")
     return contents.popitem()[1]
-
-
-def content(node: Node) -> str:
-    with Client(node.address, WAIT_SECONDS) as client:
-        return f"{client.call('DBSIZE'):,} keys, digest {client.call('DEBUG', 'DIGEST').decode()}"

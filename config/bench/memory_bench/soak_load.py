@@ -2,7 +2,9 @@
 import contextlib
 import random
 import socket
+import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
 from lib.resp import Refused
@@ -10,7 +12,7 @@ from lib.resp import Refused
 from . import jobs
 from .client import Client, Failure
 from .dataset import Dataset
-from .deployment import Deployment, Node
+from .deployment import WAIT_SECONDS, Deployment, Node
 from .large_values import COMMANDS, LargeValues
 from .workers import Workers
 
@@ -39,6 +41,12 @@ class SoakLoad:
         self.maxmemory = int(deployment.master().info()["maxmemory"])
         self.started = time.monotonic()
         self.forced_syncs = 0
+        self.paused_at: float | None = None
+        self.saving = {node.name: threading.Lock() for node in deployment.nodes}
+
+    def elapsed(self) -> float:
+        """The seconds under load, without the pauses for comparing digests."""
+        return (self.paused_at or time.monotonic()) - self.started
 
     def start(self) -> None:
         largest = self.deployment.master().max_value_bytes()
@@ -60,7 +68,7 @@ class SoakLoad:
 
     def _write_phase(self) -> None:
         phase_seconds = min(MAX_PHASE_SECONDS, self.seconds / len(PHASES))
-        phase = int((time.monotonic() - self.started) / phase_seconds)
+        phase = int(self.elapsed() / phase_seconds)
         low, high = PHASES[phase % len(PHASES)]
         # Twice as many keys as fit, so that the set stays full and keeps evicting.
         keys = 2 * self.maxmemory // ((low + high) // 2 + KEY_OVERHEAD_BYTES)
@@ -74,18 +82,45 @@ class SoakLoad:
 
     def _save(self, node: Node) -> None:
         role = "the master" if node.info()["role"] == "master" else "a replica"
-        self.workers.count(f"snapshots {jobs.bgsave(node, self.seconds, self.workers.stopped)} on {role}")
+        with self.saving[node.name]:
+            if not self.workers.stopped.is_set():
+                self.workers.count(f"snapshots {jobs.bgsave(node, self.seconds, self.workers.stopped)} on {role}")
 
     def _force_full_sync(self) -> None:
         """One replica at a time, so that a quorum can keep acknowledging writes."""
         master, replicas = self.deployment.master(), self.deployment.replicas()
         self.forced_syncs += 1
         before = int(master.info()["sync_full"])
-        outcome = jobs.full_sync(master, replicas[self.forced_syncs % len(replicas)], self.seconds,
-                                 self.workers.stopped)
+        replica = replicas[self.forced_syncs % len(replicas)]
+        outcome = jobs.full_sync(master, replica, self.seconds, self.workers.stopped)
+        if outcome == "finished":
+            outcome = jobs.catch_up(master, replica, self.workers.stopped)
         self.workers.count(f"forced full syncs {outcome}")
         self.workers.count("forced full syncs: further attempts meanwhile",
                            max(0, int(master.info()["sync_full"]) - before - 1))
+        if outcome == "finished":
+            self._compare_digests(master, replica)
+
+    def _compare_digests(self, master: Node, replica: Node) -> None:
+        """Pauses the writes, but only between saves: a save must not finish because the load has stopped."""
+        with contextlib.ExitStack() as stack:
+            for lock in self.saving.values():
+                stack.enter_context(lock)
+            master.call("CLIENT", "PAUSE", WAIT_SECONDS * 1000, "WRITE")
+            self.paused_at = time.monotonic()
+            try:
+                paused = master.info()
+                self.deployment.wait_for("the replica to catch up", lambda: jobs.has_reached(replica, paused))
+                with ThreadPoolExecutor() as pool:
+                    expected, actual = pool.map(content, (master, replica))
+            finally:
+                self.started, self.paused_at = time.monotonic() - self.elapsed(), None
+                master.call("CLIENT", "UNPAUSE")
+        if self.deployment.master() != master:
+            return  # The new master's writes were not paused.
+        if actual != expected:
+            raise Failure(f"after a full sync, {replica.name} has {actual}, but the master has {expected}")
+        self.workers.count("forced full syncs with equal digests")
 
     def _write_slow_key(self) -> None:
         self.deployment.master().call("SET", SLOW_KEY, self.dataset.value(SLOW_KEY, SLOW_VALUE_BYTES))
@@ -128,3 +163,8 @@ def read_a_little(client: Client) -> bool:
         return True
     except ConnectionError:
         return False
+
+
+def content(node: Node) -> str:
+    with Client(node.address, WAIT_SECONDS) as client:
+        return f"{client.call('DBSIZE'):,} keys, digest {client.call('DEBUG', 'DIGEST').decode()}"
