@@ -46,7 +46,7 @@ final class ArchitectureTest {
             row("replication", "buffer", "login", "resp"),
             row("membership", "replication"),
             row("source", "membership", "replication"),
-            row("persistence", "buffer", "failure", "keyspace", "linux", "resp", "text", "value"),
+            row("persistence", "buffer", "failure", "keyspace", "linux", "replication", "resp", "text", "value"),
             row("script", "resp", "text"),
             row("sentinel", "config", "membership", "resp", "text"),
             row(

@@ -54,4 +54,7 @@ public interface ReplicationControl {
 
     /// Forces a full sync of all replicas, after the data changed in a way that the replication stream does not record.
     void forceFullSync();
+
+    /// The bytes that the slowest replica has not been sent.
+    long maxLagBytes();
 }

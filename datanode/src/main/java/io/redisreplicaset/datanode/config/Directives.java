@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -144,6 +145,11 @@ public final class Directives {
     public static final Directive<Long> REPL_BACKLOG_BYTES = memory("repl-backlog-size", MB, 1, 1024 * GB, Change.LIVE);
     public static final Directive<Long> REPL_BACKLOG_TTL_SECONDS =
             integer("repl-backlog-ttl", 3600, 0, Long.MAX_VALUE, Change.LIVE);
+    public static final Directive<OptionalLong> REPL_BACKLOG_DISK_BYTES = add(
+            "repl-backlog-disk-size", null, new ValueType.MemoryOrAuto(1024 * GB), OptionalLong.empty(), Change.LIVE);
+    public static final Directive<String> REPL_THROTTLE =
+            choice("repl-throttle", "auto", Change.LIVE, "auto", "all", "members", "none");
+    public static final Directive<Long> DIR_MAX_BYTES = memory("dir-max-size", 0, 0, Long.MAX_VALUE, Change.LIVE);
     public static final Directive<Long> MIN_REPLICAS_TO_WRITE = add(
             "min-replicas-to-write", "min-slaves-to-write", new ValueType.IntegerRange(0, INT_MAX), 0L, Change.LIVE);
     public static final Directive<Long> MIN_REPLICAS_MAX_LAG_SECONDS =

@@ -5,6 +5,7 @@ import io.redisreplicaset.datanode.text.DecimalText;
 import io.redisreplicaset.datanode.text.LosslessUtf8;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.OptionalLong;
 
 /// Parses a directive's arguments into a value, and formats the value as text.
 ///
@@ -66,6 +67,21 @@ public interface ValueType<T> {
         @Override
         public String render(Long value) {
             return Long.toString(value);
+        }
+    }
+
+    /// A byte count, or `auto`, which is the empty value.
+    record MemoryOrAuto(long max) implements ValueType<OptionalLong> {
+        @Override
+        public OptionalLong parse(List<String> words) throws ConfigException {
+            return words.getFirst().equalsIgnoreCase("auto")
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(inRange(bytes(words.getFirst()), 0, max));
+        }
+
+        @Override
+        public String render(OptionalLong value) {
+            return value.isPresent() ? Long.toString(value.getAsLong()) : "auto";
         }
     }
 

@@ -493,6 +493,9 @@ public final class Engine {
         if (writePath.aofBuffer().holdsUpstream()) {
             return "the disk is behind with the append-only file";
         }
+        if (writePath.backPressure().isAtLimit()) {
+            return "a replica of this node is catching up";
+        }
         boolean isAwaited =
                 !env.settings().get(Directives.REPLICASET_DURABILITY).equals("async");
         if (writeThrottle().holdsStream(isAwaited, env.clock().nanos())) {

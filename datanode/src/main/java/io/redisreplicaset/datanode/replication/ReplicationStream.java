@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// The retained part of the replication stream: one list of blocks shared by the backlog and all replicas.
+/// The part of the replication stream that is in memory: one list of blocks shared by the backlog and all replicas.
 ///
 /// ```
 ///   first retained byte                                         offset()
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///                 Cursor       Cursor       one per replica; pins its block and all later ones
 /// ```
 /// An old block is freed once the others hold `capacityBytes` and no cursor pins it. A slow replica can therefore grow
-/// the backlog beyond its capacity, until the output buffer limit disconnects it. Main thread only.
+/// the backlog beyond its capacity, until it continues from disk or is disconnected. Main thread only.
 public final class ReplicationStream implements ByteSink {
     /// Smallest block; also the smallest capacity.
     public static final int MIN_BLOCK_BYTES = 16 * 1024;
@@ -61,6 +61,7 @@ public final class ReplicationStream implements ByteSink {
     private @Nullable Block tail;
     private long allocatedBytes;
     private Runnable beforeGrowth = () -> {};
+    private Runnable beforeClear = () -> {};
 
     /// @param capacityBytes the minimum number of recent bytes to retain
     public ReplicationStream(ByteBufAllocator allocator, long capacityBytes) {
@@ -73,6 +74,15 @@ public final class ReplicationStream implements ByteSink {
     /// @param listener may disconnect replicas and close their cursors
     public void beforeGrowth(Runnable listener) {
         beforeGrowth = listener;
+    }
+
+    /// Registers a callback that runs before the retained bytes are discarded. It may close cursors.
+    public void beforeClear(Runnable listener) {
+        beforeClear = listener;
+    }
+
+    public ByteBufAllocator allocator() {
+        return allocator;
     }
 
     /// The replication offset, which is the offset of the last byte appended.
@@ -115,7 +125,8 @@ public final class ReplicationStream implements ByteSink {
         return Optional.of(new BacklogRange(firstOffset(), offset));
     }
 
-    private long firstOffset() {
+    /// The offset of the oldest byte in memory.
+    public long firstOffset() {
         return head == null ? offset + 1 : head.startOffset;
     }
 
@@ -138,6 +149,7 @@ public final class ReplicationStream implements ByteSink {
     }
 
     private void release() {
+        beforeClear.run();
         for (Block block = head; block != null; block = block.next) {
             block.bytes.release();
         }

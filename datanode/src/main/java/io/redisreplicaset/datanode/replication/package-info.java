@@ -6,7 +6,7 @@
 /// |---|---|
 /// | [ReplicationHistory], [ReplicationId] | this node's current and previous replication id; one id |
 /// | [ReplicationStream] | the buffer shared by the backlog and all replicas |
-/// | [BacklogRange] | the offsets that the backlog covers |
+/// | [BacklogRange], [BacklogReport] | the offsets that the backlog covers; its state for INFO |
 /// | [PsyncRequest], [PsyncVerdict] | a replica's PSYNC request; the master's decision |
 /// | [CommitNotice] | the commit offset on a replication link, outside the stream |
 /// | [SnapshotFraming] | how a replica detects the end of the RDB in a full sync |

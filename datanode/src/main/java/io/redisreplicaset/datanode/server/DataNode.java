@@ -33,6 +33,7 @@ import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
 import io.redisreplicaset.datanode.engine.snapshot.Snapshots;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.persistence.disk.DiskThread;
+import io.redisreplicaset.datanode.persistence.disk.SegmentFiles;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.persistence.disk.SystemVolume;
 import io.redisreplicaset.datanode.persistence.disk.Volume;
@@ -386,6 +387,7 @@ final class DataNode {
         admin.close();
         // Delete temporary RDB files here, because the process exits before a running snapshot thread could do so.
         disk.removeTemporaries();
+        SegmentFiles.removeAll(Path.of(core.env().settings().get(Directives.DIR)));
         files.removePid();
         return exit.code();
     }

@@ -2,6 +2,8 @@ package io.redisreplicaset.datanode.server;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.notify.PubSub;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.cut.CutCommand;
@@ -21,6 +23,8 @@ import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
 import io.redisreplicaset.datanode.engine.snapshot.Snapshots;
 import io.redisreplicaset.datanode.login.InternalPassword;
+import io.redisreplicaset.datanode.persistence.disk.DiskThread;
+import io.redisreplicaset.datanode.persistence.disk.SegmentFiles;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotThreads;
 import io.redisreplicaset.datanode.server.process.Exit;
@@ -28,6 +32,7 @@ import io.redisreplicaset.datanode.transport.MainEventLoop;
 import io.redisreplicaset.datanode.transport.link.ReplicaFeed;
 import io.redisreplicaset.datanode.transport.link.ShardChannel;
 import io.redisreplicaset.datanode.transport.link.UpstreamConnector;
+import java.nio.file.Path;
 import java.util.function.Supplier;
 
 /// The snapshot and replication components of one engine. Creating them opens no file and starts no thread.
@@ -51,8 +56,14 @@ record DataServices(
                 new SnapshotThreads(),
                 loop.tasks());
         UpstreamConnector connector = new UpstreamConnector(loop, core.env().settings());
-        Replication replication =
-                new Replication(core, new Replication.Ports(set, connector, ReplicaFeed::of, scheduler, loads, disk));
+        Settings settings = core.env().settings();
+        SegmentFiles segments = new SegmentFiles(
+                () -> Path.of(settings.get(Directives.DIR)),
+                () -> settings.get(Directives.APPEND_DIRNAME),
+                new DiskThread("backlog-disk"),
+                loop.tasks());
+        Replication replication = new Replication(
+                core, new Replication.Ports(set, connector, ReplicaFeed::of, scheduler, loads, disk, segments));
         Snapshots snapshots = new Snapshots(
                 core.env(),
                 core.diagnostics(),

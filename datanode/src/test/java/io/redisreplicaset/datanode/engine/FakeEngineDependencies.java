@@ -169,6 +169,11 @@ public final class FakeEngineDependencies {
 
     final ReplicationControl replication = new ReplicationControl() {
         @Override
+        public long maxLagBytes() {
+            return 0;
+        }
+
+        @Override
         public boolean isReplica() {
             return isReplica;
         }

@@ -27,6 +27,7 @@ import io.redisreplicaset.datanode.membership.LoadedHistory;
 import io.redisreplicaset.datanode.membership.MembershipConfig;
 import io.redisreplicaset.datanode.persistence.disk.ManualDiskWorker;
 import io.redisreplicaset.datanode.persistence.disk.ManualSnapshotExecutor;
+import io.redisreplicaset.datanode.persistence.disk.SegmentFiles;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -109,8 +110,20 @@ public final class WiredNode {
                 snapshotExecutor,
                 mainThreadTasks::add);
         SetMembership history = member.map(ReplicaSetMember::history).orElse(SetMembership.NONE);
-        Replication replication =
-                new Replication(core, new Replication.Ports(history, upstreams, Output::new, scheduler, loads, files));
+        Replication replication = new Replication(
+                core,
+                new Replication.Ports(
+                        history,
+                        upstreams,
+                        Output::new,
+                        scheduler,
+                        loads,
+                        files,
+                        new SegmentFiles(
+                                () -> Path.of(core.env().settings().get(Directives.DIR)),
+                                () -> "appendonlydir",
+                                Runnable::run,
+                                mainThreadTasks::add)));
         Snapshots snapshots = new Snapshots(
                 core.env(),
                 core.diagnostics(),

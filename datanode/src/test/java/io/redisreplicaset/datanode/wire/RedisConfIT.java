@@ -26,7 +26,15 @@ final class RedisConfIT {
 
     /// Directives that Redis lacks, apart from `replicaset-*`.
     private static final Set<String> OUR_OWN = Set.of(
-            "admin-bind", "admin-port", "exit-when-stdin-closes", "jit-warm-up", "linearizable-reads", "transport");
+            "admin-bind",
+            "admin-port",
+            "exit-when-stdin-closes",
+            "jit-warm-up",
+            "linearizable-reads",
+            "dir-max-size",
+            "repl-backlog-disk-size",
+            "repl-throttle",
+            "transport");
 
     /// The `redis.conf` from the Debian package.
     private static final Path STOCK = Path.of("/etc/redis/redis.conf");

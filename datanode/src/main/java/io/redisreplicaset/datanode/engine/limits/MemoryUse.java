@@ -112,7 +112,9 @@ public final class MemoryUse {
     /// The `used_memory` of INFO. Data buffered for lagging replicas beyond the backlog size does not count.
     /// Otherwise it would trigger evictions, whose DELs would grow that buffer further.
     public long usedBytes() {
-        return memory.usedBytes() + Math.min(stream.allocatedBytes(), stream.capacityBytes()) + clientBytes;
+        return memory.usedBytes()
+                + Math.min(stream.allocatedBytes(), settings.getLong(Directives.REPL_BACKLOG_BYTES))
+                + clientBytes;
     }
 
     /// The effective `maxmemory`.

@@ -85,17 +85,19 @@ public final class PsyncHandler {
         }
         String id = in.text(1);
         if (id.equals("?")) {
-            return lineage.judge(new PsyncRequest.Full());
+            return lineage.judge(new PsyncRequest.Full(), roster.backlog().range());
         }
         return ReplicationId.isWellFormed(id)
-                ? lineage.judge(new PsyncRequest.Continue(
-                        new ReplicationId(id), in.request().asLong(2)))
+                ? lineage.judge(
+                        new PsyncRequest.Continue(
+                                new ReplicationId(id), in.request().asLong(2)),
+                        roster.backlog().range())
                 : new PsyncVerdict.FullSync(PsyncVerdict.Reason.UNKNOWN_HISTORY);
     }
 
     private void resume(ReplicaPeer peer, long from) {
         roster.attach(peer);
-        peer.resumes(lineage.stream().cursorAt(from), clock.nanos());
+        peer.resumes(roster.backlog().readerAt(from), clock.nanos());
         stats.partialSyncs++;
         String line = peer.supportsPsync2 ? "+CONTINUE " + lineage.history().id() + "\r\n" : "+CONTINUE\r\n";
         byte[] bytes = Ascii.bytes(line);

@@ -1,24 +1,27 @@
 package io.redisreplicaset.datanode.engine.master;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.propagation.WritePath;
-import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.replication.CommitNotice;
-import io.redisreplicaset.datanode.replication.master.FlowControl;
+import io.redisreplicaset.datanode.replication.backlog.Backlog;
+import io.redisreplicaset.datanode.replication.backlog.BacklogReader;
+import io.redisreplicaset.datanode.replication.master.CatchUpThrottle;
+import io.redisreplicaset.datanode.replication.master.CommitWindow;
 import io.redisreplicaset.datanode.replication.master.OutputLimitWatch;
-import io.redisreplicaset.datanode.replication.master.ReplicaPacing;
+import io.redisreplicaset.datanode.replication.master.ReplicaSession;
 import java.util.List;
 
-/// Slows client writes so that lagging replicas do not reach their output buffer limit. Only nodes of the replica set
-/// count, not external replicas or backup tools.
+/// Replication's flow control: computes the one offset at which writes wait. It is the lowest of the [CommitWindow] and
+/// each replica's [CatchUpThrottle]. On a replica with sub-replicas, the upstream's writes wait there.
 ///
-/// With `Quorum` durability this always applies. With `Async` it applies only after a replica was disconnected for
-/// lagging, because its full sync would otherwise fail over and over.
-final class ReplicaBackPressure {
+/// A replica without progress holds no writes, so it is disconnected once memory and disk are full.
+public final class ReplicaBackPressure {
     /// New writes wait once unacknowledged ones fill 1/4 of the replica output buffer limit. The threshold is low
     /// because a single large write can add another 1/2.
     private static final int WINDOW_DIVISOR = 4;
@@ -26,94 +29,146 @@ final class ReplicaBackPressure {
     /// Stands for "no limit". Unlike `Long.MAX_VALUE`, it can be added to a replication offset without overflow.
     private static final long MAX_LIMIT_BYTES = 1L << 50;
 
-    private static final long PACE_CHECK_NANOS = 5_000_000;
+    /// Saving or loading a snapshot may take `repl-timeout`, plus its time at 10 MB/s.
+    private static final long SNAPSHOT_NANOS_PER_BYTE = 100;
+
+    private static final long CHECK_NANOS = 5_000_000;
+
+    /// Throttling is reported for this long after the last wait.
+    private static final long REPORT_NANOS = 2_000_000_000L;
 
     private final Environment env;
     private final WritePath writePath;
     private final MemoryUse memoryUse;
-    private final FlowControl flow = new FlowControl();
-    private final ReplicaPacing pacing = new ReplicaPacing();
-    private boolean isQuorum;
+    private final Backlog backlog;
+    private final CommitWindow window = new CommitWindow();
+    private boolean wasAtLimit;
+    private boolean isThrottling;
+    private String throttledBy = "";
+    private long lastThrottledNanos;
+    private long throttledNanos;
 
-    ReplicaBackPressure(Environment env, WritePath writePath, MemoryUse memoryUse) {
+    ReplicaBackPressure(Environment env, WritePath writePath, MemoryUse memoryUse, Backlog backlog) {
         this.env = env;
         this.writePath = writePath;
         this.memoryUse = memoryUse;
+        this.backlog = backlog;
     }
 
-    boolean hasDroppedMembers(long nowNanos) {
-        return pacing.isAnyRetrying(nowNanos);
-    }
-
-    void off() {
-        isQuorum = false;
-        writePath.backPressure().limit(Long.MAX_VALUE, false);
-    }
-
+    /// @param commitOffset [CommitNotice#UNTRACKED] unless this is a master with `Quorum` durability
     void update(List<ReplicaPeer> replicas, OutputLimitWatch.Limits limits, long commitOffset, long nowNanos) {
-        isQuorum = commitOffset != CommitNotice.UNTRACKED;
+        wasAtLimit = writePath.backPressure().isAtLimit();
         long hard = Math.min(
                 MAX_LIMIT_BYTES,
                 Math.min(memoryUse.bufferLimits().outputBytes(), Math.max(limits.hardBytes(), limits.backlogBytes())));
+        // The last write that is admitted may fill the other half.
+        long limit = catchUpLimit(replicas, hard / 2, nowNanos);
+        if (commitOffset == CommitNotice.UNTRACKED) {
+            writePath.backPressure().limit(limit, false);
+            return;
+        }
         long soft =
                 limits.softBytes() == 0 ? hard : Math.min(hard, Math.max(limits.softBytes(), limits.backlogBytes()));
-        long threshold = Math.min(hard / 2, soft / 4 * 3);
-        long pace = FlowControl.UNPACED;
-        for (int i = 0; i < replicas.size(); i++) {
-            pace = Math.min(pace, paceFor(replicas.get(i), threshold, hard, nowNanos));
-        }
-        // Unacknowledged writes begin after the last offset that a quorum has acknowledged. A new master without any
-        // acks counts from the offset at which it was promoted.
-        long base = isQuorum
-                ? Math.max(commitOffset, writePath.mastership().succession().previousEnd())
-                : writePath.stream().offset();
-        long limit = flow.update(writePath.stream().offset(), base, soft / WINDOW_DIVISOR, pace, nowNanos);
+        // A new master without any acks counts from the offset at which it was promoted.
+        long base = Math.max(commitOffset, writePath.mastership().succession().previousEnd());
+        limit = Math.min(limit, window.update(writePath.stream().offset(), base, soft / WINDOW_DIVISOR, nowNanos));
         long timeoutNanos = MILLISECONDS.toNanos(env.settings().getLong(Directives.REPLICASET_QUORUM_MILLIS))
                 + writePath.replyGate().extensionNanos(nowNanos);
         writePath
                 .backPressure()
                 .limit(
                         limit,
-                        flow.stuckNanos() > timeoutNanos
+                        window.stuckNanos(nowNanos) > timeoutNanos
                                 && !writePath.mastership().isNew(nowNanos));
     }
 
-    private long paceFor(ReplicaPeer peer, long threshold, long hard, long nowNanos) {
-        ReplicaHello member = peer.hello;
-        if (member == null || (!isQuorum && !pacing.isRetrying(member.nodeId(), nowNanos))) {
-            return FlowControl.UNPACED;
+    private long catchUpLimit(List<ReplicaPeer> replicas, long memoryBytes, long nowNanos) {
+        if (isThrottling) {
+            throttledNanos += nowNanos - lastThrottledNanos;
+            isThrottling = false;
         }
-        if (peer.heldBytes() <= threshold) {
-            if (writePath.stream().offset() - peer.attachedSession().ackedOffset() <= threshold) {
-                pacing.caughtUp(member.nodeId());
+        long lowest = Long.MAX_VALUE;
+        for (int i = 0; i < replicas.size(); i++) {
+            ReplicaPeer peer = replicas.get(i);
+            BacklogReader reader = peer.reader();
+            peer.holdsWriters = reader != null && isProgressing(peer, reader, nowNanos) && mayThrottleFor(peer);
+            if (reader == null || !peer.holdsWriters) {
+                peer.throttle.suspend();
+                continue;
             }
-            return FlowControl.UNPACED;
+            long limit = limitFor(peer, reader, memoryBytes, nowNanos);
+            if (limit <= writePath.stream().offset()) {
+                recordThrottling(peer, reader, nowNanos);
+            }
+            lowest = Math.min(lowest, limit);
         }
-        long pace = pacing.bytesPerSecond(member.nodeId(), hard - threshold, nowNanos);
-        if (pace != FlowControl.UNPACED && !peer.hasSlowedWriters) {
+        return lowest;
+    }
+
+    private long limitFor(ReplicaPeer peer, BacklogReader reader, long memoryBytes, long nowNanos) {
+        long offset = writePath.stream().offset();
+        CatchUpThrottle.Position position = new CatchUpThrottle.Position(
+                offset,
+                reader.lagBytes(),
+                memoryBytes + backlog.diskCapacityFor(reader),
+                peer.output().sentBytes(),
+                peer.attachedSession().isOnline() ? 0 : Math.max(1, memoryUse.usedBytes()));
+        long limit = peer.throttle.update(position, nowNanos);
+        // Free disk space helps only as fast as the disk writes. Memory is left for the case that it stops.
+        long unstoredLimit = offset - reader.memoryBytes() + memoryBytes / 3 * 2;
+        return unstoredLimit > offset || backlog.isSpilling() ? Math.min(limit, unstoredLimit) : limit;
+    }
+
+    private boolean isProgressing(ReplicaPeer peer, BacklogReader reader, long nowNanos) {
+        ReplicaSession session = peer.attachedSession();
+        boolean awaitsSnapshot = !session.hasSnapshot() && peer.output().pendingBytes() == 0 && !backlog.isStalled();
+        long graceNanos = awaitsSnapshot || session.isLoading(nowNanos)
+                ? SECONDS.toNanos(env.settings().getLong(Directives.REPL_TIMEOUT_SECONDS))
+                        + memoryUse.usedBytes() * SNAPSHOT_NANOS_PER_BYTE
+                : 0;
+        return peer.progress.update(peer.output().sentBytes(), reader.lagBytes() == 0, graceNanos, nowNanos);
+    }
+
+    /// Applies `repl-throttle`. A user who has lowered the output buffer limit wants outside replicas disconnected
+    /// there.
+    private boolean mayThrottleFor(ReplicaPeer peer) {
+        String policy = env.settings().get(Directives.REPL_THROTTLE);
+        if (peer.hello != null) {
+            return !policy.equals("none");
+        }
+        long hardBytes = env.settings().get(Directives.OUTPUT_LIMITS).replica().hardBytes();
+        boolean isLowered = hardBytes > 0
+                && hardBytes < Directives.OUTPUT_LIMITS.defaultValue().replica().hardBytes();
+        return policy.equals("all") || (policy.equals("auto") && !isLowered);
+    }
+
+    private void recordThrottling(ReplicaPeer peer, BacklogReader reader, long nowNanos) {
+        isThrottling = true;
+        lastThrottledNanos = nowNanos;
+        throttledBy = peer.hello == null ? peer.name() : peer.hello.name();
+        if (!peer.hasSlowedWriters) {
             peer.hasSlowedWriters = true;
             env.log()
-                    .notice("Writes are slowed to " + pace + " bytes a second while replica " + peer.name()
-                            + " is more than " + threshold + " bytes behind");
-        }
-        return pace;
-    }
-
-    void droppedAtLimit(ReplicaPeer peer) {
-        if (peer.hello != null) {
-            pacing.dropped(peer.hello.nodeId(), env.clock().nanos());
+                    .notice("Writes are slowed for replica " + peer.name() + ", which is " + reader.lagBytes()
+                            + " bytes behind: the backlog "
+                            + (backlog.isSpilling() ? "waits for the disk" : "is nearly full"));
         }
     }
 
-    /// Whether to ignore the soft output buffer limit for this replica. True while the replica resyncs after
-    /// overflowing its buffer. Client writes are slowed instead, so that this full sync can finish.
-    boolean waivesSoftLimit(ReplicaPeer peer, long nowNanos) {
-        return peer.hello != null && pacing.isRetrying(peer.hello.nodeId(), nowNanos);
+    /// The replica for which writes have just had to wait; empty if there is none.
+    public String throttledBy(long nowNanos) {
+        return nowNanos - lastThrottledNanos < REPORT_NANOS ? throttledBy : "";
     }
 
-    /// Nanoseconds until the write rate limit must be checked again. Writes that wait for replica acks instead need
-    /// no timer, because an ack wakes the event loop.
+    public long throttledMillis() {
+        return NANOSECONDS.toMillis(throttledNanos);
+    }
+
+    /// Writes that wait for a quorum need no timer, because an ack wakes the event loop.
     long nanosUntilNextRun() {
-        return flow.isPaced() && writePath.backPressure().isAtLimit() ? PACE_CHECK_NANOS : Long.MAX_VALUE;
+        if (wasAtLimit && !writePath.backPressure().isAtLimit()) {
+            return 0;
+        }
+        return isThrottling ? CHECK_NANOS : Long.MAX_VALUE;
     }
 }

@@ -58,6 +58,6 @@ final class ReplicaGroup {
     /// Whether all writes since this RDB's snapshot are still buffered. Only then can another replica use the same
     /// RDB for its full sync.
     boolean keepsStream() {
-        return underWay.stream().anyMatch(fullSync -> fullSync.replica().cursor() != null);
+        return underWay.stream().anyMatch(fullSync -> fullSync.replica().reader() != null);
     }
 }

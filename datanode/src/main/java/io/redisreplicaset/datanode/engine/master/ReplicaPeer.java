@@ -2,13 +2,15 @@ package io.redisreplicaset.datanode.engine.master;
 
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
-import io.redisreplicaset.datanode.replication.ReplicationStream;
+import io.redisreplicaset.datanode.replication.backlog.BacklogReader;
+import io.redisreplicaset.datanode.replication.master.CatchUpThrottle;
 import io.redisreplicaset.datanode.replication.master.CommitFeed;
 import io.redisreplicaset.datanode.replication.master.OutputLimitWatch;
+import io.redisreplicaset.datanode.replication.master.ProgressWatch;
 import io.redisreplicaset.datanode.replication.master.ReplicaSession;
 import org.jspecify.annotations.Nullable;
 
-/// The master's state for one replica: its REPLCONF options and, after PSYNC, its session and stream cursor.
+/// The master's state for one replica: its REPLCONF options and, after PSYNC, its session and backlog reader.
 public final class ReplicaPeer {
     /// The longest time that a backup Job may run.
     private static final long CUT_TIMEOUT_NANOS = 86_400_000_000_000L;
@@ -39,6 +41,12 @@ public final class ReplicaPeer {
     /// Whether an RDB without keys should still include functions.
     boolean wantsFunctions;
 
+    final CatchUpThrottle throttle = new CatchUpThrottle();
+    final ProgressWatch progress;
+
+    /// Whether writers would wait for this replica rather than overflow its buffer.
+    boolean holdsWriters;
+
     /// Whether back-pressure for this connection has been logged.
     boolean hasSlowedWriters;
 
@@ -49,7 +57,7 @@ public final class ReplicaPeer {
     public ReplicaHello hello;
 
     private @Nullable ReplicaSession session;
-    private ReplicationStream.@Nullable Cursor cursor;
+    private @Nullable BacklogReader reader;
     private long waitingSinceNanos;
     private long sentBytesSeen;
 
@@ -58,7 +66,8 @@ public final class ReplicaPeer {
     /// Whether the replica gets a replication id and offset in `+FULLRESYNC`; false for SYNC.
     private boolean usesPsync;
 
-    ReplicaPeer(Client client, ReplicaOutput output) {
+    ReplicaPeer(Client client, ReplicaOutput output, long nowNanos) {
+        this.progress = new ProgressWatch(nowNanos);
         this.client = client;
         this.output = output;
     }
@@ -103,9 +112,9 @@ public final class ReplicaPeer {
         return waitingSinceNanos;
     }
 
-    void resumes(ReplicationStream.Cursor from, long nowNanos) {
+    void resumes(BacklogReader from, long nowNanos) {
         session = ReplicaSession.resumed(nowNanos);
-        cursor = from;
+        reader = from;
     }
 
     void awaitsSnapshot(boolean bySync, long nowNanos) {
@@ -115,30 +124,30 @@ public final class ReplicaPeer {
     }
 
     /// Sets the position from which the replica will be sent the replication stream.
-    void setCursor(ReplicationStream.Cursor from) {
-        releaseCursor();
-        cursor = from;
+    void setReader(BacklogReader from) {
+        releaseReader();
+        reader = from;
     }
 
-    /// The replica's read position in the replication stream; null if it has none. Data after this position stays
-    /// in memory.
-    ReplicationStream.@Nullable Cursor cursor() {
-        return cursor;
+    /// The replica's read position in the replication stream; null if it has none.
+    @Nullable
+    BacklogReader reader() {
+        return reader;
     }
 
-    void releaseCursor() {
-        ReplicationStream.Cursor held = cursor;
+    void releaseReader() {
+        BacklogReader held = reader;
         if (held != null) {
             held.close();
-            cursor = null;
+            reader = null;
         }
     }
 
-    /// The size of the replica's output buffer: all bytes that have yet to be sent to it. Replication data that is
+    /// The size of the replica's output buffer: the unsent bytes that only memory holds. Replication data that is
     /// shared with other replicas counts in full.
     long heldBytes() {
-        ReplicationStream.Cursor held = cursor;
-        return output.pendingBytes() + (held == null ? 0 : held.available());
+        BacklogReader held = reader;
+        return output.pendingBytes() + (held == null ? 0 : held.memoryBytes());
     }
 
     boolean isOverLimit(OutputLimitWatch.Limits limits, long nowNanos) {

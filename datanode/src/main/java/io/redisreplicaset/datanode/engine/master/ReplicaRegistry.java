@@ -12,7 +12,8 @@ import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.replication.CommitNotice;
-import io.redisreplicaset.datanode.replication.ReplicationStream;
+import io.redisreplicaset.datanode.replication.backlog.Backlog;
+import io.redisreplicaset.datanode.replication.backlog.BacklogReader;
 import io.redisreplicaset.datanode.replication.master.AckLedger;
 import io.redisreplicaset.datanode.replication.master.CommitFeed;
 import io.redisreplicaset.datanode.replication.master.OutputLimitWatch;
@@ -43,6 +44,7 @@ public final class ReplicaRegistry {
     private final WritePath writePath;
     private final MemoryLimits memoryLimits;
     private final ReplicaOutput.Source outputs;
+    private final Backlog backlog;
     private final ReplicaBackPressure backPressure;
 
     /// All clients that have sent REPLCONF or PSYNC.
@@ -69,14 +71,16 @@ public final class ReplicaRegistry {
             Keyspace keyspace,
             WritePath writePath,
             MemoryLimits memoryLimits,
+            Backlog backlog,
             ReplicaOutput.Source outputs) {
+        this.backlog = backlog;
         this.env = env;
         this.stats = stats;
         this.keyspace = keyspace;
         this.writePath = writePath;
         this.memoryLimits = memoryLimits;
         this.outputs = outputs;
-        this.backPressure = new ReplicaBackPressure(env, writePath, memoryLimits.use());
+        this.backPressure = new ReplicaBackPressure(env, writePath, memoryLimits.use(), backlog);
         this.emptySinceNanos = env.clock().nanos();
         writePath.stream().beforeGrowth(this::keepWithinBuffers);
         memoryLimits.pressure().dropsReplicasBy(this::dropFurthestBehind);
@@ -91,7 +95,17 @@ public final class ReplicaRegistry {
 
     /// Returns the client's replica state, creating it if needed.
     public ReplicaPeer peer(Client client) {
-        return peers.computeIfAbsent(client, c -> new ReplicaPeer(c, outputs.of(c.connection())));
+        return peers.computeIfAbsent(
+                client,
+                c -> new ReplicaPeer(c, outputs.of(c.connection()), env.clock().nanos()));
+    }
+
+    public Backlog backlog() {
+        return backlog;
+    }
+
+    public ReplicaBackPressure backPressure() {
+        return backPressure;
     }
 
     public List<ReplicaPeer> attached() {
@@ -116,7 +130,7 @@ public final class ReplicaRegistry {
         if (!attached.remove(peer)) {
             return;
         }
-        peer.releaseCursor();
+        peer.releaseReader();
         FullSyncTransfer fullSync = peer.transfer();
         if (fullSync != null) {
             peer.setTransfer(null);
@@ -128,7 +142,7 @@ public final class ReplicaRegistry {
         env.log().notice("Connection with replica " + peer.name() + " is closed");
     }
 
-    /// Disconnects a replica and immediately releases its stream cursor.
+    /// Disconnects a replica and immediately releases its backlog reader.
     public void drop(ReplicaPeer peer) {
         detach(peer);
         peer.client().connection().close();
@@ -169,12 +183,8 @@ public final class ReplicaRegistry {
     /// @param commitOffset the offset that a quorum has acknowledged; [CommitNotice#UNTRACKED] unless this is a
     ///     master with `Quorum` durability
     public void limitWrites(long commitOffset, long nowNanos) {
-        if (commitOffset == CommitNotice.UNTRACKED && !backPressure.hasDroppedMembers(nowNanos)) {
-            backPressure.off();
-        } else {
-            long maxBytes = memoryLimits.use().bufferLimits().outputBytes();
-            backPressure.update(attached, limits(env.settings(), maxBytes), commitOffset, nowNanos);
-        }
+        long maxBytes = memoryLimits.use().bufferLimits().outputBytes();
+        backPressure.update(attached, limits(env.settings(), maxBytes), commitOffset, nowNanos);
     }
 
     /// How long the event loop may sleep. Returns 0 if writes ran after the last send to the replicas ([#pump]), so
@@ -219,14 +229,15 @@ public final class ReplicaRegistry {
     }
 
     private void pump(ReplicaPeer peer, long commitOffset) {
-        ReplicationStream.Cursor cursor = peer.cursor();
-        if (cursor == null || !peer.attachedSession().isOnline()) {
+        BacklogReader reader = peer.reader();
+        if (reader == null || !peer.attachedSession().isOnline()) {
             return;
         }
         ReplicaOutput output = peer.output();
         boolean hasWritten = false;
         while (output.canTakeMore()) {
-            ByteBuf slice = peer.commits == null ? cursor.next() : next(cursor, peer.commits, commitOffset);
+            ByteBuf slice =
+                    peer.commits == null ? reader.nextUpTo(pumpedOffset) : next(reader, peer.commits, commitOffset);
             if (slice == null) {
                 break;
             }
@@ -241,12 +252,12 @@ public final class ReplicaRegistry {
 
     /// Returns the next bytes to send to a replica. Usually these are replication data. When due, they are a
     /// message that tells the replica which offset a quorum has acknowledged.
-    private @Nullable ByteBuf next(ReplicationStream.Cursor cursor, CommitFeed commits, long commitOffset) {
+    private @Nullable ByteBuf next(BacklogReader reader, CommitFeed commits, long commitOffset) {
         OptionalLong notice =
-                commits.next(cursor.nextOffset() - 1, writePath.stream().offset(), commitOffset);
+                commits.next(reader.nextOffset() - 1, writePath.stream().offset(), commitOffset);
         return notice.isPresent()
                 ? Unpooled.wrappedBuffer(CommitNotice.encode(notice.getAsLong()))
-                : cursor.nextUpTo(commits.boundary());
+                : reader.nextUpTo(commits.boundary());
     }
 
     /// Records that the replica wants to be notified when a quorum has `offset`, so that it can release Pub/Sub
@@ -319,8 +330,13 @@ public final class ReplicaRegistry {
                     continue;
                 }
             }
-            if (peer.isOverLimit(
-                    backPressure.waivesSoftLimit(peer, nowNanos) ? limits.withoutSoft() : limits, nowNanos)) {
+            BacklogReader reader = peer.reader();
+            if (reader != null && reader.isLost()) {
+                env.log()
+                        .warning("Disconnecting replica " + peer.name() + ": the disk backlog no longer has offset "
+                                + reader.nextOffset());
+                drop(peer);
+            } else if (peer.isOverLimit(peer.holdsWriters ? limits.withoutSoft() : limits, nowNanos)) {
                 dropOverLimit(peer);
             }
         }
@@ -336,12 +352,16 @@ public final class ReplicaRegistry {
                 dropOverLimit(attached.get(i));
             }
         }
+        backlog.keepWithinMemory();
     }
 
-    /// Frees memory by disconnecting the replica with the largest output buffer.
+    /// Frees memory by giving up a disk that lags, or else by disconnecting the replica with the largest output buffer.
     ///
     /// @return false if no replica is far enough behind for that to free much memory
     private boolean dropFurthestBehind() {
+        if (backlog.dropUnwrittenAbove(writePath.stream().capacityBytes() + MIN_RECOVERED_BYTES)) {
+            return true;
+        }
         Optional<ReplicaPeer> furthest = attached.stream()
                 .filter(peer -> peer.heldBytes() > writePath.stream().capacityBytes() + MIN_RECOVERED_BYTES)
                 .max(Comparator.comparingLong(ReplicaPeer::heldBytes));
@@ -356,7 +376,6 @@ public final class ReplicaRegistry {
                         + ") scheduled to be closed ASAP for overcoming of output buffer limits: "
                         + peer.heldBytes() + " bytes are pending");
         stats.outputLimitDisconnections++;
-        backPressure.droppedAtLimit(peer);
         drop(peer);
     }
 

@@ -200,7 +200,7 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
     /// Retains the stream for the replica from the snapshot's offset on, and sends `+FULLRESYNC`.
     private void startStreamAt(ReplicaPeer replica, long nextOffset) {
         if (!replica.wantsSnapshotOnly) {
-            replica.setCursor(lineage.stream().cursorAt(nextOffset));
+            replica.setReader(roster.backlog().readerAt(nextOffset));
         }
         if (replica.usesPsync() || replica.isCut) {
             byte[] line = Ascii.bytes("+FULLRESYNC " + lineage.history().id() + " " + (nextOffset - 1) + "\r\n");

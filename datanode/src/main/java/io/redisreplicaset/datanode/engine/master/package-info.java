@@ -10,7 +10,7 @@
 /// | file | what |
 /// |---|---|
 /// | [ReplicaRegistry] | all replicas: sends the stream, records acks, disconnects lagging replicas |
-/// | `ReplicaBackPressure` | slows writers before replicas reach their output buffer limit |
+/// | [ReplicaBackPressure] | flow control: the offset at which writes wait for replicas |
 /// | [ReplicaPeer] | one replica |
 /// | [ReplicaOutput] | a replica's output channel |
 /// | [ReplconfHandler] | REPLCONF |

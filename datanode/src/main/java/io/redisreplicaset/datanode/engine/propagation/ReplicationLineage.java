@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.propagation;
 
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
+import io.redisreplicaset.datanode.replication.BacklogRange;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.PsyncVerdict;
 import io.redisreplicaset.datanode.replication.ReplicationHistory;
@@ -74,8 +75,8 @@ public final class ReplicationLineage {
         return isShared ? new PsyncRequest.Continue(history.id(), offset() + 1) : new PsyncRequest.Full();
     }
 
-    public PsyncVerdict judge(PsyncRequest request) {
-        return history.decide(request, stream.range());
+    public PsyncVerdict judge(PsyncRequest request, Optional<BacklogRange> backlog) {
+        return history.decide(request, backlog);
     }
 
     /// Creates the backlog if there is none, under a new replication id, since earlier writes were not recorded.

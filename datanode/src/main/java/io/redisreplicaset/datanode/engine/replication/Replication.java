@@ -38,7 +38,10 @@ import io.redisreplicaset.datanode.engine.source.SourcePorts;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.engine.state.Diagnostics;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
+import io.redisreplicaset.datanode.replication.BacklogReport;
 import io.redisreplicaset.datanode.replication.CommitNotice;
+import io.redisreplicaset.datanode.replication.backlog.Backlog;
+import io.redisreplicaset.datanode.replication.backlog.SegmentStore;
 import io.redisreplicaset.datanode.replication.replica.UpstreamLink;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -68,6 +71,8 @@ public final class Replication
     private final ClientRegistry clients;
     private final Ports ports;
     private final ReplicationLineage lineage;
+    private final Backlog backlog;
+    private final BacklogSizing sizing;
     private final ReplicaRegistry roster;
     private final PsyncHandler requests;
     private final ReplicaSnapshots snapshots;
@@ -85,7 +90,8 @@ public final class Replication
             ReplicaOutput.Source outputs,
             SnapshotScheduler snapshotScheduler,
             SnapshotLoads loads,
-            SnapshotDisk disk) {}
+            SnapshotDisk disk,
+            SegmentStore segments) {}
 
     /// The components that need the engine, and so are created later in `connect`.
     private record Connected(
@@ -105,8 +111,10 @@ public final class Replication
         this.clients = core.clientState().clients();
         this.ports = ports;
         this.lineage = new ReplicationLineage(env, writePath.stream(), writePath.propagation());
+        this.backlog = new Backlog(writePath.stream(), ports.segments());
+        this.sizing = new BacklogSizing(env, memoryLimits.use(), writePath.stream(), backlog);
         this.roster = new ReplicaRegistry(
-                env, diagnostics.stats(), dataset.keyspace(), writePath, memoryLimits, ports.outputs());
+                env, diagnostics.stats(), dataset.keyspace(), writePath, memoryLimits, backlog, ports.outputs());
         this.requests =
                 new PsyncHandler(env.clock(), env.log(), diagnostics.stats(), lineage, roster, ports.membership());
         this.snapshots = new ReplicaSnapshots(
@@ -151,6 +159,15 @@ public final class Replication
                 failover,
                 cycles,
                 new ReplicaReports(env.log(), ports.membership(), roster, follower, cycles));
+    }
+
+    public BacklogReport backlogReport() {
+        return info().backlogReport();
+    }
+
+    @Override
+    public long maxLagBytes() {
+        return backlog.maxLagBytes();
     }
 
     public LinkReport link() {
@@ -437,7 +454,7 @@ public final class Replication
 
     @Override
     public void tick(long nowNanos) {
-        cron.trimBacklog();
+        sizing.tick(nowNanos);
         follower().tick(nowNanos);
         cron.ping(nowNanos);
         requests.tick(nowNanos);
@@ -454,6 +471,7 @@ public final class Replication
         cron.askForAcks();
         long commitOffset = ports.membership().announceableOffset();
         roster.pump(commitOffset);
+        backlog.spill(nowNanos);
         roster.limitWrites(producesStream() ? commitOffset : CommitNotice.UNTRACKED, nowNanos);
         follower().requestCommit(awaitedOffset());
     }

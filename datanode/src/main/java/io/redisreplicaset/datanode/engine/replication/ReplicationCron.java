@@ -11,16 +11,12 @@ import io.redisreplicaset.datanode.replication.ReplicationStream;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
 
-/// Periodic replication work: appends the master's PING and GETACK to the stream, and trims or frees the backlog. Main
+/// Periodic replication work: appends the master's PING and GETACK to the stream, and frees an unused backlog. Main
 /// thread only.
 final class ReplicationCron {
     private static final byte[] PING = Ascii.bytes("*1\r\n$4\r\nPING\r\n");
     private static final byte[] GETACK = Ascii.bytes("*3\r\n$8\r\nREPLCONF\r\n$6\r\nGETACK\r\n$1\r\n*\r\n");
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
-
-    /// How many steps of shrinking the replication backlog run per timer tick. A backlog that grew for a slow
-    /// replica is freed a little at a time.
-    private static final int TRIMS_PER_TICK = 10;
 
     private final Environment env;
     private final ReplicationStream stream;
@@ -73,13 +69,6 @@ final class ReplicationCron {
             if (replication.producesStream() && stream.hasBacklog()) {
                 stream.append(GETACK, 0, GETACK.length);
             }
-        }
-    }
-
-    void trimBacklog() {
-        long backlogBytes = env.settings().getLong(Directives.REPL_BACKLOG_BYTES);
-        for (int i = 0; i < TRIMS_PER_TICK; i++) {
-            stream.capacity(backlogBytes);
         }
     }
 

@@ -9,7 +9,9 @@ import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
 import io.redisreplicaset.datanode.replication.BacklogRange;
+import io.redisreplicaset.datanode.replication.BacklogReport;
 import io.redisreplicaset.datanode.replication.ReplicationHistory;
+import io.redisreplicaset.datanode.replication.backlog.Backlog;
 import io.redisreplicaset.datanode.replication.master.ReplicaSession;
 import io.redisreplicaset.datanode.replication.replica.SnapshotReader;
 import io.redisreplicaset.datanode.replication.replica.UpstreamLink;
@@ -74,6 +76,30 @@ final class ReplicationInfo {
         }
         replicas(lines, now);
         history(lines);
+        backlog(lines);
+    }
+
+    BacklogReport backlogReport() {
+        long now = clock.nanos();
+        Backlog backlog = roster.backlog();
+        return new BacklogReport(
+                backlog.reachSeconds(now),
+                backlog.diskBytes(),
+                backlog.diskLimitBytes(),
+                backlog.diskError(),
+                roster.backPressure().throttledBy(now),
+                roster.backPressure().throttledMillis());
+    }
+
+    private void backlog(InfoLines lines) {
+        BacklogReport report = backlogReport();
+        String working = report.diskLimitBytes() > 0 ? "ok" : "off";
+        lines.add("repl_backlog_seconds", report.reachSeconds())
+                .add("repl_backlog_disk_bytes", report.diskBytes())
+                .add("repl_backlog_disk_limit", report.diskLimitBytes())
+                .add("repl_backlog_disk_status", report.diskError().isEmpty() ? working : "err")
+                .add("repl_throttled", !report.throttledBy().isEmpty())
+                .add("repl_throttled_ms", report.throttledMillis());
     }
 
     private void upstream(InfoLines lines, long nowNanos) {
@@ -126,7 +152,7 @@ final class ReplicationInfo {
 
     private void history(InfoLines lines) {
         ReplicationHistory history = lineage.history();
-        Optional<BacklogRange> kept = lineage.stream().range();
+        Optional<BacklogRange> kept = roster.backlog().range();
         lines.add("master_failover_state", failover.stateWord())
                 .add("master_replid", history.id().hex())
                 .add("master_replid2", lineage.secondId())

@@ -3,7 +3,8 @@
 /// | file | what |
 /// |---|---|
 /// | [Replication] | replication commands and event-loop work |
-/// | `ReplicationCron` | PING and GETACK in the stream; backlog trimming |
+/// | `ReplicationCron` | PING and GETACK in the stream; frees an unused backlog |
+/// | `BacklogSizing` | the size of the backlog in memory and on disk |
 /// | `ReplicaReports` | routes a replica's handshake, acks and probes |
 /// | [MemberReplication] | the replication operations that membership uses |
 /// | [SetReplication] | implements them; replaces `REPLICAOF` in a replica set |

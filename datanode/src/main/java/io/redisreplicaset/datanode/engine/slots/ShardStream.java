@@ -53,7 +53,7 @@ final class ShardStream {
     /// Whether the next step of an import or a cleanup may run.
     boolean acceptsBulkWrites(long nowNanos) {
         ReplicationStream stream = writePath.stream();
-        boolean hasSlowReplica = stream.allocatedBytes() > stream.capacityBytes() + MAX_UNSENT_BYTES;
+        boolean hasSlowReplica = parts.replication().maxLagBytes() > stream.capacityBytes() + MAX_UNSENT_BYTES;
         return offset() - committedOffset() <= MAX_UNCOMMITTED_BYTES
                 && (!hasSlowReplica || nowNanos - lastStepNanos >= SLOW_STEP_NANOS)
                 && !writePath.backPressure().isAtLimit()

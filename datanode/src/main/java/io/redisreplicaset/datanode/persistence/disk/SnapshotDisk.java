@@ -193,11 +193,12 @@ public final class SnapshotDisk {
         }
     }
 
-    /// Deletes temporary files left by processes that exited during a save.
+    /// Deletes temporary files left by processes that exited during a save, and their backlog segments.
     ///
-    /// @return the names of the deleted files
+    /// @return the names of the deleted snapshots
     /// @throws IOException if the directory is unreadable
     public List<String> removeLeftovers(String directory) throws IOException {
+        SegmentFiles.removeAll(absolute(directory));
         List<String> removed = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(absolute(directory), "temp-*.rdb")) {
             for (Path file : files) {

@@ -29,6 +29,7 @@
 ///
 /// The main thread blocks here only for synchronous saves and reloads, at shutdown, and when the AOF is opened or
 /// turned off.
+/// | [SegmentFiles], `SegmentFile` | the files of the disk backlog; one of them |
 @NullMarked
 package io.redisreplicaset.datanode.persistence.disk;
 

@@ -34,6 +34,7 @@ public final class ReplicaSession {
     private Phase phase;
     private boolean isFromFile;
     private boolean acksAreExpected;
+    private boolean isSyncing;
     private long ackedOffset;
     private long lastReceivedNanos;
     private long lastSentNanos;
@@ -41,6 +42,7 @@ public final class ReplicaSession {
 
     private ReplicaSession(Phase phase, boolean acksAreExpected, long nowNanos) {
         this.phase = phase;
+        this.isSyncing = phase != Phase.ONLINE;
         this.acksAreExpected = acksAreExpected;
         this.lastReceivedNanos = nowNanos;
         this.lastSentNanos = nowNanos;
@@ -65,6 +67,11 @@ public final class ReplicaSession {
 
     public boolean isOnline() {
         return phase == Phase.ONLINE;
+    }
+
+    /// Whether the replica has been sent its snapshot, and shows by keepalives that it is loading it.
+    public boolean isLoading(long nowNanos) {
+        return isSyncing && hasSnapshot() && nowNanos - lastReceivedNanos < 2 * KEEPALIVE_NANOS;
     }
 
     /// Whether the master has no snapshot data left to send to this replica.
@@ -134,6 +141,7 @@ public final class ReplicaSession {
     /// @return whether this ACK put the replica online, so that streaming may start
     public boolean acked(long offset, long nowNanos) {
         acksAreExpected = true;
+        isSyncing &= !hasSnapshot();
         ackedOffset = Math.max(ackedOffset, offset);
         lastReceivedNanos = nowNanos;
         if (phase != Phase.AWAITING_ACK) {

@@ -22,7 +22,8 @@
 /// | [AckLedger] | counts replicas for WAIT and `min-replicas-to-write` |
 /// | [FailoverRequest] | FAILOVER: which replica takes over, and when |
 /// | [CommitFeed] | when a replica is sent the commit offset |
-/// | [FlowControl], [ReplicaPacing] | when writes wait for replicas; how much one lagging replica may slow them |
+/// | [CommitWindow], [CatchUpThrottle] | how far writes may get ahead of a quorum; of one lagging replica |
+/// | [ProgressWatch] | whether writers wait for a replica at all |
 /// | [OutputLimitWatch] | the replica output buffer limit |
 @NullMarked
 package io.redisreplicaset.datanode.replication.master;

@@ -13,6 +13,7 @@ import io.redisreplicaset.datanode.engine.snapshot.SnapshotFixture;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotsOnDisk;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.replication.CommitNotice;
+import io.redisreplicaset.datanode.replication.backlog.Backlogs;
 import io.redisreplicaset.datanode.replication.master.ReplicaSession.Phase;
 import io.redisreplicaset.datanode.value.HashValue;
 import java.io.IOException;
@@ -46,6 +47,7 @@ final class ReplicaSnapshotsTest {
             node.core.dataset().keyspace(),
             node.core.writePath(),
             node.core.memoryLimits(),
+            Backlogs.inMemory(node.core.writePath().stream()),
             connection -> outputs.computeIfAbsent(connection, _ -> new FakeOutput()));
     private SnapshotsOnDisk disk = new SnapshotsOnDisk(node, directory);
     private ReplicaSnapshots snapshots = new ReplicaSnapshots(
@@ -146,7 +148,7 @@ final class ReplicaSnapshotsTest {
         assertThat(((FakeConnection) replica.client().connection()).takeSent())
                 .asString()
                 .isEqualTo("+FULLRESYNC " + lineage.history().id() + " " + lineage.offset() + "\r\n");
-        assertThat(Objects.requireNonNull(replica.cursor()).nextOffset()).isEqualTo(lineage.offset() + 1);
+        assertThat(Objects.requireNonNull(replica.reader()).nextOffset()).isEqualTo(lineage.offset() + 1);
     }
 
     @Test

@@ -63,7 +63,7 @@ final class ReplicationLineageTest {
         lineage.keep();
         ReplicationId kept = lineage.history().id();
         lineage.forget();
-        assertThat(lineage.judge(new PsyncRequest.Continue(kept, 1)))
+        assertThat(judge(new PsyncRequest.Continue(kept, 1)))
                 .isEqualTo(new PsyncVerdict.FullSync(PsyncVerdict.Reason.UNKNOWN_HISTORY));
         assertThat(lineage.request()).isEqualTo(new PsyncRequest.Full());
     }
@@ -91,7 +91,7 @@ final class ReplicationLineageTest {
         write(0);
 
         assertThat(lineage.position()).isNotEqualTo(before);
-        assertThat(lineage.judge(new PsyncRequest.Continue(THEIRS, 1001))).isEqualTo(new PsyncVerdict.Resume(1001));
+        assertThat(judge(new PsyncRequest.Continue(THEIRS, 1001))).isEqualTo(new PsyncVerdict.Resume(1001));
     }
 
     @Test
@@ -100,8 +100,8 @@ final class ReplicationLineageTest {
         lineage.promoted();
         assertThat(lineage.history().id2()).contains(THEIRS);
         assertThat(lineage.history().secondOffset()).isEqualTo(1001);
-        assertThat(lineage.judge(new PsyncRequest.Continue(THEIRS, 1001))).isEqualTo(new PsyncVerdict.Resume(1001));
-        assertThat(lineage.judge(new PsyncRequest.Continue(THEIRS, 1002)))
+        assertThat(judge(new PsyncRequest.Continue(THEIRS, 1001))).isEqualTo(new PsyncVerdict.Resume(1001));
+        assertThat(judge(new PsyncRequest.Continue(THEIRS, 1002)))
                 .isEqualTo(new PsyncVerdict.FullSync(PsyncVerdict.Reason.PAST_THE_FORK));
     }
 
@@ -134,7 +134,7 @@ final class ReplicationLineageTest {
         lineage.loaded(new ReplicationPosition(THEIRS, 77, 0), true);
         assertThat(lineage.history().id()).isNotEqualTo(THEIRS);
         assertThat(lineage.history().id2()).isEqualTo(Optional.of(THEIRS));
-        assertThat(lineage.judge(new PsyncRequest.Continue(THEIRS, 78))).isEqualTo(new PsyncVerdict.Resume(78));
+        assertThat(judge(new PsyncRequest.Continue(THEIRS, 78))).isEqualTo(new PsyncVerdict.Resume(78));
     }
 
     @Test
@@ -170,5 +170,9 @@ final class ReplicationLineageTest {
         lineage.forget();
         assertThat(lineage.request()).isEqualTo(new PsyncRequest.Full());
         assertThat(lineage.position()).isEmpty();
+    }
+
+    private PsyncVerdict judge(PsyncRequest request) {
+        return lineage.judge(request, lineage.stream().range());
     }
 }

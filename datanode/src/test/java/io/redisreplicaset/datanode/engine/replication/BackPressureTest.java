@@ -9,7 +9,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A `Quorum` master of three voters, with a replica output buffer limit of 1 MiB and a writer that never pauses.
+/// A `Quorum` master of three voters, with a replica output buffer limit of 1 MiB, no disk backlog and a writer that
+/// never pauses.
 final class BackPressureTest {
     private static final int LIMIT_BYTES = 1 << 20;
     private static final String VALUE = "x".repeat(4096);
@@ -26,7 +27,8 @@ final class BackPressureTest {
     private Link toThird;
 
     BackPressureTest(@TempDir Path directory) {
-        master = WiredNode.member(directory, "cache-0", "client-output-buffer-limit replica 1mb 0 0");
+        master = WiredNode.member(
+                directory, "cache-0", "client-output-buffer-limit replica 1mb 0 0", "repl-backlog-disk-size 0");
         WiredNode second = WiredNode.member(directory, "cache-1");
         third = WiredNode.member(directory, "cache-2");
         master.coordinatorCommand("FENCE set-1 1 me");
@@ -127,7 +129,7 @@ final class BackPressureTest {
     }
 
     @Test
-    void a_replica_outside_the_set_slows_no_writer() {
+    void a_replica_outside_the_set_is_dropped_at_a_lowered_limit_and_slows_no_writer() {
         FakeReplica redis = FakeReplica.online(master, 7001);
         redis.client.connection.pendingBytes = 1;
 
@@ -140,7 +142,7 @@ final class BackPressureTest {
     }
 
     @Test
-    void a_full_sync_after_a_drop_gets_more_time() {
+    void writers_wait_for_a_slow_full_sync() {
         millisUntilThirdIsDropped();
         step(toSecond);
         step(toSecond);
@@ -171,5 +173,36 @@ final class BackPressureTest {
         master.engine.runIteration();
 
         assertThat(master.engine.engine.maySleepNanos()).isZero();
+    }
+
+    @Test
+    void with_a_disk_backlog_a_stalled_replica_slows_no_writer_and_is_not_dropped() {
+        assertThat(master.ask("CONFIG SET repl-backlog-disk-size 64mb")).isEqualTo("+OK");
+        master.ask("CONFIG", "SET", "client-output-buffer-limit", "replica 4mb 0 0");
+        master.advance(300);
+        stall(toThird, true);
+        for (int i = 0; i < 25; i++) {
+            assertThat(step(toSecond)).isGreaterThan((long) WRITES_PER_STEP * VALUE.length());
+        }
+        stall(toThird, false);
+        links.carryAll();
+
+        assertThat(master.info("repl_throttled_ms")).isEqualTo("0");
+        assertThat(third.offset()).isEqualTo(master.offset());
+    }
+
+    @Test
+    void the_time_that_writers_waited_is_reported() {
+        stall(toThird, true);
+        for (int i = 0; i < 20; i++) {
+            step(toSecond);
+        }
+        assertThat(master.info("repl_throttled")).isEqualTo("1");
+
+        master.ask("CONFIG SET repl-throttle none");
+        master.advance(2100);
+
+        assertThat(master.info("repl_throttled")).isEqualTo("0");
+        assertThat(Long.parseLong(master.info("repl_throttled_ms"))).isBetween(500L, 1000L);
     }
 }

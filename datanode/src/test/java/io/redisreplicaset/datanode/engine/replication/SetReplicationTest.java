@@ -12,6 +12,7 @@ import io.redisreplicaset.datanode.engine.replica.UpstreamLoads;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.persistence.disk.ManualDiskWorker;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
+import io.redisreplicaset.datanode.replication.backlog.Backlogs;
 import io.redisreplicaset.datanode.replication.replica.LinkEvent;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +30,7 @@ final class SetReplicationTest {
             node.core.dataset().keyspace(),
             node.core.writePath(),
             node.core.memoryLimits(),
+            Backlogs.inMemory(node.core.writePath().stream()),
             connection -> {
                 throw new IllegalStateException("nobody follows this node");
             });

@@ -1,0 +1,68 @@
+package io.redisreplicaset.datanode.replication.master;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A full sync of 400 MB in steps of a millisecond: the transfer, a load, and then the stream.
+final class CatchUpThrottleTest {
+    private static final long MB = 1_000_000;
+    private static final long SNAPSHOT_BYTES = 400 * MB;
+
+    private record Outcome(long maxLagBytes, long longestWaitMillis) {}
+
+    private static Outcome sync(
+            long capacity, long offeredPerMilli, long linkPerMilli, long writeBytes, long loadMillis) {
+        CatchUpThrottle throttle = new CatchUpThrottle();
+        long onlineMillis = SNAPSHOT_BYTES / linkPerMilli + loadMillis;
+        long offset = 0;
+        long streamed = 0;
+        long maxLag = 0;
+        long wait = 0;
+        long longestWait = 0;
+        for (long millis = 0; millis < 3_000_000; millis++) {
+            boolean isOnline = millis > onlineMillis;
+            streamed = isOnline ? Math.min(offset, streamed + linkPerMilli) : 0;
+            if (isOnline && offset - streamed < MB) {
+                return new Outcome(maxLag, longestWait);
+            }
+            long sent = Math.min(SNAPSHOT_BYTES, millis * linkPerMilli) + streamed;
+            long limit = throttle.update(
+                    new CatchUpThrottle.Position(
+                            offset, offset - streamed, capacity, sent, isOnline ? 0 : SNAPSHOT_BYTES),
+                    millis * 1_000_000);
+            wait = offset >= limit ? wait + 1 : 0;
+            while (offset < Math.min(limit, millis * offeredPerMilli)) {
+                offset += writeBytes;
+            }
+            maxLag = Math.max(maxLag, offset - streamed);
+            longestWait = Math.max(longestWait, wait);
+        }
+        throw new AssertionError("the replica does not catch up");
+    }
+
+    @Test
+    void no_write_waits_while_the_backlog_has_space() {
+        assertThat(sync(2000 * MB, 10_000, 40_000, 300, 10_000).longestWaitMillis())
+                .isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10000, 40000, 300, 5000",
+        "200000, 5000, 300, 5000",
+        "8000, 40000, 8000000, 5000",
+        "50000, 40000, 300, 600000"
+    })
+    void a_replica_catches_up_within_the_capacity_plus_one_write(long offered, long link, long write, long load) {
+        assertThat(sync(25 * MB, offered, link, write, load).maxLagBytes()).isLessThan(25 * MB + write);
+    }
+
+    @Test
+    void small_writes_keep_flowing_in_every_phase() {
+        assertThat(sync(25 * MB, 100_000, 40_000, 300, 10_000).longestWaitMillis())
+                .isBetween(1L, 30L);
+    }
+}

@@ -1,0 +1,30 @@
+package io.redisreplicaset.datanode.replication.master;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class ProgressWatchTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "frozen, 0, false, 0, 4",
+        "a trickle, 100000, false, 0, 4",
+        "a slow link, 400000, false, 0, 100",
+        "idle, 0, true, 0, 100",
+        "a load that never ends, 0, false, 60, 64"
+    })
+    void writers_wait_only_while_a_replica_makes_progress(
+            String name, long bytesPerSecond, boolean isCaughtUp, long graceSeconds, long expectedSeconds) {
+        ProgressWatch watch = new ProgressWatch(0);
+        long seconds = 0;
+        while (seconds < 100
+                && watch.update(seconds * bytesPerSecond, isCaughtUp, graceSeconds * SECOND, seconds * SECOND)) {
+            seconds++;
+        }
+
+        assertThat(seconds).isEqualTo(expectedSeconds);
+    }
+}
