@@ -39,6 +39,13 @@ final class ActiveDefrag {
         return isRunning;
     }
 
+    /// Ends a pass that a snapshot has cut short, so that the next one can begin.
+    void endIfInterrupted() {
+        if (isRunning && !memory.isCompacting()) {
+            end();
+        }
+    }
+
     /// Starts a new defragmentation pass, if there is anything to move.
     void begin(boolean isThorough) {
         isRunning = memory.beginCompaction(isThorough);

@@ -256,6 +256,7 @@ public final class Keyspace {
 
     /// Starts active defragmentation, unless a snapshot is running or no memory is sparsely used.
     public void beginCompaction(boolean isThorough) {
+        compaction.endIfInterrupted();
         if (!compaction.isRunning()) {
             compaction.begin(isThorough);
         }

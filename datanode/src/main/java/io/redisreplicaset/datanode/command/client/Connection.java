@@ -34,7 +34,7 @@ public interface Connection {
         LONG_SCRIPT,
         /// Reading is paused because the client is blocked and has pipelined too many further requests.
         SENT_AHEAD,
-        /// Reading is paused because a snapshot needs the memory that a large argument would take.
+        /// Reading is paused until there is memory for a large argument.
         NO_MEMORY,
         /// Reading is paused because this replica cannot yet process the replication data that it has received.
         FULL_INBOX

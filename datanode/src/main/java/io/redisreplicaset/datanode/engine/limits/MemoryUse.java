@@ -217,8 +217,16 @@ public final class MemoryUse {
     /// Whether defragmentation is urgent: the memory lost to fragmentation is more than half as large as the free
     /// memory.
     public boolean isDefragUrgent() {
-        long fragmented = memory.takenBytes() - memory.compactedBytes() - memory.detachedBytes();
-        return fragmented * 2 > freeBytes();
+        return fragmentedBytes() * 2 > freeBytes();
+    }
+
+    /// Whether defragmentation could more than double the free memory.
+    public boolean isMostlyFragmented() {
+        return fragmentedBytes() > freeBytes();
+    }
+
+    private long fragmentedBytes() {
+        return memory.takenBytes() - memory.compactedBytes() - memory.detachedBytes();
     }
 
     /// The copy-on-write memory that the running snapshot, or one that begins now, may hold. It shrinks when the rest

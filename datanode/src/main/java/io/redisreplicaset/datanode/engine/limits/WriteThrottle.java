@@ -134,11 +134,11 @@ public final class WriteThrottle {
         return holds;
     }
 
-    /// Stops reading from the client if a snapshot needs the memory that its large argument would take.
+    /// Stops reading from the client if its large argument must wait for a snapshot or for defragmentation.
     ///
     /// @return whether the argument must wait
     public boolean pausesUpload(Client client, int length) {
-        boolean waits = client.isOrdinary() && waitsForSnapshot(peakBytes(length));
+        boolean waits = client.isOrdinary() && holdsUpload(length);
         if (waits) {
             uploads.put(client, length);
             client.connection().readMore(false, StopReason.NO_MEMORY);
@@ -146,15 +146,21 @@ public final class WriteThrottle {
         return waits;
     }
 
-    /// Resumes the uploads that fit now. A snapshot leaves fragmentation, so they also wait for defragmentation.
+    private boolean holdsUpload(int length) {
+        long bytes = peakBytes(length);
+        return memory.hasSnapshot()
+                ? waitsForSnapshot(bytes)
+                : keyspace.isCompacting() && use.isDefragUrgent() && use.spareBytes() < bytes;
+    }
+
+    /// Resumes the uploads that need not wait any longer.
     public void resumeUploads(Clock clock) {
         if (uploads.isEmpty()) {
             return;
         }
         for (Client client : List.copyOf(uploads.keySet())) {
             client.interacted(clock.unixMillis()); // it is neither idle nor stalled
-            long bytes = peakBytes(uploads.getOrDefault(client, 0));
-            if (client.isClosing() || !(waitsForSnapshot(bytes) || (isReclaiming() && waitsForReclaim(bytes)))) {
+            if (client.isClosing() || !holdsUpload(uploads.getOrDefault(client, 0))) {
                 uploads.remove(client);
                 client.connection().readMore(true, StopReason.NO_MEMORY);
             }

@@ -4,6 +4,7 @@ import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.limits.WriteThrottle;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.port.Environment;
@@ -102,7 +103,7 @@ public final class SnapshotScheduler implements EventLoopTask {
     private long backoffUntilNanos;
     private long lastHeldBytes;
     private boolean isReserved;
-    private long releasedNanos;
+    private long defragWaitStartNanos;
 
     /// The state of the running snapshot job.
     private static final class Running {
@@ -181,6 +182,7 @@ public final class SnapshotScheduler implements EventLoopTask {
         this.mainThread = mainThread;
         this.budget = budget;
         this.backoffUntilNanos = env.clock().nanos();
+        this.defragWaitStartNanos = backoffUntilNanos;
     }
 
     /// Registers a consumer, which is offered every snapshot that starts.
@@ -208,13 +210,16 @@ public final class SnapshotScheduler implements EventLoopTask {
         isReserved = wanted;
     }
 
-    /// Whether to let defragmentation finish after a snapshot that was short of memory. Defragmentation cannot run
-    /// during a snapshot, so the next one would have even less.
-    private boolean awaitsDefrag(long nowNanos) {
-        return (memory.ranOutOfBudget() || throttle.snapshotDelays() > 0)
-                && nowNanos - releasedNanos < MAX_DEFRAG_WAIT_NANOS
-                && dataset.keyspace().isCompacting()
-                && memoryLimits.use().isDefragUrgent();
+    /// Whether to let defragmentation finish first. A snapshot stops it and cannot use fragmented memory, so writes
+    /// might have to wait from the snapshot's start to its end.
+    boolean awaitsDefrag(long nowNanos) {
+        return needsDefrag() && nowNanos - defragWaitStartNanos < MAX_DEFRAG_WAIT_NANOS;
+    }
+
+    private boolean needsDefrag() {
+        MemoryUse use = memoryLimits.use();
+        return dataset.keyspace().isCompacting()
+                && (memory.ranOutOfBudget() ? use.isDefragUrgent() : use.isMostlyFragmented());
     }
 
     /// Starts a snapshot for all waiting consumers. Call it between two commands, while no job is running.
@@ -314,10 +319,9 @@ public final class SnapshotScheduler implements EventLoopTask {
     private void releaseSnapshot(Running present) {
         updateHeldBytes(present);
         lastHeldBytes = present.heldBytes;
-        releasedNanos = env.clock().nanos();
         memory.endSnapshot();
-        if (throttle.snapshotDelays() > 0 && memoryLimits.use().isDefragUrgent()) {
-            // The writes that have waited need the memory that the snapshot leaves fragmented.
+        if (memoryLimits.use().isDefragUrgent()) {
+            // Waiting writes and the next snapshot need the memory that this one leaves fragmented.
             dataset.keyspace().beginCompaction(true);
         }
     }
@@ -436,6 +440,9 @@ public final class SnapshotScheduler implements EventLoopTask {
                 present.delaysAtLastTick = throttle.snapshotDelays();
                 memoryLimits.pressure().reclaimForSnapshot();
             }
+        }
+        if (present != null || !needsDefrag()) {
+            defragWaitStartNanos = nowNanos;
         }
         abortIfStalled(nowNanos);
     }

@@ -140,7 +140,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
             // LASTSAVE change and assume that its BGSAVE was done.
             cancelBackground("BGSAVE supersedes the save after FLUSHALL");
         }
-        if (isInTransaction || !scheduler.isIdle()) {
+        if (isInTransaction || !scheduler.isIdle() || awaitsDefrag()) {
             isScheduled = true;
             return "Background saving scheduled";
         }
@@ -183,6 +183,10 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
         if (isOnlyRequested) {
             cancelBackground("a client's save supersedes it");
         }
+    }
+
+    private boolean awaitsDefrag() {
+        return !fileHasFlushedKeys && scheduler.awaitsDefrag(env.clock().nanos());
     }
 
     private void begin() {
@@ -373,7 +377,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     @Override
     public void endOfIteration(long nowNanos) {
         isFlushUnsaved = false;
-        if (isScheduled && scheduler.isIdle() && hasData()) {
+        if (isScheduled && scheduler.isIdle() && hasData() && !awaitsDefrag()) {
             begin();
         }
     }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.SavePoint;
+import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -461,6 +463,43 @@ final class SnapshotsTest {
                         "rdb_last_cow_size",
                         "rdb_last_load_keys_expired",
                         "rdb_last_load_keys_loaded");
+    }
+
+    @Test
+    void a_background_save_lets_defragmentation_free_its_memory_first() {
+        Keyspace keyspace = fragmentMemory();
+
+        assertThat(disk.snapshots.saveInBackground(false, false)).isEqualTo("Background saving scheduled");
+        disk.runIterations(3);
+        assertThat(disk.info()).contains("rdb_saves:0");
+
+        while (keyspace.isCompacting()) {
+            keyspace.compact();
+        }
+        disk.runIterations(3);
+        assertThat(disk.info()).contains("rdb_saves:1");
+    }
+
+    @Test
+    void a_background_save_waits_for_defragmentation_for_at_most_a_minute() {
+        fragmentMemory();
+        disk.snapshots.saveInBackground(false, false);
+
+        node.clock.advanceMillis(60_000);
+        disk.runIterations(3);
+
+        assertThat(disk.info()).contains("rdb_saves:1");
+    }
+
+    /// Leaves no memory free but the unused slots, and starts defragmentation.
+    private Keyspace fragmentMemory() {
+        Keyspace keyspace = node.core.dataset().keyspace();
+        node.core
+                .memoryLimits()
+                .use()
+                .budget(MemoryBudget.ofStore(keyspace.memory().takenBytes()));
+        keyspace.beginCompaction(true);
+        return keyspace;
     }
 
     @Test

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.buffer.Chunks;
+import io.redisreplicaset.datanode.buffer.SharedBytes;
+import io.redisreplicaset.datanode.memory.CheckedMemory;
+import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.replication.replica.StreamReader.After;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
@@ -14,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -82,6 +86,31 @@ final class StreamReaderTest {
 
     private void take(byte[] bytes) {
         reader.take(bytes, 0, bytes.length, node);
+    }
+
+    @Test
+    void a_large_argument_arrives_intact_however_long_its_allocation_is_deferred() {
+        byte[] value = new byte[SharedBytes.MIN_BYTES];
+        for (int i = 0; i < value.length; i++) {
+            value[i] = (byte) (i % 251);
+        }
+        RespWriter writer = new RespWriter();
+        writer.request("SET".getBytes(StandardCharsets.UTF_8), new byte[1], value);
+        byte[] bytes = writer.toBytes();
+        int readBytes = 200_000;
+        for (int deferrals = 0; deferrals <= bytes.length / readBytes; deferrals++) {
+            try (Memory memory = CheckedMemory.reserve()) {
+                AtomicInteger left = new AtomicInteger(deferrals);
+                StreamReader deferring = new StreamReader(
+                        SharedBytes.Source.of(memory::allocateDetached, _ -> left.getAndDecrement() > 0), _ -> {});
+                Recorder replica = new Recorder();
+                for (int at = 0; at < bytes.length; at += readBytes) {
+                    assertThat(memory.detachedBytes() > 0).isEqualTo(at > deferrals * readBytes);
+                    deferring.take(bytes, at, Math.min(bytes.length, at + readBytes), replica);
+                }
+                assertThat(replica.applied.toByteArray()).isEqualTo(bytes);
+            }
+        }
     }
 
     @Test
