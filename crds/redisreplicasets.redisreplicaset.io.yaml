@@ -2680,7 +2680,7 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               defaultResources:
-                description: "The requests that the pods get while spec.resources is empty. They are chosen once, when a set is created without resources and without data."
+                description: "The requests that the pods get by default, chosen when a set is created: CPU and memory while spec.resources is empty, and ephemeral-storage without persistence."
                 properties:
                   limits:
                     additionalProperties:

@@ -116,6 +116,14 @@ public enum Reason {
     HIBERNATING("Hibernating", Severity.NORMAL, "The nodes save and shut down, the master first; their PVCs are kept."),
     GRACE_PERIOD_SHORT("GracePeriodShort", Severity.WARNING, "A node may be killed before its last save is done."),
     DISK_FILLING("DiskFilling", Severity.WARNING, "A volume is 85 % full or more."),
+    EPHEMERAL_STORAGE_LOW(
+            "EphemeralStorageLow",
+            Severity.WARNING,
+            "A pod's ephemeral storage limit is too small for its snapshots, so it may be evicted."),
+    STORAGE_REQUEST_OMITTED(
+            "StorageRequestOmitted",
+            Severity.NORMAL,
+            "A pod is created without the default ephemeral storage request, which kept it from running."),
     VOLUME_RESIZING("VolumeResizing", Severity.NORMAL, "A PVC is being expanded; the others wait for it."),
     VOLUME_DELETING(
             "VolumeDeleting",

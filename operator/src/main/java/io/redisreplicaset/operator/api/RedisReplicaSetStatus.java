@@ -120,8 +120,8 @@ public record RedisReplicaSetStatus(
         @JsonPropertyDescription("The conditions of the set.") @Size(max = MAX_CONDITIONS)
         List<SetCondition> conditions,
 
-        @JsonPropertyDescription("The requests that the pods get while spec.resources is empty. They are chosen once,"
-                + " when a set is created without resources and without data.")
+        @JsonPropertyDescription("The requests that the pods get by default, chosen when a set is created:"
+                + " CPU and memory while spec.resources is empty, and ephemeral-storage without persistence.")
         @Nullable
         ResourcesSpec defaultResources,
 

@@ -19,7 +19,7 @@ public final class DefaultResources {
     private static final String CPU = "cpu";
     private static final String MEMORY = "memory";
     private static final Quantity CPU_REQUEST = new Quantity("100m");
-    private static final long MAXMEMORY_MIB = 256;
+    static final long MAXMEMORY_MIB = 256;
 
     /// The memory requested on top of the data, for the JVM, its heap and its buffers under ordinary load.
     private static final long OVERHEAD_MIB = 171;
@@ -46,7 +46,7 @@ public final class DefaultResources {
         return new ResourcesSpec(requests, Map.of());
     }
 
-    /// Returns the pod with `status.defaultResources` applied, if any.
+    /// Returns the pod with the CPU and memory of `status.defaultResources`, if any. See also [DefaultStorageRequest].
     public static Pod addTo(Pod pod, RedisReplicaSetSpec spec, RedisReplicaSetStatus status) {
         ResourcesSpec defaults = status.defaultResources();
         if (defaults == null || !applyTo(spec)) {
@@ -61,6 +61,7 @@ public final class DefaultResources {
                 .addAllToArgs(arguments)
                 .editOrNewResources()
                 .addToRequests(defaults.requests())
+                .removeFromRequests(EphemeralStorage.RESOURCE)
                 .endResources()
                 .endContainer()
                 .endSpec()

@@ -22,8 +22,7 @@ public final class GracePeriod {
     /// Returns a warning if the grace period is too short. Empty without persistence or without a bound on the data
     /// size.
     public static Optional<String> warning(RedisReplicaSetSpec spec) {
-        Optional<Long> dataBytes = Stream.concat(maxMemory(spec).stream(), maxMemoryCap(spec).stream())
-                .min(Long::compare);
+        Optional<Long> dataBytes = dataBytes(spec);
         if (dataBytes.isEmpty() || !spec.persistence().enabled()) {
             return Optional.empty();
         }
@@ -35,6 +34,12 @@ public final class GracePeriod {
                         "spec.terminationGracePeriodSeconds: wanted " + neededSeconds + " to switch over and save "
                                 + dataMib + " MiB at " + SAVED_MIB_A_SECOND + " MiB/s, got "
                                 + spec.terminationGracePeriodSeconds());
+    }
+
+    /// The most data that `maxmemory` and the memory limit allow; empty if the spec has neither.
+    static Optional<Long> dataBytes(RedisReplicaSetSpec spec) {
+        return Stream.concat(maxMemory(spec).stream(), maxMemoryCap(spec).stream())
+                .min(Long::compare);
     }
 
     /// Parses `maxmemory` approximately: 1g is read as 1gb. Empty for 0 (unlimited) and for invalid values.

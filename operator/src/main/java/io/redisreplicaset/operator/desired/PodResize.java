@@ -45,7 +45,7 @@ public sealed interface PodResize {
             return new None();
         }
         ResourceRequirements to = resources(wanted);
-        ResourceRequirements all = resources(actual);
+        ResourceRequirements all = DefaultStorageRequest.removeFrom(resources(actual), actual);
         boolean keepsDefaults = !haveSameNames(to, all);
         ResourceRequirements from = keepsDefaults ? LimitRangeDefaults.removeFrom(all, actual) : all;
         Optional<String> failure = failure(actual, now).filter(_ -> to.equals(from));

@@ -41,6 +41,8 @@
 /// | [ShardSets], [ShardRollout] | the replica set of each shard; which shard gets a changed template next |
 /// | [ShardCreation] | whether a shard may be created over an existing replica set or its PVCs |
 /// | [SteadyState] | whether a status allows maintenance |
+/// | [EphemeralStorage] | the space that a data node without a PVC needs, and may use |
+/// | [DefaultStorageRequest] | the `ephemeral-storage` request of a new set without volumes |
 @NullMarked
 package io.redisreplicaset.operator.desired;
 

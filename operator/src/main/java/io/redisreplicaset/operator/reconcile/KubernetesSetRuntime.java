@@ -40,6 +40,7 @@ import io.redisreplicaset.operator.reconcile.pod.PodDryRun;
 import io.redisreplicaset.operator.reconcile.pod.PodDryRunGate;
 import io.redisreplicaset.operator.reconcile.pod.PodNodes;
 import io.redisreplicaset.operator.reconcile.pod.ReachabilityReconciler;
+import io.redisreplicaset.operator.reconcile.pod.StorageRequestFallback;
 import io.redisreplicaset.operator.reconcile.pod.StuckPods;
 import io.redisreplicaset.operator.reconcile.secret.SetSecrets;
 import io.redisreplicaset.operator.reconcile.secret.TlsReconciler;
@@ -92,6 +93,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     private final ReachabilityReconciler reachability;
     private final PlacementReconciler placement;
     private final ResourceRequests requests;
+    private final StorageRequestFallback storageRequest;
     private final TlsReconciler tls;
     private final BackupScheduleReconciler<RedisReplicaSet> backups;
     private final RestoreReconciler restore;
@@ -144,6 +146,7 @@ final class KubernetesSetRuntime implements SetRuntime {
                 cluster.kubernetesNodes(),
                 backgroundWrite.apply("replacing or moving pods"));
         this.requests = new ResourceRequests(cluster.env(), cluster.pods(), cluster.pvcs());
+        this.storageRequest = new StorageRequestFallback(cluster.pods(), cluster.events());
         this.tls = new TlsReconciler(set, cluster.env(), cluster.pods());
         this.backups =
                 new BackupScheduleReconciler<>(cluster.env(), cluster.backups().cache());
@@ -198,6 +201,10 @@ final class KubernetesSetRuntime implements SetRuntime {
 
     Obstacles obstacles() {
         return obstacles;
+    }
+
+    StorageRequestFallback storageRequest() {
+        return storageRequest;
     }
 
     StuckPods stuckPods() {
@@ -314,15 +321,20 @@ final class KubernetesSetRuntime implements SetRuntime {
         return PodMembers.movable(DefaultResources.addTo(pod, set.getSpec(), stored.getStatus()));
     }
 
-    /// Chooses default CPU and memory requests for a new replica set, and stores them in its status before the
+    /// Chooses the default resource requests for a new replica set, and stores them in its status before the
     /// first pod is created.
     void chooseDefaultResources() {
         RedisReplicaSet set = wanted;
         for (int tries = 0; tries < REPORT_TRIES && requests.areDue(set, stored.getStatus()); tries++) {
+            Pod pod = NodePods.pod(set, 0, NodeRole.JOINING, image(), tls.setup(set));
             RedisReplicaSetStatus status = stored.getStatus().toBuilder()
-                    .defaultResources(requests.choose(set, newPod(set, 0)))
+                    .defaultResources(requests.choose(set, pod))
                     .build();
-            stored = store.replaceStatus(stored, status).orElseGet(store::read);
+            Optional<RedisReplicaSet> after = store.replaceStatus(stored, status);
+            stored = after.orElseGet(store::read);
+            if (after.isPresent()) {
+                return;
+            }
         }
     }
 
@@ -411,7 +423,7 @@ final class KubernetesSetRuntime implements SetRuntime {
                 .create(set, ordinal)
                 .map(pvc -> NodeVolumes.mount(unmounted, pvc))
                 .orElse(unmounted);
-        cluster.pods().create(restore.prepare(set, stored.getStatus(), ordinal, pod));
+        storageRequest.create(set, stored.getStatus(), restore.prepare(set, stored.getStatus(), ordinal, pod));
     }
 
     @Override

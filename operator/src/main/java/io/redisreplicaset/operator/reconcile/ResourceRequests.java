@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.reconcile;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
@@ -11,6 +12,8 @@ import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.ResourcesSpec;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.desired.DefaultResources;
+import io.redisreplicaset.operator.desired.DefaultStorageRequest;
+import io.redisreplicaset.operator.desired.EphemeralStorage;
 import io.redisreplicaset.operator.desired.SetIdentity;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.pod.PodSecurityIds;
@@ -19,7 +22,9 @@ import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// Gives a new set its [DefaultResources], and warns of pods that request no CPU or memory.
@@ -34,26 +39,40 @@ final class ResourceRequests {
         this.pvcs = pvcs;
     }
 
-    /// Whether to choose default CPU and memory requests now, just before the first pod is created. A replica set
-    /// that starts with existing data (from volumes, a backup, a snapshot or `spec.source`) gets no defaults,
-    /// because the data may not fit.
+    /// Whether to choose the default requests now, just before the first pod is created. Until then they follow the
+    /// spec.
     boolean areDue(RedisReplicaSet set, RedisReplicaSetStatus status) {
+        return status.epoch() == 0
+                && (status.defaultResources() == null
+                        || status.observedGeneration() < set.getMetadata().getGeneration())
+                && setPods.of(set).isEmpty()
+                && (getsCpuAndMemory(set) || !set.getSpec().persistence().enabled());
+    }
+
+    /// A replica set that starts with existing data (from volumes, a backup, a snapshot or `spec.source`) gets no
+    /// default
+    /// CPU and memory, because the data may not fit.
+    private boolean getsCpuAndMemory(RedisReplicaSet set) {
         RedisReplicaSetSpec spec = set.getSpec();
         return DefaultResources.applyTo(spec)
-                && status.defaultResources() == null
-                && status.epoch() == 0
                 && spec.bootstrap() == null
                 && spec.source() == null
                 && SetIdentity.on(set).isEmpty()
-                && setPods.of(set).isEmpty()
                 && pvcs.of(set).pvcs().isEmpty();
     }
 
-    /// Chooses the default CPU and memory requests.
+    /// Chooses the default requests.
     ///
     /// @param pod the pod as it would be created without them
     ResourcesSpec choose(RedisReplicaSet set, Pod pod) {
-        return DefaultResources.choose(set.getSpec(), admitted(pod));
+        Pod admitted = admitted(pod);
+        Map<String, Quantity> requests = new TreeMap<>();
+        if (getsCpuAndMemory(set)) {
+            requests.putAll(DefaultResources.choose(set.getSpec(), admitted).requests());
+        }
+        DefaultStorageRequest.choose(set.getSpec(), pod, admitted)
+                .ifPresent(size -> requests.put(EphemeralStorage.RESOURCE, size));
+        return new ResourcesSpec(requests, Map.of());
     }
 
     /// Creates the pod in a dry run, to see which defaults a LimitRange adds. A rejection is ignored, because a

@@ -383,7 +383,10 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         apiWrites.pvcs().run(set, () -> watched.runtime().volumes().reconcile(set));
         String image = watched.runtime().image();
         TlsSetup tls = watched.runtime().tls().setup(set);
-        apiWrites.pods().run(set, () -> here.podReconciler().reconcile(set, image, tls, watched.reportedFailures()));
+        apiWrites.pods().run(set, () -> {
+            watched.runtime().storageRequest().replaceUnschedulable(set);
+            return here.podReconciler().reconcile(set, image, tls, watched.reportedFailures());
+        });
         apiWrites
                 .stuckPods()
                 .run(

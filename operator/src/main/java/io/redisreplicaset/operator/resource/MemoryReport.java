@@ -61,10 +61,10 @@ public final class MemoryReport {
         return view.servingMaster().filter(master -> master.memory().isFull()).isPresent() ? "; memory is full" : "";
     }
 
-    /// Returns an Event for each memory problem in the status `after` that is new, or whose message has changed
+    /// Returns an Event for each size problem in the status `after` that is new, or whose message has changed
     /// since `before`.
     public static List<Action.Emit> events(RedisReplicaSetStatus before, RedisReplicaSetStatus after) {
-        return Stream.of(Reason.MAX_MEMORY_CAPPED, Reason.MEMORY_FULL)
+        return Stream.of(Reason.MAX_MEMORY_CAPPED, Reason.MEMORY_FULL, Reason.EPHEMERAL_STORAGE_LOW)
                 .flatMap(reason -> messages(after, reason)
                         .filter(message -> messages(before, reason).noneMatch(message::equals))
                         .map(message -> Action.emit(reason, message)))

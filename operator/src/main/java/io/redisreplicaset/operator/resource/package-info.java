@@ -16,6 +16,7 @@
 /// | `MaintenanceIntentReader` | the part of an intent about fan-out, updates, fenced nodes and hibernation |
 /// | [VolumePlan] | which PVC to expand next, and whether all have free space |
 /// | `NodeReplication` | the last full sync and the backlog of one data node |
+/// | [EphemeralStorageReport] | whether the ephemeral storage limit holds the data |
 @NullMarked
 package io.redisreplicaset.operator.resource;
 

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redisreplicaset.operator.ApiServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +28,14 @@ final class DefaultResourcesIT {
             here.set().awaitRunning();
             List<String> uids = here.podUids();
 
-            assertThat(requests(here)).isEqualTo(Map.of("cpu", new Quantity("100m"), "memory", new Quantity("512Mi")));
+            assertThat(requests(here))
+                    .isEqualTo(Map.of(
+                            "cpu",
+                            new Quantity("100m"),
+                            "memory",
+                            new Quantity("512Mi"),
+                            "ephemeral-storage",
+                            new Quantity("1536Mi")));
             assertThat(here.call("cache-0", "INFO", "memory")).contains("maxmemory:" + (256 << 20));
             assertThat(here.eventMessages("ResourcesMissing")).isEmpty();
 
@@ -37,13 +47,27 @@ final class DefaultResourcesIT {
     }
 
     @Test
-    void a_limit_range_keeps_its_memory_default(@TempDir Path disks) throws IOException {
+    void a_limit_range_keeps_its_defaults_and_limits_the_data_directory(@TempDir Path disks) throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), "limit-range", disks)) {
-            createLimitRange(here, "memory: 256Mi");
-            here.set().create("{replicas: 1}");
+            createLimitRange(here, "memory: 256Mi, ephemeral-storage: 100Mi");
+
+            here.set().create("{replicas: 1, config: {maxmemory: 20mb}}");
             here.set().awaitRunning();
 
-            assertThat(requests(here)).isEqualTo(Map.of("cpu", new Quantity("100m"), "memory", new Quantity("256Mi")));
+            assertThat(requests(here))
+                    .isEqualTo(Map.of(
+                            "cpu",
+                            new Quantity("100m"),
+                            "memory",
+                            new Quantity("256Mi"),
+                            "ephemeral-storage",
+                            new Quantity("100Mi")));
+            await().atMost(OperatedSet.TIMEOUT)
+                    .untilAsserted(() -> assertThat(here.eventMessages("EphemeralStorageLow"))
+                            .singleElement()
+                            .asString()
+                            .contains("need 40 MiB", "leaves 36 MiB"));
+            assertThat(here.eventMessages("StorageRequestOmitted")).isEmpty();
         }
     }
 
@@ -96,9 +120,51 @@ final class DefaultResourcesIT {
                     .untilAsserted(
                             () -> assertThat(here.set().reasons()).containsAnyOf("NodeResized", "RestartRequired"));
             assertThat(here.eventMessages("RestartRequired")).isEmpty();
-            assertThat(requests(here)).isEqualTo(Map.of("cpu", new Quantity("500m"), "memory", new Quantity("640Mi")));
+            assertThat(requests(here))
+                    .isEqualTo(Map.of(
+                            "cpu",
+                            new Quantity("500m"),
+                            "memory",
+                            new Quantity("640Mi"),
+                            "ephemeral-storage",
+                            new Quantity("1536Mi")));
             assertThat(here.podUids()).isEqualTo(uids);
         }
+    }
+
+    @Test
+    void the_storage_request_is_omitted_where_it_keeps_a_pod_from_running(@TempDir Path disks) throws IOException {
+        try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), "no-storage", disks)) {
+            // Without a kubelet the pods stay pending.
+            here.kubelet().close();
+            here.set().create("{replicas: 1, resources: {limits: {memory: 1Gi}}}");
+            awaitStorageRequest(here, new Quantity("2464Mi"));
+
+            SERVER.client()
+                    .resource(here.pods().getFirst())
+                    .subresource("status")
+                    .patch(PatchContext.of(PatchType.JSON_MERGE), """
+                    {"status": {"conditions": [{"type": "PodScheduled", "status": "False",
+                      "message": "0/1 nodes are available: 1 Insufficient ephemeral-storage."}]}}""");
+            awaitStorageRequest(here, null);
+
+            createLimitRange(here, "ephemeral-storage: 1Gi");
+            SERVER.client().resource(here.pods().getFirst()).delete();
+            awaitStorageRequest(here, new Quantity("1Gi"));
+            await().atMost(OperatedSet.TIMEOUT)
+                    .untilAsserted(() -> assertThat(here.eventMessages("StorageRequestOmitted"))
+                            .anyMatch(message -> message.contains("2464Mi")));
+        }
+    }
+
+    private static void awaitStorageRequest(OperatedNamespace here, @Nullable Quantity size) {
+        await().atMost(OperatedSet.TIMEOUT)
+                .untilAsserted(() -> assertThat(here.pods())
+                        .map(pod -> pod.getSpec().getContainers().getFirst().getResources())
+                        .singleElement()
+                        .satisfies(
+                                resources -> assertThat(resources.getRequests().get("ephemeral-storage"))
+                                        .isEqualTo(size)));
     }
 
     private static void createLimitRange(OperatedNamespace here, String defaults) {

@@ -11,6 +11,7 @@
 /// | `ExceededQuota` | whether a new pod fits the ResourceQuota once the old pod is gone |
 /// | [PodSecurityIds] | omits user and group IDs if the cluster assigns them |
 /// | [PodReconciler] | pod changes that bypass the failover state machine |
+/// | [StorageRequestFallback] | omits the default storage request where it keeps a pod from running |
 @NullMarked
 package io.redisreplicaset.operator.reconcile.pod;
 

@@ -8,6 +8,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.desired.PvcName;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.pod.SetPods;
+import io.redisreplicaset.operator.resource.EphemeralStorageReport;
 import io.redisreplicaset.operator.resource.VolumePlan;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.model.ClusterView;
@@ -30,10 +31,10 @@ public final class VolumeExpansionReconciler {
 
     /// Recomputes the volume expansion plan from the observed state.
     ///
-    /// @return the status, with the `StorageReady` condition if the set has volumes
+    /// @return the status, with the `StorageReady` condition if the set has volumes or an ephemeral storage limit
     public RedisReplicaSetStatus observe(RedisReplicaSet set, ClusterView view, RedisReplicaSetStatus status) {
         if (!set.getSpec().persistence().enabled()) {
-            return status;
+            return EphemeralStorageReport.describe(set, setPods.of(set), view, status);
         }
         VolumePlan seen = new VolumePlan(set.getSpec().persistence(), pvcReconciler.volumes(set, view));
         plan = Optional.of(seen);

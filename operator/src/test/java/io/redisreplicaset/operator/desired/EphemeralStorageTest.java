@@ -1,0 +1,65 @@
+package io.redisreplicaset.operator.desired;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.SpecYaml;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class EphemeralStorageTest {
+    private static Optional<Long> usableMib(String podSpec) {
+        Pod pod = new KubernetesSerialization().unmarshal("spec: {" + podSpec + "}", Pod.class);
+        return EphemeralStorage.usableBytes(pod).map(bytes -> bytes >> 20);
+    }
+
+    private static String limited(String name, String size) {
+        return "{name: " + name + ", resources: {limits: {ephemeral-storage: " + size + "}}}";
+    }
+
+    private static Optional<String> request(String spec) {
+        RedisReplicaSet set = SpecYaml.set("cache", spec);
+        Pod pod = SampleObjectsTest.pod(set, 0, NodeRole.MASTER, "image");
+        return DefaultStorageRequest.choose(set.getSpec(), pod, pod).map(Quantity::toString);
+    }
+
+    @Test
+    void the_data_node_gets_its_own_limit_less_the_logs() {
+        assertThat(usableMib("containers: [{name: node}]")).isEmpty();
+        assertThat(usableMib("containers: [" + limited("mesh", "5Gi") + ", " + limited("node", "1Gi") + "]"))
+                .contains(896L);
+    }
+
+    @Test
+    void the_limit_of_another_container_binds_the_whole_pod() {
+        assertThat(usableMib("containers: [{name: node}, " + limited("mesh", "200Mi") + "]"))
+                .contains(72L);
+        assertThat(usableMib("containers: [{name: node}], initContainers: [" + limited("init", "200Mi") + "]"))
+                .contains(136L);
+    }
+
+    @Test
+    void a_lower_size_limit_of_the_data_volume_wins() {
+        String volumes = "volumes: [{name: data, emptyDir: {sizeLimit: 500Mi}}, {name: tmp, emptyDir: {sizeLimit: 1}}]";
+
+        assertThat(usableMib(volumes + ", containers: [" + limited("node", "1Gi") + "]"))
+                .contains(500L);
+    }
+
+    @Test
+    void the_request_follows_the_data_up_to_a_cap() {
+        assertThat(request("config: {maxmemory: 1gb}")).contains("3072Mi");
+        assertThat(request("config: {maxmemory: 1gb, appendonly: true}")).contains("6144Mi");
+        assertThat(request("resources: {limits: {memory: 64Gi}}")).contains("10240Mi");
+    }
+
+    @Test
+    void a_set_with_volumes_or_its_own_size_gets_no_request() {
+        assertThat(request("persistence: {enabled: true, size: 1Gi}")).isEmpty();
+        assertThat(request("resources: {limits: {ephemeral-storage: 1Gi}}")).isEmpty();
+    }
+}
