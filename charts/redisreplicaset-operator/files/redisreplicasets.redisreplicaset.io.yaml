@@ -2922,7 +2922,7 @@ spec:
                 items:
                   properties:
                     backlog:
-                      description: "Its replication backlog. Set on the master, and on a replica whose disk backlog fails."
+                      description: "Its replication backlog. Set on the master, and on a replica with an error or throttling."
                       properties:
                         diskError:
                           description: Why the backlog cannot be kept on disk.

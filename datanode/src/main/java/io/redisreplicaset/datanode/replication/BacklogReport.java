@@ -13,4 +13,6 @@ public record BacklogReport(
         long diskLimitBytes,
         String diskError,
         String throttledBy,
-        long throttledMillis) {}
+        long throttledMillis) {
+    public static final BacklogReport NONE = new BacklogReport(0, 0, 0, "", "", 0);
+}

@@ -62,7 +62,7 @@ public record DataNodeStatus(
         FullSyncStatus lastFullSync,
 
         @JsonPropertyDescription(
-                "Its replication backlog. Set on the master, and on a replica whose disk backlog fails.")
+                "Its replication backlog. Set on the master, and on a replica with an error or throttling.")
         @Nullable
         BacklogStatus backlog) {
 

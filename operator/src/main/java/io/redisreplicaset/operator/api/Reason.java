@@ -33,7 +33,7 @@ public enum Reason {
     NODE_RESYNCING("NodeResyncing", Severity.NORMAL, "A replica is doing a full sync."),
     FULL_SYNC_STARTED("FullSyncStarted", Severity.NORMAL, "A full sync began; the message has its reason and attempt."),
     FULL_SYNC_FAILING("FullSyncFailing", Severity.WARNING, "A full sync needs a third or later attempt."),
-    WRITES_THROTTLED("WritesThrottled", Severity.WARNING, "The master slows writes so that a replica can keep up."),
+    WRITES_THROTTLED("WritesThrottled", Severity.WARNING, "A data node slows writes so that a replica can keep up."),
     DISK_BACKLOG_FAILING(
             "DiskBacklogFailing",
             Severity.WARNING,

@@ -31,7 +31,7 @@ final class ReplicationEvents {
         if (!now.throttledBy().isEmpty() && then.throttledBy().isEmpty()) {
             events.add(Action.emit(
                     Reason.WRITES_THROTTLED,
-                    node + " slows writes so that " + set.nameAt(now.throttledBy()) + " can keep up",
+                    node + " slows writes so that " + now.throttledBy() + " can keep up",
                     node));
         }
         if (!now.diskError().isEmpty() && then.diskError().isEmpty()) {

@@ -44,8 +44,7 @@ public final class EphemeralStorage {
     }
 
     /// The kubelet holds the whole pod to the sum of its containers' limits, or to an init container's if that is
-    /// higher,
-    /// even if the data node has none. A data node with a limit leaves the rest to the other containers.
+    /// higher, even if the data node has none. A data node with a limit leaves the rest to the other containers.
     private static Optional<Long> podLimit(PodSpec pod) {
         Optional<Long> sum = limits(running(pod)).reduce(Long::sum);
         return limits(running(pod).filter(container -> container.getName().equals(NodeContainer.NAME)))

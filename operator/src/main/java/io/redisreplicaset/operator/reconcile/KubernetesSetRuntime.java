@@ -14,6 +14,7 @@ import io.redisreplicaset.operator.coordinator.RuntimeConfigSync;
 import io.redisreplicaset.operator.coordinator.RuntimeNode;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.coordinator.SourceSync;
+import io.redisreplicaset.operator.coordinator.StorageLimitSync;
 import io.redisreplicaset.operator.desired.DefaultResources;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.Names;
@@ -99,6 +100,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     private final RestoreReconciler restore;
     private final SetSecrets secrets;
     private final RuntimeConfigSync profiles;
+    private final StorageLimitSync storageLimits;
     private final SourceReconciler source;
     private final AnnotationCommands commands;
     private final SetJournal journal = new SetJournal();
@@ -153,6 +155,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         this.restore = new RestoreReconciler(cluster.env(), cluster.pods(), cluster.backups());
         this.secrets = secrets;
         this.profiles = new RuntimeConfigSync(this, secrets, cluster.steadyClock());
+        this.storageLimits = new StorageLimitSync(this);
         this.source = new SourceReconciler(this, cluster.env());
         this.commands = commands;
         this.wanted = set;
@@ -276,7 +279,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         Instant ofWrites = backgroundWrites.nextReconcileAt(
                 dryRunGate.nextReconcileAt(reachability.nextReconcileAt(placement.nextReconcileAt(latest))));
         Instant ofWaits = obstacles.nextReconcileAt(
-                stuckPods.nextReconcileAt(cluster.steadyClock().instant(), ofWrites));
+                stuckPods.nextReconcileAt(cluster.steadyClock().instant(), storageLimits.nextReconcileAt(ofWrites)));
         return profiles.nextReconcile(secrets.nextReconcileAt(tls.nextReconcileAt(source.nextReconcileAt(ofWaits))));
     }
 
@@ -475,6 +478,9 @@ final class KubernetesSetRuntime implements SetRuntime {
         tls.reconcile(desiredSet, view);
         secrets.offerTls(tls.authoritiesForClients(desiredSet));
         configured = profiles.reconcile(view, desiredSet.getMetadata().getGeneration());
+        obstacles
+                .source("limiting the data directories")
+                .record(storageLimits.reconcile(view, volumes.directoryLimits(desiredSet)));
         sourced = source.reconcile(desiredSet, stored, view, refusal.isPresent());
     }
 

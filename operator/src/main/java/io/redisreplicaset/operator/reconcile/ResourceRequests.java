@@ -50,8 +50,7 @@ final class ResourceRequests {
     }
 
     /// A replica set that starts with existing data (from volumes, a backup, a snapshot or `spec.source`) gets no
-    /// default
-    /// CPU and memory, because the data may not fit.
+    /// default CPU and memory, because the data may not fit.
     private boolean getsCpuAndMemory(RedisReplicaSet set) {
         RedisReplicaSetSpec spec = set.getSpec();
         return DefaultResources.applyTo(spec)

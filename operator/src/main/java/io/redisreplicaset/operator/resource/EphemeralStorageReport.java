@@ -54,8 +54,7 @@ public final class EphemeralStorageReport {
     }
 
     /// A `maxmemory` that only reflects the machine says nothing about the data. The memory in use counts then, rounded
-    /// up
-    /// to a power of two so that the status rarely changes.
+    /// up to a power of two so that the status rarely changes.
     private static long dataBytes(NodeStatus.Memory memory) {
         boolean isSized = memory.budget()
                 .filter(budget -> budget.configuredBytes() > 0 || budget.limitBytes() > 0)

@@ -23,13 +23,12 @@ final class NodeReplication {
     private NodeReplication() {}
 
     /// Returns the newest full sync that any upstream reports for the node's disk. The stored one counts too, because
-    /// an
-    /// upstream forgets its syncs when it restarts.
-    static Optional<FullSyncStatus> lastFullSync(ClusterView view, NodeStatus node, Optional<DataNodeStatus> stored) {
-        Stream<FullSyncStatus> reported =
-                view.observed().nodes().stream().flatMap(upstream -> served(upstream, node.nodeId()));
-        Optional<FullSyncStatus> kept =
-                stored.filter(entry -> node.nodeId().equals(entry.nodeId())).map(DataNodeStatus::lastFullSync);
+    /// an upstream forgets its syncs when it restarts. After a change of disk, the next sync replaces it.
+    static Optional<FullSyncStatus> lastFullSync(
+            ClusterView view, Optional<NodeStatus> node, Optional<DataNodeStatus> stored) {
+        Stream<FullSyncStatus> reported = view.observed().nodes().stream()
+                .flatMap(upstream -> node.stream().flatMap(known -> served(upstream, known.nodeId())));
+        Optional<FullSyncStatus> kept = stored.map(DataNodeStatus::lastFullSync);
         return Stream.concat(reported, kept.stream()).max(Comparator.comparing(FullSyncStatus::at));
     }
 
@@ -40,18 +39,17 @@ final class NodeReplication {
                 .map(sync -> new FullSyncStatus(upstream.name(), sync.reason(), sync.attempts(), sync.at()));
     }
 
-    static Optional<BacklogStatus> backlog(ClusterView view, NodeStatus node, Optional<DataNodeStatus> stored) {
+    static Optional<BacklogStatus> backlog(NodeStatus node, Optional<DataNodeStatus> stored) {
         int shown = stored.map(DataNodeStatus::backlog)
                 .map(BacklogStatus::reachSeconds)
                 .orElse(0);
         return node.replication()
                 .backlog()
-                .filter(backlog ->
-                        node.role() == NodeRole.MASTER || !backlog.diskError().isEmpty())
+                .filter(backlog -> node.role() == NodeRole.MASTER
+                        || !backlog.diskError().isEmpty()
+                        || !backlog.throttledBy().isEmpty())
                 .map(backlog -> new BacklogStatus(
-                        roundReach(backlog.reachSeconds(), shown),
-                        backlog.diskError(),
-                        view.observed().nameAt(backlog.throttledBy())));
+                        roundReach(backlog.reachSeconds(), shown), backlog.diskError(), backlog.throttledBy()));
     }
 
     private static int roundReach(long seconds, int shown) {

@@ -140,10 +140,8 @@ public final class StatusReport {
                 status.map(NodeStatus::runId).orElse(null),
                 status.filter(view.busyNodes()::isBusy).isPresent(),
                 status.filter(view.busyNodes()::isStalled).isPresent(),
-                status.flatMap(known -> NodeReplication.lastFullSync(view, known, stored))
-                        .orElse(null),
-                status.flatMap(known -> NodeReplication.backlog(view, known, stored))
-                        .orElse(null));
+                NodeReplication.lastFullSync(view, status, stored).orElse(null),
+                status.flatMap(known -> NodeReplication.backlog(known, stored)).orElse(null));
     }
 
     /// Describes, for each data node named in the `fenced-nodes` annotation, whether it has been taken out of service.

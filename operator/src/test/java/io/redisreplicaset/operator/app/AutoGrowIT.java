@@ -47,6 +47,8 @@ final class AutoGrowIT {
                 assertThat(pvc().require().getSpec().getResources().getRequests())
                         .containsEntry("storage", new Quantity("12Mi"));
                 assertThat(here.eventMessages("DiskFilling")).containsExactly("85 % full or more: data-cache-0");
+                assertThat(here.call("cache-0", "CONFIG", "GET", "dir-max-size"))
+                        .contains(String.valueOf(12 << 20));
             });
         }
     }

@@ -68,6 +68,10 @@ final class DefaultResourcesIT {
                             .asString()
                             .contains("need 40 MiB", "leaves 36 MiB"));
             assertThat(here.eventMessages("StorageRequestOmitted")).isEmpty();
+            await().atMost(OperatedSet.TIMEOUT).untilAsserted(() -> {
+                assertThat(here.call("cache-0", "CONFIG", "GET", "dir-max-size"))
+                        .contains(String.valueOf(36 << 20));
+            });
         }
     }
 

@@ -56,6 +56,7 @@ record ObservabilityChecks(OperatedSet set) {
         await().atMost(TIMEOUT).untilAsserted(() -> {
             Kubectl.Result status = kubectl.launch("status", "cache");
             assertThat(status.printed()).contains("/cache is Running", "\n" + set.master() + " ", "─ " + killed);
+            assertThat(status.printed()).contains("Last full sync of ");
             assertThat(status.code()).isZero();
             // The API server does not proxy requests to loopback addresses.
             if (isRouted()) {

@@ -66,5 +66,6 @@ final class PodAddresses implements AutoCloseable {
         for (String address : given) {
             boolean _ = change("delete", address);
         }
+        given.clear();
     }
 }

@@ -75,10 +75,11 @@ final class RecordedStatusTest {
     }
 
     @Test
-    void full_syncs_are_read() throws IOException {
+    void full_syncs_and_the_backlog_are_read() throws IOException {
         assertThat(replication("0.4").fullSyncs())
                 .containsExactly(
                         new ReplicationReport.FullSync("disk-2", "BacklogExceeded", 1, Instant.ofEpochSecond(5)));
+        assertThat(replication("0.4").backlog()).contains(new ReplicationReport.Backlog(90, "I/O error", "cache-2", 0));
         assertThat(replication("0.3")).isEqualTo(ReplicationReport.NONE);
     }
 

@@ -23,7 +23,7 @@ final class NodeReplicationTest {
     }
 
     @Test
-    void the_newest_full_sync_outlasts_its_upstream_but_not_the_disk() {
+    void the_newest_full_sync_outlasts_its_upstream_and_an_outage() {
         String disk = replica(1).status().nodeId();
         FullSyncStatus sync = new FullSyncStatus("cache-2", "BacklogExceeded", 2, ViewFixture.NOW);
 
@@ -34,8 +34,8 @@ final class NodeReplicationTest {
                 .map(DataNodeStatus::lastFullSync)
                 .containsExactly(null, sync, null);
         assertThat(report(master(0), replica(1)).getLast().lastFullSync()).isEqualTo(sync);
-        assertThat(report(master(0), replica(1).onDisk("new")).getLast().lastFullSync())
-                .isNull();
+        assertThat(report(master(0), replica(1).silent()).getLast().lastFullSync())
+                .isEqualTo(sync);
     }
 
     @Test
@@ -50,10 +50,8 @@ final class NodeReplicationTest {
 
     @Test
     void a_replica_shows_its_backlog_only_if_it_fails() {
-        String address = replica(2).following(1).status().link().upstream().orElseThrow();
-
         assertThat(report(
-                        master(0).withBacklog(0, "", address),
+                        master(0).withBacklog(0, "", "cache-1"),
                         replica(1).withBacklog(0, "", ""),
                         replica(2).withBacklog(0, "I/O error", "")))
                 .map(DataNodeStatus::backlog)

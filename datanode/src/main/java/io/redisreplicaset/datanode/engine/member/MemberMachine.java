@@ -48,6 +48,7 @@ final class MemberMachine {
     private final StatusWatchers watchers;
     private final ServingClock serving;
     private final StageSaves stageSaves = new StageSaves();
+    private final BacklogHold backlogHold = new BacklogHold();
     private @Nullable Ports ports;
     private @Nullable MetaWriter meta;
     private @Nullable NodeMembership membership;
@@ -209,6 +210,7 @@ final class MemberMachine {
                 dataset,
                 memoryUse,
                 ports().replication(),
+                backlogHold.apply(ports().replication().backlog(), nowNanos),
                 new DiskReport(
                         promises.canPromise(),
                         diskError,

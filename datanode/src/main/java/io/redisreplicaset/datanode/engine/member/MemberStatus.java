@@ -15,6 +15,7 @@ import io.redisreplicaset.datanode.engine.state.LoadProgress;
 import io.redisreplicaset.datanode.membership.HeardMaster;
 import io.redisreplicaset.datanode.membership.MembershipStatus;
 import io.redisreplicaset.datanode.membership.PeerStatus;
+import io.redisreplicaset.datanode.replication.BacklogReport;
 import io.redisreplicaset.datanode.replication.FullSyncLog;
 import io.redisreplicaset.datanode.resp.MapWriter;
 import io.redisreplicaset.datanode.resp.RespWriter;
@@ -41,6 +42,7 @@ final class MemberStatus {
             Dataset dataset,
             MemoryUse memoryUse,
             MemberReplication replication,
+            BacklogReport backlog,
             DiskReport disk,
             Optional<SourceReport> source) {
         MapWriter fields = new MapWriter(reply);
@@ -109,6 +111,10 @@ final class MemberStatus {
         replicas(fields.field("replicas"), replication);
         peers(fields.field("peers"), status.peers());
         fullSyncs(fields.field("fullSyncs"), diagnostics.stats().fullSyncLog().syncs());
+        fields.integer("backlogSeconds", backlog.reachSeconds());
+        fields.text("backlogError", backlog.diskError());
+        fields.text("throttledBy", backlog.throttledBy());
+        fields.integer("dirMaxSize", settings.getLong(Directives.DIR_MAX_BYTES));
         if (settings.getLong(Directives.REPLICASET_SHARD) >= 0) {
             fields.integer("shard", settings.getLong(Directives.REPLICASET_SHARD));
         }

@@ -126,6 +126,7 @@ final class ReplicasetCommand implements MembershipControl {
                 machine.applyOrThrow(commands.peers(in.text(2), peers(in)));
                 in.reply().ok();
             }
+            case "storage" -> storage(commands, in);
             case "watch" -> {
                 require(in, 2, 2);
                 in.reply().ok();
@@ -251,6 +252,13 @@ final class ReplicasetCommand implements MembershipControl {
         replyWhenPersisted(in, "This node is replicating but can't acknowledge writes yet", Optional::empty);
     }
 
+    private void storage(CoordinatorCommands commands, Invocation in) {
+        require(in, 4, 4);
+        machine.applyOrThrow(commands.expect(in.text(2)));
+        in.node().config().setFromProfile(List.of(Directives.DIR_MAX_BYTES.name(), in.text(3)));
+        in.reply().ok();
+    }
+
     private void expect(CoordinatorCommands commands, Invocation in) {
         require(in, 5, 5);
         machine.applyOrThrow(commands.expect(in.text(2)));
@@ -322,6 +330,8 @@ final class ReplicasetCommand implements MembershipControl {
                 "    Pause writes for at most <millis>; 0 resumes them, even after an aborted " + "election.",
                 "PEERS <setId> [<name> <host> <port> ...]",
                 "    Set the nodes to exchange heartbeats with.",
+                "STORAGE <setId> <bytes>",
+                "    Set dir-max-size to the space that the pod or its volume allows.",
                 "PROFILE [TRY|KEEP <sealed>]",
                 "    Apply settings, users and passwords; return the serial of the active profile.",
                 "SOURCE <setId> <epoch> BEGIN|END|UNLINK|REPLACE <name>|FORCE <name>|LINK <sealed>|CUTOVER <how>",

@@ -19,6 +19,7 @@
 /// | [MemberBusy] | membership handling during and after a long command |
 /// | [StatusWatchers] | REPLICASET WATCH |
 /// | [ShardControl] | the hooks for cluster mode |
+/// | `BacklogHold` | keeps brief backlog problems in the status for a minute |
 @NullMarked
 package io.redisreplicaset.datanode.engine.member;
 

@@ -5,6 +5,7 @@ import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.PeerAddress;
 import io.redisreplicaset.datanode.membership.Upstream;
+import io.redisreplicaset.datanode.replication.BacklogReport;
 
 /// The operations with which the failover logic controls replication, such as switching to another master. They take
 /// effect in the order in which they are called.
@@ -51,6 +52,8 @@ public interface MemberReplication {
     long secondOffset();
 
     LinkReport link();
+
+    BacklogReport backlog();
 
     /// Whether a full sync has dropped the old data and is loading the new data from local disk. Closing the link now
     /// would lose both.

@@ -155,7 +155,14 @@ public final class Replication
                 follower,
                 new ReplicationInfo(
                         env.settings(), env.clock(), lineage, roster, follower, failover, this::producesStream),
-                new SetReplication(env.clock(), writePath.stream(), lineage, roster, follower, this::becomeReplica),
+                new SetReplication(
+                        env.clock(),
+                        writePath.stream(),
+                        lineage,
+                        roster,
+                        follower,
+                        this::becomeReplica,
+                        this::backlogReport),
                 failover,
                 cycles,
                 new ReplicaReports(env.log(), ports.membership(), roster, follower, cycles));

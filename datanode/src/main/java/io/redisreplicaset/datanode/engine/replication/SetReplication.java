@@ -11,6 +11,7 @@ import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.PeerAddress;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.membership.Upstream;
+import io.redisreplicaset.datanode.replication.BacklogReport;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
 import io.redisreplicaset.datanode.replication.replica.UpstreamLink;
 import io.redisreplicaset.datanode.resp.RespWriter;
@@ -18,6 +19,7 @@ import io.redisreplicaset.datanode.text.Ascii;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Starts and stops replication as the replica set's failover logic decides. It takes the place of `REPLICAOF`. Main
 /// thread only.
@@ -31,6 +33,7 @@ final class SetReplication implements MemberReplication {
     private final ReplicaRegistry roster;
     private final UpstreamFollower follower;
     private final Runnable becomeReplica;
+    private final Supplier<BacklogReport> backlog;
     private final RespWriter scratch = new RespWriter(256);
 
     /// @param becomeReplica stops this node's master-only activities
@@ -40,13 +43,15 @@ final class SetReplication implements MemberReplication {
             ReplicationLineage lineage,
             ReplicaRegistry roster,
             UpstreamFollower follower,
-            Runnable becomeReplica) {
+            Runnable becomeReplica,
+            Supplier<BacklogReport> backlog) {
         this.clock = clock;
         this.stream = stream;
         this.lineage = lineage;
         this.roster = roster;
         this.follower = follower;
         this.becomeReplica = becomeReplica;
+        this.backlog = backlog;
     }
 
     // ---- Executing the failover logic's replication actions
@@ -148,6 +153,11 @@ final class SetReplication implements MemberReplication {
     @Override
     public LinkReport link() {
         return LinkReport.of(follower, clock.nanos());
+    }
+
+    @Override
+    public BacklogReport backlog() {
+        return backlog.get();
     }
 
     @Override

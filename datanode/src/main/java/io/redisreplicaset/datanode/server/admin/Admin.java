@@ -232,7 +232,8 @@ public final class Admin implements EventLoopTask {
                 replicas,
                 diagnostics.stats().fullSyncs,
                 diagnostics.stats().partialSyncs,
-                diagnostics.stats().fullSyncLog().totals());
+                diagnostics.stats().fullSyncLog().totals(),
+                replication.backlogReport());
     }
 
     private Optional<String> notReadyReason() {

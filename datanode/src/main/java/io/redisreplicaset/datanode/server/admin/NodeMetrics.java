@@ -10,6 +10,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.redisreplicaset.datanode.engine.member.Activity;
 import io.redisreplicaset.datanode.engine.member.ShardControl;
 import io.redisreplicaset.datanode.engine.port.Certificates;
+import io.redisreplicaset.datanode.replication.BacklogReport;
 import io.redisreplicaset.datanode.replication.PsyncVerdict;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -30,6 +31,7 @@ final class NodeMetrics {
         describeMemory(new Group<>(NodeView::memory));
         describeTraffic(new Group<>(NodeView::traffic));
         describeReplication(new Group<>(NodeView::replication));
+        describeBacklog(new Group<>(now -> now.replication().backlog()));
         describeSource(new Group<>(NodeView::source));
         describeShard(new Group<>(NodeView::shard));
         describeActivity(new Group<>(_ -> activity.get()));
@@ -149,6 +151,27 @@ final class NodeMetrics {
                 "rrs.node.sync.full.repeats",
                 "Attempts within ten minutes of another one for the same replica.",
                 now -> now.syncTotals().repeats());
+    }
+
+    private static void describeBacklog(Group<BacklogReport> backlog) {
+        backlog.gauge(
+                "rrs.node.replication.backlog.seconds",
+                "Age of the oldest write from which a replica can resume.",
+                BacklogReport::reachSeconds);
+        backlog.gauge(
+                "rrs.node.replication.backlog.disk.bytes", "Size of the backlog on disk.", BacklogReport::diskBytes);
+        backlog.gauge(
+                "rrs.node.replication.backlog.disk.limit.bytes",
+                "The size that the disk backlog may have now; 0 if the disk is not used.",
+                BacklogReport::diskLimitBytes);
+        backlog.gauge(
+                "rrs.node.replication.backlog.disk.failing",
+                "1 if the backlog has fallen back to memory.",
+                now -> oneIf(!now.diskError().isEmpty()));
+        backlog.counter(
+                "rrs.node.replication.throttled.seconds",
+                "Time for which writes had to wait for lagging replicas.",
+                now -> now.throttledMillis() / 1000.0);
     }
 
     private static void describeSource(Group<NodeView.Source> source) {

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.server.admin;
 import io.redisreplicaset.datanode.engine.member.ShardControl;
 import io.redisreplicaset.datanode.engine.port.Certificates;
 import io.redisreplicaset.datanode.engine.replica.LinkReport;
+import io.redisreplicaset.datanode.replication.BacklogReport;
 import io.redisreplicaset.datanode.replication.FullSyncLog;
 
 /// An immutable copy of the node's status, for the threads that serve probes and metrics. The main thread publishes a
@@ -69,7 +70,8 @@ record NodeView(
             long replicas,
             long fullSyncs,
             long partialSyncs,
-            FullSyncLog.Totals syncTotals) {}
+            FullSyncLog.Totals syncTotals,
+            BacklogReport backlog) {}
 
     /// A master's status while it imports data from an external Redis server.
     ///
@@ -94,7 +96,7 @@ record NodeView(
                 new Keys(0, 0, 0, 0),
                 new Memory(0, 0, false, 0, 0),
                 new Traffic(0, 0, 0, 0, 0, 0),
-                new Replication(0, 0, -1, 0, 0, 0, FullSyncLog.Totals.NONE),
+                new Replication(0, 0, -1, 0, 0, 0, FullSyncLog.Totals.NONE, BacklogReport.NONE),
                 Source.NONE,
                 ShardControl.Stats.NONE,
                 new Delays(new LinkReport("none", -1, ""), 0, 0),

@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.PeerAddress;
 import io.redisreplicaset.datanode.membership.Upstream;
+import io.redisreplicaset.datanode.replication.BacklogReport;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -77,6 +78,11 @@ final class FakeReplication implements MemberReplication {
     @Override
     public LinkReport link() {
         return link;
+    }
+
+    @Override
+    public BacklogReport backlog() {
+        return BacklogReport.NONE;
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.redisreplicaset.datanode.membership.PeerAddress;
 import io.redisreplicaset.datanode.membership.PeerStatus;
 import io.redisreplicaset.datanode.membership.Role;
 import io.redisreplicaset.datanode.membership.Upstream;
+import io.redisreplicaset.datanode.replication.BacklogReport;
 import io.redisreplicaset.datanode.replication.PsyncVerdict;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.resp.ServerVersion;
@@ -61,6 +62,7 @@ final class MemberStatusTest {
                 core.dataset(),
                 core.memoryLimits().use(),
                 replication,
+                new BacklogReport(90, 0, 0, "I/O error", "cache-2", 0),
                 new DiskReport(true, "", false, false, false, false, 100, new MetaStore.Space(1000, 145)),
                 Optional.empty());
         RespWriter whole = new RespWriter();

@@ -12,6 +12,7 @@ import io.redisreplicaset.datanode.engine.replica.UpstreamLoads;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.persistence.disk.ManualDiskWorker;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
+import io.redisreplicaset.datanode.replication.BacklogReport;
 import io.redisreplicaset.datanode.replication.backlog.Backlogs;
 import io.redisreplicaset.datanode.replication.replica.LinkEvent;
 import org.junit.jupiter.api.Test;
@@ -66,7 +67,13 @@ final class SetReplicationTest {
                             new SnapshotDisk(new ManualDiskWorker(), Runnable::run, 1)),
                     () -> {}));
     private final SetReplication replication = new SetReplication(
-            node.core.env().clock(), node.core.writePath().stream(), lineage, registry, follower, () -> {});
+            node.core.env().clock(),
+            node.core.writePath().stream(),
+            lineage,
+            registry,
+            follower,
+            () -> {},
+            () -> BacklogReport.NONE);
 
     private void fails(String what) {
         follower.link().next(new LinkEvent.Follow("10.0.0.1", 6379), node.clock.nanos());

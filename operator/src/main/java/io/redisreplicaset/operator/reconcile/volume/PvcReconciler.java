@@ -218,6 +218,16 @@ public final class PvcReconciler {
         return volumes;
     }
 
+    /// The larger of the request and the capacity of a member's PVC. A provisioner that enforces no size may never
+    /// report an expansion, and with any other the file system is the limit.
+    Optional<Long> sizeBytes(RedisReplicaSet set, int ordinal) {
+        return current(set, ordinal)
+                .filter(PvcReconciler::isBound)
+                .map(pvc -> Math.max(
+                        bytes(pvc.getSpec().getResources().getRequests()),
+                        bytes(pvc.getStatus().getCapacity())));
+    }
+
     private static boolean hasOwnRequest(PersistentVolumeClaim pvc) {
         return String.valueOf(bytes(pvc.getSpec().getResources().getRequests()))
                 .equals(pvc.getMetadata().getAnnotations().get(RESIZED_TO));

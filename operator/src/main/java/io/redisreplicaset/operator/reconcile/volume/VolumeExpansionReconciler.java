@@ -5,6 +5,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.desired.EphemeralStorage;
+import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.PvcName;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.pod.SetPods;
@@ -12,7 +14,9 @@ import io.redisreplicaset.operator.resource.EphemeralStorageReport;
 import io.redisreplicaset.operator.resource.VolumePlan;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.model.ClusterView;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Expands and repairs the PVCs of one replica set, following its [VolumePlan]. Confined to the reconcile thread.
@@ -41,6 +45,25 @@ public final class VolumeExpansionReconciler {
         return status.toBuilder()
                 .condition(seen.condition(view.now(), set.getMetadata().getGeneration()))
                 .build();
+    }
+
+    /// Returns the `dir-max-size` of each data node whose storage has a size, unless `spec.config` sets it.
+    public Map<String, Long> directoryLimits(RedisReplicaSet set) {
+        if (set.getSpec().config().containsKey("dir-max-size")) {
+            return Map.of();
+        }
+        Map<String, Long> limits = new HashMap<>();
+        for (Pod pod : setPods.of(set)) {
+            String node = pod.getMetadata().getName();
+            Optional<Long> size = set.getSpec().persistence().enabled()
+                    ? pvcReconciler.sizeBytes(
+                            set,
+                            Names.ordinal(set.getMetadata().getName(), node).orElseThrow())
+                    : EphemeralStorage.usableBytes(pod);
+            // 0 would mean no limit.
+            size.ifPresent(bytes -> limits.put(node, Math.max(1, bytes)));
+        }
+        return limits;
     }
 
     /// Updates the existing PVCs and executes the [PvcRepairs]. Thread-safe.

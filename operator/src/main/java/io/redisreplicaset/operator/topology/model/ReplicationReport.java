@@ -21,7 +21,7 @@ public record ReplicationReport(List<FullSync> fullSyncs, Optional<Backlog> back
     ///
     /// @param reachSeconds the age of its oldest write
     /// @param diskError why it is limited to memory; empty if its disk works
-    /// @param throttledBy the address of the replica for which writes were slowed recently, or empty
+    /// @param throttledBy the name or address of the replica for which writes were slowed recently, or empty
     /// @param dirMaxBytes `dir-max-size`; 0 for no limit
     public record Backlog(long reachSeconds, String diskError, String throttledBy, long dirMaxBytes) {}
 
