@@ -170,6 +170,10 @@ bench-busy: build ## Run long commands and endless scripts against a local set, 
 bench-memory: build ## Measure data nodes under memory limits against Valkey, as root, over an hour (ARGS=--help: options).
 	@config/bench/memory $(ARGS)
 
+.PHONY: bench-sync
+bench-sync: build ## Measure how replicas catch up under load, as root, about half an hour (ARGS=--help: options).
+	@config/bench/sync $(ARGS)
+
 .PHONY: bench-sentinel
 bench-sentinel: build ## Measure our Sentinel against those of Valkey 9.1 and Redis 8.8: failovers, and 100 masters (ARGS=--help: options).
 	@config/bench/sentinel $(ARGS)

@@ -26,12 +26,14 @@ def node_port(set_port: int, ordinal: int) -> int:
 class RrsLocal:
     """Keeps the manifest, the log and the data in one directory."""
 
-    def __init__(self, directory: Path, ports: int = PORTS_OF_A_SET, options: Sequence[object] = ()) -> None:
-        require_built(RRS)
+    def __init__(
+        self, directory: Path, ports: int = PORTS_OF_A_SET, options: Sequence[object] = (), program: Path = RRS
+    ) -> None:
+        require_built(program)
         self.port = free_range(ports).start
         self.log = directory / "rrs.log"
         self._manifest = directory / "set.yaml"
-        command = [RRS, "local", self._manifest, "--dir", directory, "--port", self.port, "--plain", *options]
+        command = [program, "local", self._manifest, "--dir", directory, "--port", self.port, "--plain", *options]
         self._command = list(map(str, command))
 
     def apply(self, manifest: str) -> None:

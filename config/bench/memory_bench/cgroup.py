@@ -1,4 +1,7 @@
 """Creates and reads memory cgroups, v1 and v2."""
+import contextlib
+import os
+import signal
 import time
 from dataclasses import dataclass
 from pathlib import Path
@@ -63,6 +66,11 @@ class Cgroup:
         return Usage(int(peak_file.read_text()) if peak_file.exists() else current, current - cache,
                      stat["anon" if IS_V2 else "rss"] + stat["shmem"],
                      self._fields("memory.events" if IS_V2 else "memory.oom_control")["oom_kill"])
+
+    def kill_all(self) -> None:
+        for pid in (self.path / "cgroup.procs").read_text().split():
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(int(pid), signal.SIGKILL)
 
     def remove(self) -> None:
         deadline = time.monotonic() + REMOVE_SECONDS

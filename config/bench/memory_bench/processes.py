@@ -1,9 +1,7 @@
 """Runs rrs-node or valkey-server processes on loopback, each in a memory cgroup of its own."""
-import contextlib
 import functools
 import os
 import shutil
-import signal
 import subprocess
 from pathlib import Path
 
@@ -84,6 +82,4 @@ def kill(process: subprocess.Popen[bytes], cgroup: Cgroup) -> None:
     """Also kills Valkey's forked child, which can outlive it."""
     process.kill()
     process.wait()
-    for pid in (cgroup.path / "cgroup.procs").read_text().split():
-        with contextlib.suppress(ProcessLookupError):
-            os.kill(int(pid), signal.SIGKILL)
+    cgroup.kill_all()
