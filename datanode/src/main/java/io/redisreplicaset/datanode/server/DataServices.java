@@ -72,6 +72,7 @@ record DataServices(
                 scheduler,
                 loads,
                 replication);
+        snapshots.beforeBlockingSave(replication::yieldDiskToSave);
         return new DataServices(disk, loads, scheduler, replication, snapshots);
     }
 

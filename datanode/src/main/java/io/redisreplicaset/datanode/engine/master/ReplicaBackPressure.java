@@ -32,6 +32,13 @@ public final class ReplicaBackPressure {
     /// Saving or loading a snapshot may take `repl-timeout`, plus its time at 10 MB/s.
     private static final long SNAPSHOT_NANOS_PER_BYTE = 100;
 
+    /// A member that has caught up is relied on. Its lag is what an `Async` failover can lose, and what it must replay
+    /// before it can complete a quorum, so it gets only this much of the disk.
+    private static final long MAX_MEMBER_DISK_BYTES = 256L << 20;
+
+    /// With `repl-throttle auto`, an outside replica that is too slow for the stream holds writers for this long.
+    private static final long MAX_OUTSIDE_CATCH_UP_NANOS = SECONDS.toNanos(300);
+
     private static final long CHECK_NANOS = 5_000_000;
 
     /// Throttling is reported for this long after the last wait.
@@ -42,6 +49,7 @@ public final class ReplicaBackPressure {
     private final MemoryUse memoryUse;
     private final Backlog backlog;
     private final CommitWindow window = new CommitWindow();
+    private boolean isQuorumReplica;
     private boolean wasAtLimit;
     private boolean isThrottling;
     private String throttledBy = "";
@@ -58,6 +66,8 @@ public final class ReplicaBackPressure {
     /// @param commitOffset [CommitNotice#UNTRACKED] unless this is a master with `Quorum` durability
     void update(List<ReplicaPeer> replicas, OutputLimitWatch.Limits limits, long commitOffset, long nowNanos) {
         wasAtLimit = writePath.backPressure().isAtLimit();
+        isQuorumReplica = commitOffset == CommitNotice.UNTRACKED
+                && !env.settings().get(Directives.REPLICASET_DURABILITY).equals("async");
         long hard = Math.min(
                 MAX_LIMIT_BYTES,
                 Math.min(memoryUse.bufferLimits().outputBytes(), Math.max(limits.hardBytes(), limits.backlogBytes())));
@@ -107,10 +117,11 @@ public final class ReplicaBackPressure {
 
     private long limitFor(ReplicaPeer peer, BacklogReader reader, long memoryBytes, long nowNanos) {
         long offset = writePath.stream().offset();
+        long maxDiskBytes = peer.hello != null && peer.throttle.hasCaughtUp() ? MAX_MEMBER_DISK_BYTES : Long.MAX_VALUE;
         CatchUpThrottle.Position position = new CatchUpThrottle.Position(
                 offset,
                 reader.lagBytes(),
-                memoryBytes + backlog.diskCapacityFor(reader),
+                memoryBytes + Math.min(maxDiskBytes, backlog.diskCapacityFor(reader)),
                 peer.output().sentBytes(),
                 peer.attachedSession().isOnline() ? 0 : Math.max(1, memoryUse.usedBytes()));
         long limit = peer.throttle.update(position, nowNanos);
@@ -131,6 +142,7 @@ public final class ReplicaBackPressure {
 
     /// Applies `repl-throttle`. A user who has lowered the output buffer limit wants outside replicas disconnected
     /// there.
+    /// A replica in a quorum mode would delay commits for them.
     private boolean mayThrottleFor(ReplicaPeer peer) {
         String policy = env.settings().get(Directives.REPL_THROTTLE);
         if (peer.hello != null) {
@@ -139,7 +151,11 @@ public final class ReplicaBackPressure {
         long hardBytes = env.settings().get(Directives.OUTPUT_LIMITS).replica().hardBytes();
         boolean isLowered = hardBytes > 0
                 && hardBytes < Directives.OUTPUT_LIMITS.defaultValue().replica().hardBytes();
-        return policy.equals("all") || (policy.equals("auto") && !isLowered);
+        return policy.equals("all")
+                || (policy.equals("auto")
+                        && !isLowered
+                        && !isQuorumReplica
+                        && peer.throttle.catchUpNanos() < MAX_OUTSIDE_CATCH_UP_NANOS);
     }
 
     private void recordThrottling(ReplicaPeer peer, BacklogReader reader, long nowNanos) {

@@ -19,6 +19,10 @@ final class ReplicaGroup {
         this.nextOffset = nextOffset;
     }
 
+    long unlinkedBytes() {
+        return file.unlinkedBytes();
+    }
+
     long nextOffset() {
         return nextOffset;
     }

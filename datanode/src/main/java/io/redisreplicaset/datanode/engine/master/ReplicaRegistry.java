@@ -348,18 +348,25 @@ public final class ReplicaRegistry {
     private void keepWithinBuffers() {
         long limitBytes = memoryLimits.use().bufferLimits().outputBytes();
         for (int i = attached.size() - 1; i >= 0; i--) {
-            if (attached.get(i).heldBytes() > limitBytes) {
+            if (attached.get(i).heldBytes() > limitBytes || blocksDisk(attached.get(i), limitBytes)) {
                 dropOverLimit(attached.get(i));
             }
         }
         backlog.keepWithinMemory();
     }
 
-    /// Frees memory by giving up a disk that lags, or else by disconnecting the replica with the largest output buffer.
+    /// Whether a replica for which no writer waits has filled the disk backlog. It must go before the memory is full
+    /// too, or other lagging replicas would overflow with it.
+    private boolean blocksDisk(ReplicaPeer peer, long limitBytes) {
+        BacklogReader reader = peer.reader();
+        return !peer.holdsWriters && reader != null && reader.lagBytes() > limitBytes && backlog.isBlockedBy(reader);
+    }
+
+    /// Frees memory from the backlog, or else by disconnecting the replica with the largest output buffer.
     ///
     /// @return false if no replica is far enough behind for that to free much memory
     private boolean dropFurthestBehind() {
-        if (backlog.dropUnwrittenAbove(writePath.stream().capacityBytes() + MIN_RECOVERED_BYTES)) {
+        if (backlog.releaseMemory(writePath.stream().capacityBytes() + MIN_RECOVERED_BYTES)) {
             return true;
         }
         Optional<ReplicaPeer> furthest = attached.stream()

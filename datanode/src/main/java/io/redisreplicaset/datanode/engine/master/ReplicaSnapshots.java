@@ -158,6 +158,11 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
         return snapshotScheduler.mayBegin(nowNanos) && SnapshotSharing.mayJoin(groups.size());
     }
 
+    /// The disk space of the RDBs that exist only for their transfer.
+    public long unlinkedBytes() {
+        return groups.stream().mapToLong(ReplicaGroup::unlinkedBytes).sum();
+    }
+
     /// Whether no RDB transfer is in progress.
     public boolean isIdle() {
         return groups.isEmpty();

@@ -34,12 +34,12 @@ final class BacklogSizing {
         this.backlog = backlog;
     }
 
-    void tick(long nowNanos) {
+    void tick(long sendingBytes, long nowNanos) {
         long memoryBytes = memoryBytes();
         for (int i = 0; i < TRIMS_PER_TICK; i++) {
             stream.capacity(memoryBytes);
         }
-        backlog.tick(diskLimits(), nowNanos);
+        backlog.tick(diskLimits(sendingBytes), nowNanos);
         if (!backlog.diskError().equals(loggedError)) {
             loggedError = backlog.diskError();
             if (loggedError.isEmpty()) {
@@ -62,13 +62,14 @@ final class BacklogSizing {
         return Math.clamp(share, configured, MAX_MEMORY_BYTES);
     }
 
-    private BacklogLimits diskLimits() {
+    private BacklogLimits diskLimits(long sendingBytes) {
         OptionalLong configured = env.settings().get(Directives.REPL_BACKLOG_DISK_BYTES);
         return new BacklogLimits(
                 configured.orElseGet(this::automaticDiskBytes),
                 configured.isEmpty(),
                 env.settings().getLong(Directives.DIR_MAX_BYTES),
                 memoryUse.usedBytes(),
+                sendingBytes,
                 Math.min(MAX_UNWRITTEN_BYTES, memoryUse.bufferLimits().outputBytes() / 4 * 3));
     }
 

@@ -168,6 +168,11 @@ public final class Replication
                 new ReplicaReports(env.log(), ports.membership(), roster, follower, cycles));
     }
 
+    /// See [Backlog#yieldToSave].
+    public void yieldDiskToSave() {
+        backlog.yieldToSave();
+    }
+
     public BacklogReport backlogReport() {
         return info().backlogReport();
     }
@@ -461,7 +466,7 @@ public final class Replication
 
     @Override
     public void tick(long nowNanos) {
-        sizing.tick(nowNanos);
+        sizing.tick(snapshots.unlinkedBytes(), nowNanos);
         follower().tick(nowNanos);
         cron.ping(nowNanos);
         requests.tick(nowNanos);

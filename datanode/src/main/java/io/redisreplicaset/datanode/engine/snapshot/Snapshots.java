@@ -57,6 +57,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     private boolean isOnlyRequested;
 
     private boolean isAwaited;
+    private Runnable freeDiskSpace = () -> {};
 
     /// Why the blocking save failed; null if it did not.
     private @Nullable IOException awaitedFailure;
@@ -110,6 +111,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     /// @throws IOException if the save failed; the reason is also logged
     @Override
     public void save() throws IOException {
+        freeDiskSpace.run();
         scheduler.awaitEnd();
         isScheduled = true;
         isAwaited = true;
@@ -124,6 +126,11 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
         if (failure != null) {
             throw failure;
         }
+    }
+
+    /// Sets the callback that frees disk space for [#save].
+    public void beforeBlockingSave(Runnable listener) {
+        freeDiskSpace = listener;
     }
 
     // ---- Background saves (BGSAVE and save points), and their status

@@ -243,6 +243,11 @@ public final class SharedSnapshotFile implements SnapshotTarget {
         return length;
     }
 
+    /// The disk space that this file takes without a directory entry.
+    public long unlinkedBytes() {
+        return keptAs == null ? length : 0;
+    }
+
     /// Whether the snapshot has been written completely.
     boolean isComplete() {
         return isComplete;

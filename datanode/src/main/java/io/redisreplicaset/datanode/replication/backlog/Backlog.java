@@ -101,10 +101,13 @@ public final class Backlog {
             return;
         }
         open.write(budget.grantedBytes(), neededOffset());
+        moveReadersToDisk(open, limits.memoryBytes() / BURST_DIVISOR);
+    }
+
+    private void moveReadersToDisk(SegmentLog open, long burstBytes) {
         for (int i = 0; i < readers.size(); i++) {
             BacklogReader reader = readers.get(i);
-            long keptBytes =
-                    Math.max(stream.capacityBytes(), reader.hasRead() ? limits.memoryBytes() / BURST_DIVISOR : 0);
+            long keptBytes = Math.max(stream.capacityBytes(), reader.hasRead() ? burstBytes : 0);
             if (reader.lagBytes() > keptBytes
                     && !reader.isOnDisk()
                     && reader.nextOffset() <= open.storedOffset()
@@ -119,17 +122,34 @@ public final class Backlog {
         dropUnwrittenAbove(limits.memoryBytes());
     }
 
-    /// Gives up the disk if that frees more than `bytes`, which it does not while a reader needs them.
+    /// Frees the memory that no replica depends on, and returns whether there was any.
     ///
-    /// @return whether memory was freed
-    public boolean dropUnwrittenAbove(long bytes) {
-        boolean drops = log != null
+    /// @param minUnwrittenBytes the gain for which a disk that lags is given up
+    public boolean releaseMemory(long minUnwrittenBytes) {
+        long before = stream.allocatedBytes();
+        if (log != null) {
+            moveReadersToDisk(log, 0);
+        }
+        if (stream.allocatedBytes() == before) {
+            dropUnwrittenAbove(minUnwrittenBytes);
+        }
+        return stream.allocatedBytes() < before;
+    }
+
+    /// Giving up the disk frees nothing while a reader needs the unwritten bytes too.
+    private void dropUnwrittenAbove(long bytes) {
+        if (log != null
                 && log.unwrittenBytes() > Math.max(bytes, stream.capacityBytes())
-                && log.unwrittenBytes() > maxLagBytes();
-        if (drops) {
+                && log.unwrittenBytes() > maxLagBytes()) {
             fail("the disk is slower than the writes", BACKOFF);
         }
-        return drops;
+    }
+
+    /// Frees the space of a whole snapshot at once, since no [#tick] runs during a blocking save.
+    public void yieldToSave() {
+        if (log != null && !log.trim(budget.bytesBesideSnapshot(limits), neededOffset())) {
+            fail("a save needed the space of the segments", BACKOFF);
+        }
     }
 
     /// Applies the limits, and checks the disk. Call it periodically.
@@ -198,6 +218,13 @@ public final class Backlog {
         // The segment that the reader is in cannot be deleted in part.
         long granted = budget.grantedBytes();
         return Math.max(storedBytes, granted - granted / SegmentLog.SEGMENTS - 2L * SegmentStore.CHUNK_BYTES);
+    }
+
+    /// Whether the disk takes no more of the stream, for any replica, because this one still needs the oldest segment.
+    public boolean isBlockedBy(BacklogReader reader) {
+        return log != null
+                && log.bytes() + SegmentStore.CHUNK_BYTES > budget.grantedBytes()
+                && reader.nextOffset() < log.secondSegmentOffset();
     }
 
     /// Whether a write to the disk is about to free memory.

@@ -61,6 +61,11 @@ final class DiskBudget {
         return grantedBytes;
     }
 
+    /// The size that leaves space for a snapshot that begins now.
+    long bytesBesideSnapshot(BacklogLimits limits) {
+        return space == null ? 0 : Math.max(0, space.spareBytes(limits) - limits.snapshotBytes());
+    }
+
     boolean lacksSpace() {
         return lacksSpace;
     }

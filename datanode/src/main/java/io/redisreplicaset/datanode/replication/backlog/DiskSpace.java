@@ -22,9 +22,10 @@ public record DiskSpace(long capacityBytes, long freeBytes, long otherBytes, lon
         return Math.clamp(spareBytes(limits), 0, wantedBytes(limits));
     }
 
-    /// The size that leaves space for one more snapshot.
+    /// The size that leaves space for the running snapshot, or else for the next.
     long budgetBytes(BacklogLimits limits) {
-        long bytes = spareBytes(limits) - Math.max(0, limits.snapshotBytes() - savingBytes);
+        long bytes = spareBytes(limits)
+                - Math.max(0, limits.snapshotBytes() - (savingBytes > 0 ? savingBytes : limits.sendingBytes()));
         if (limits.isAutomatic()) {
             bytes = Math.min(bytes, Math.max(freeBytes - capacityBytes / KEPT_FREE_DIVISOR, bytes / CROWDED_DIVISOR));
         }
@@ -36,7 +37,9 @@ public record DiskSpace(long capacityBytes, long freeBytes, long otherBytes, lon
     }
 
     long spareBytes(BacklogLimits limits) {
-        long allowed = limits.directoryBytes() == 0 ? Long.MAX_VALUE : limits.directoryBytes() - otherBytes;
+        long allowed = limits.directoryBytes() == 0
+                ? Long.MAX_VALUE
+                : limits.directoryBytes() - otherBytes - limits.sendingBytes();
         return Math.min(freeBytes, allowed) - MARGIN_BYTES;
     }
 }

@@ -40,19 +40,17 @@ final class ReadAhead {
             }
         }
         while (error.isEmpty() && chunks.size() + chunksInFlight < MAX_CHUNKS && log.contains(unrequestedOffset)) {
-            request();
+            try {
+                request(allocator.directBuffer(CHUNK_BYTES, CHUNK_BYTES));
+            } catch (OutOfMemoryError full) {
+                // The next event-loop iteration tries again.
+                break;
+            }
         }
         return slice;
     }
 
-    private void request() {
-        ByteBuf chunk;
-        try {
-            chunk = allocator.directBuffer(CHUNK_BYTES, CHUNK_BYTES);
-        } catch (OutOfMemoryError full) {
-            error = Optional.of("not enough memory to read a segment: " + full.getMessage());
-            return;
-        }
+    private void request(ByteBuf chunk) {
         int skipped = log.positionInChunk(unrequestedOffset);
         chunksInFlight++;
         log.read(unrequestedOffset, chunk, failure -> {

@@ -40,6 +40,10 @@ final class SegmentLog {
         return segments.isEmpty() ? unwritten.nextOffset() : segments.first();
     }
 
+    long secondSegmentOffset() {
+        return Objects.requireNonNullElse(segments.higher(firstOffset()), unwritten.nextOffset());
+    }
+
     /// The last offset whose write has succeeded.
     long storedOffset() {
         return storedOffset;
@@ -92,10 +96,7 @@ final class SegmentLog {
 
     /// Deletes segments that end before `neededOffset` until the log fits, and returns whether it does.
     boolean trim(long limitBytes, long neededOffset) {
-        while (bytes() > limitBytes
-                && !segments.isEmpty()
-                && Objects.requireNonNullElse(segments.higher(segments.first()), unwritten.nextOffset())
-                        <= neededOffset) {
+        while (bytes() > limitBytes && !segments.isEmpty() && secondSegmentOffset() <= neededOffset) {
             store.delete(segments.removeFirst());
         }
         return bytes() <= limitBytes;

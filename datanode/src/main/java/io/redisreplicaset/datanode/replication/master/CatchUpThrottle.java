@@ -31,6 +31,8 @@ public final class CatchUpThrottle {
     public record Position(long streamOffset, long lagBytes, long capacityBytes, long sentBytes, long snapshotBytes) {}
 
     private long minLagBytes = Long.MAX_VALUE;
+    private boolean hasCaughtUp;
+    private long catchUpNanos;
     private boolean isActive;
     private long activeSinceNanos;
     private long initialCapacityBytes;
@@ -43,15 +45,18 @@ public final class CatchUpThrottle {
     /// Returns the replication offset at which further writes must wait.
     public long update(Position at, long nowNanos) {
         minLagBytes = Math.min(minLagBytes, at.lagBytes());
+        hasCaughtUp |= at.snapshotBytes() == 0 && at.lagBytes() <= CAUGHT_UP_BYTES;
         long freeBytes = minLagBytes + (at.capacityBytes() - minLagBytes) / 3 * 2 - at.lagBytes();
         // The capacity doubles when the disk is back.
         if (freeBytes > 0
                 && (!isActive || at.lagBytes() <= CAUGHT_UP_BYTES || at.capacityBytes() / 2 > initialCapacityBytes)) {
             isActive = false;
+            catchUpNanos = 0;
             return at.streamOffset() + freeBytes;
         }
         if (isActive) {
             earn(at, nowNanos);
+            catchUpNanos += at.snapshotBytes() == 0 ? nowNanos - lastNanos : 0;
         } else {
             isActive = true;
             activeSinceNanos = nowNanos;
@@ -82,5 +87,17 @@ public final class CatchUpThrottle {
     /// Forgets the debt of writes that did not wait for this replica.
     public void suspend() {
         isActive = false;
+        minLagBytes = Long.MAX_VALUE;
+        hasCaughtUp = false;
+    }
+
+    /// Whether the replica has caught up with the stream, and has made progress ever since.
+    public boolean hasCaughtUp() {
+        return hasCaughtUp;
+    }
+
+    /// How long writes have been held to half the speed of the replica's stream.
+    public long catchUpNanos() {
+        return catchUpNanos;
     }
 }

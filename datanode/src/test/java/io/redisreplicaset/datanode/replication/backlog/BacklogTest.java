@@ -36,7 +36,7 @@ final class BacklogTest {
     private final List<BacklogReader> readers = new ArrayList<>();
     private final Path directory;
     private final Backlog backlog;
-    private BacklogLimits limits = new BacklogLimits(16 * MIB, false, 0, 0, 8 * MIB);
+    private BacklogLimits limits = new BacklogLimits(16 * MIB, false, 0, 0, 0, 8 * MIB);
     private boolean isHung;
     private long nowNanos;
 
@@ -216,7 +216,7 @@ final class BacklogTest {
 
     @Test
     void segments_yield_to_a_growing_file_and_those_that_a_replica_needs_yield_last() throws IOException {
-        limits = new BacklogLimits(16 * MIB, false, DiskSpace.MARGIN_BYTES + 26 * MIB, 10 * MIB, 8 * MIB);
+        limits = new BacklogLimits(16 * MIB, false, DiskSpace.MARGIN_BYTES + 26 * MIB, 10 * MIB, 0, 8 * MIB);
         writeFor(20);
         BacklogReader reader = readerAt(stream.offset() - 10 * MIB);
         try (RandomAccessFile rdb =
@@ -244,5 +244,40 @@ final class BacklogTest {
 
         assertThat(firstOffset()).isEqualTo(3 * MIB + 1);
         assertThat(readsUpTo(readerAt(firstOffset()), stream.offset())).isTrue();
+    }
+
+    @Test
+    void a_transfer_uses_the_reserve_and_a_blocking_save_takes_it_back() {
+        limits = new BacklogLimits(16 * MIB, false, DiskSpace.MARGIN_BYTES + 26 * MIB, 10 * MIB, 10 * MIB, 8 * MIB);
+        writeFor(20);
+        assertThat(backlog.diskBytes()).isEqualTo(16 * MIB);
+
+        backlog.yieldToSave();
+
+        assertThat(backlog.diskBytes()).isEqualTo(6 * MIB);
+    }
+
+    @Test
+    void only_the_reader_in_the_oldest_segment_blocks_a_full_disk() {
+        BacklogReader stuck = readerAt(1);
+        writeFor(10);
+        BacklogReader syncing = readerAt(stream.offset());
+        assertThat(backlog.isBlockedBy(stuck)).isFalse();
+
+        writeFor(8);
+
+        assertThat(backlog.isBlockedBy(stuck)).isTrue();
+        assertThat(backlog.isBlockedBy(syncing)).isFalse();
+    }
+
+    @Test
+    void memory_pressure_moves_a_lagging_reader_to_the_disk() {
+        writeFor(1);
+        BacklogReader reader = readerAt(1);
+        readsUpTo(reader, stream.offset());
+        writeFor(3);
+
+        assertThat(backlog.releaseMemory(4 * MIB)).isTrue();
+        assertThat(readsUpTo(reader, stream.offset())).isTrue();
     }
 }

@@ -21,7 +21,7 @@ final class DiskSpaceTest {
             String name, long capacity, long free, long saving, boolean isMemory, boolean isAutomatic, long expected) {
         DiskSpace space = new DiskSpace(capacity << 20, free << 20, saving << 20, saving << 20, isMemory);
 
-        assertThat(space.budgetBytes(new BacklogLimits(2048L << 20, isAutomatic, 0, 300 << 20, 0)))
+        assertThat(space.budgetBytes(new BacklogLimits(2048L << 20, isAutomatic, 0, 300 << 20, 0, 0)))
                 .isEqualTo(expected << 20);
     }
 }

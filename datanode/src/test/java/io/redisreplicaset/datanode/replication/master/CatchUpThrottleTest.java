@@ -65,4 +65,17 @@ final class CatchUpThrottleTest {
         assertThat(sync(25 * MB, 100_000, 40_000, 300, 10_000).longestWaitMillis())
                 .isBetween(1L, 30L);
     }
+
+    @Test
+    void a_replica_that_returns_far_behind_gets_a_share_of_the_remaining_capacity() {
+        CatchUpThrottle throttle = new CatchUpThrottle();
+        throttle.update(new CatchUpThrottle.Position(0, 0, 100 * MB, 0, 0), 0);
+        assertThat(throttle.hasCaughtUp()).isTrue();
+
+        throttle.suspend();
+
+        assertThat(throttle.update(new CatchUpThrottle.Position(70 * MB, 70 * MB, 100 * MB, 0, 0), 0))
+                .isEqualTo(90 * MB);
+        assertThat(throttle.hasCaughtUp()).isFalse();
+    }
 }
