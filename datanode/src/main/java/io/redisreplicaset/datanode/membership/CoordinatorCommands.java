@@ -86,6 +86,8 @@ public final class CoordinatorCommands {
     }
 
     private List<Effect> becomeMaster(HistoryMarker marker) {
+        // An uninterrupted master is still the only writer under its replication ID, so it keeps the ID and its links.
+        boolean continuesOwnStream = node.isOrWasMaster();
         List<Effect> effects = new ArrayList<>();
         if (node.isReplica()) {
             effects.add(new CloseUpstream());
@@ -97,7 +99,9 @@ public final class CoordinatorCommands {
         node.upstreamCommitOffset = 0;
         List<Effect> release = node.mastership.begin(marker, node.nodeId());
         node.refreshIsolation();
-        effects.add(new ShiftReplicationId());
+        if (!continuesOwnStream) {
+            effects.add(new ShiftReplicationId());
+        }
         effects.add(new AppendMarker(marker));
         effects.addAll(release);
         effects.add(new Notify(StatusEvent.ROLE));

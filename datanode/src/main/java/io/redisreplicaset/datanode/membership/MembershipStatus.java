@@ -25,6 +25,7 @@ public record MembershipStatus(
         long committedOffset,
         long offset,
         boolean intact,
+        boolean catchingUp,
         Optional<Upstream> upstream,
         boolean writesOpen,
         boolean paused,

@@ -129,6 +129,7 @@ public final class NodeMembership {
             node.history.onMasterOffset(answer.epoch(), answer.offset(), askedAtNanos);
             effects.addAll(node.history.checkIntact());
         }
+        effects.addAll(replica.peerAnswered(askedAtNanos, answer, nowNanos));
         if (!node.promises.isTooFarAhead(answer.committedEpoch())) {
             node.vote.onCommit(answer.committedEpoch(), node.history.marker());
         }
@@ -229,11 +230,7 @@ public final class NodeMembership {
             return node.mastership.isIsolated(nowNanos) ? new MasterRoute.Nowhere() : new MasterRoute.Here();
         }
         return MasterRoute.fromElsewhere(
-                Math.max(node.epoch(), node.promises.promisedEpoch()), upstream(), node.peers.statuses(nowNanos));
-    }
-
-    private Optional<Upstream> upstream() {
-        return node.isReplica() ? node.promises.meta().upstream() : Optional.empty();
+                Math.max(node.epoch(), node.promises.promisedEpoch()), node.upstream(), node.peers.statuses(nowNanos));
     }
 
     /// Handles `REPLICASET CLIENT`, with which another node asks to forward a client's connection to this one. This
@@ -435,7 +432,7 @@ public final class NodeMembership {
 
     /// Whether this node is the master, or has stepped down as master and has no new role yet.
     public boolean isOrWasMaster() {
-        return node.isMaster() || (node.role() == Role.FENCED && node.epoch() > 0);
+        return node.isOrWasMaster();
     }
 
     /// The offset that a majority has, even in `Async`; 0 unless this is a master whose marker is committed.
@@ -478,7 +475,8 @@ public final class NodeMembership {
                 node.mastership.committedOffset(),
                 node.history.offset(),
                 node.history.isIntact(),
-                upstream(),
+                node.isReplica() && node.catchUp.isPending(),
+                node.upstream(),
                 node.mastership.acceptsWrites(nowNanos),
                 node.isMaster() && node.mastership.isPaused(),
                 shuttingDown,

@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.membership;
 
 import java.util.List;
+import java.util.Optional;
 
 /// The state that the failover classes share: this node's role, election term, votes, replication position and peers.
 final class NodeState {
@@ -11,6 +12,7 @@ final class NodeState {
     final PeerTable peers = new PeerTable();
     final ReceivedCopy copy = new ReceivedCopy();
     final CommittedVote vote;
+    final ReplicaCatchUp catchUp;
 
     /// On a replica, the replication offset that a quorum has acknowledged, as last reported by its upstream.
     long upstreamCommitOffset;
@@ -32,6 +34,7 @@ final class NodeState {
         vote = new CommittedVote(onDisk.nodeId());
         mastership = new Mastership(config);
         history = new LocalHistory(loaded, isIntact, promises.promisedEpoch());
+        catchUp = new ReplicaCatchUp(history, config);
     }
 
     String nodeId() {
@@ -58,6 +61,14 @@ final class NodeState {
 
     boolean isMaster() {
         return role == Role.MASTER;
+    }
+
+    boolean isOrWasMaster() {
+        return isMaster() || (role == Role.FENCED && epoch > 0);
+    }
+
+    Optional<Upstream> upstream() {
+        return isReplica() ? promises.meta().upstream() : Optional.empty();
     }
 
     boolean isReplica() {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
@@ -79,6 +80,16 @@ final class PeerTable {
             masterEpoch = epoch;
             masterContactNanos = sentAtNanos;
         }
+    }
+
+    /// A heartbeat reply, and when that heartbeat was sent.
+    record Reply(HeartbeatAnswer answer, long sentAtNanos) {}
+
+    Optional<Reply> lastReplyOf(Upstream upstream) {
+        return byName.values().stream()
+                .filter(peer -> peer.sentAtNanos != NEVER && upstream.isAt(peer.address.host(), peer.address.port()))
+                .findFirst()
+                .map(peer -> new Reply(peer.answer, peer.sentAtNanos));
     }
 
     boolean heardMasterAfter(long epoch) {

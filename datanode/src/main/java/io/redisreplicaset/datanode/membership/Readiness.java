@@ -39,6 +39,9 @@ public final class Readiness {
         if (!node.history.isIntact()) {
             return Optional.of("the replica may lack writes that it acknowledged: waiting for it to catch up");
         }
+        if (node.catchUp.isPending()) {
+            return Optional.of("the replica is catching up with the master");
+        }
         return node.vote.isHeld()
                 ? Optional.empty()
                 : Optional.of("the replica is not a voter: waiting for a change of voters to be committed");

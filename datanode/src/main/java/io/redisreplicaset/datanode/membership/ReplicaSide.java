@@ -4,10 +4,13 @@ import io.redisreplicaset.datanode.membership.Effect.Notify;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The rules that a replica follows to keep failovers safe: which replicated data it accepts, and what it may
 /// acknowledge.
 public final class ReplicaSide {
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
     private final NodeState node;
 
     /// The arguments of `REPLCONF replicaset-ack`.
@@ -69,7 +72,7 @@ public final class ReplicaSide {
     /// Records that this replica has applied the replication stream up to `endOffset`.
     public List<Effect> applied(long endOffset) {
         node.history.advanceTo(endOffset);
-        return node.history.checkIntact();
+        return checkProgress();
     }
 
     /// Records the offset that a quorum has acknowledged, as reported by the upstream. Pass `Long.MAX_VALUE` if the
@@ -103,9 +106,61 @@ public final class ReplicaSide {
         }
         node.history.applyMarker(applied, endOffset);
         node.vote.onMarker(applied);
-        List<Effect> effects = new ArrayList<>(node.promises.change(meta -> meta.havingSeen(applied.epoch())));
-        effects.addAll(node.history.checkIntact());
+        List<Effect> effects = new ArrayList<>(enterEpoch(applied.epoch()));
+        effects.addAll(checkProgress());
         return effects;
+    }
+
+    /// A link that delivers a marker is in that epoch, so a change of voters needs neither a handshake nor `FOLLOW`.
+    private List<Effect> enterEpoch(long epoch) {
+        Optional<Upstream> renewed = node.upstream()
+                .filter(upstream -> upstream.epoch() < epoch)
+                .map(upstream -> new Upstream(epoch, upstream.host(), upstream.port()));
+        if (renewed.isEmpty()) {
+            return node.promises.change(meta -> meta.havingSeen(epoch));
+        }
+        node.setEpoch(Math.max(node.epoch(), epoch));
+        List<Effect> effects = new ArrayList<>(
+                node.promises.change(meta -> meta.havingSeen(epoch).following(renewed.get())));
+        effects.add(new Notify(StatusEvent.ROLE));
+        return effects;
+    }
+
+    // ---- Catching up with the master
+
+    /// Called when the link starts to deliver the replication stream, after a full sync or a partial resync.
+    public void linkCameUp(long nowNanos) {
+        targetUpstreamWithoutMaster(nowNanos);
+        node.catchUp.begin(nowNanos);
+    }
+
+    /// Takes the position to catch up with from a heartbeat reply.
+    List<Effect> peerAnswered(long askedAtNanos, HeartbeatAnswer answer, long nowNanos) {
+        if (answer.isOfMaster() && answer.epoch() >= node.epoch()) {
+            node.catchUp.reported(answer, askedAtNanos, nowNanos);
+        }
+        targetUpstreamWithoutMaster(nowNanos);
+        return node.catchUp.check();
+    }
+
+    /// The upstream's last reply stands in for a master that is not heard: a sub-replica may not reach it, and one
+    /// that was just promoted has answered only in its previous role.
+    private void targetUpstreamWithoutMaster(long nowNanos) {
+        HeardMaster heard = node.peers.heardMaster(nowNanos);
+        if (heard.epoch() < node.epoch()
+                || heard.agoMillis() * NANOS_PER_MILLI >= node.config.detectionTimeoutNanos()) {
+            node.upstream()
+                    .flatMap(node.peers::lastReplyOf)
+                    .ifPresent(reply -> node.catchUp.reported(reply.answer(), reply.sentAtNanos(), nowNanos));
+        }
+    }
+
+    private List<Effect> checkProgress() {
+        List<Effect> intact = node.history.checkIntact();
+        List<Effect> caughtUp = node.catchUp.check();
+        return caughtUp.isEmpty()
+                ? intact
+                : Stream.concat(intact.stream(), caughtUp.stream()).toList();
     }
 
     // ---- Deciding whether a full sync may replace this node's data

@@ -7,6 +7,7 @@ public enum StatusEvent {
     WRITES("writes"),
     COMMITTED("committed"),
     INTACT("intact"),
+    SYNCED("synced"),
     SHUTDOWN("shutdown");
 
     private final String word;

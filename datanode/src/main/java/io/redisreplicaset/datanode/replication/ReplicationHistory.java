@@ -3,41 +3,63 @@ package io.redisreplicaset.datanode.replication;
 import io.redisreplicaset.datanode.replication.PsyncVerdict.FullSync;
 import io.redisreplicaset.datanode.replication.PsyncVerdict.Reason;
 import io.redisreplicaset.datanode.replication.PsyncVerdict.Resume;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/// This node's current replication id, its previous one, and the offset at which the two diverge.
+/// This node's current replication id, and the earlier ids whose streams its own continues.
 ///
 /// A promoted master takes a new id but keeps the old stream as a prefix, so replicas of the old master can resync
-/// partially unless they are past the divergence. Only one previous id is kept, which is all that the peers' `PSYNC`
-/// supports. See the Redis documentation, "Replication", on PSYNC and the secondary replication id.
+/// partially unless they are past the fork. Redis keeps one earlier id; see its documentation, "Replication". Keeping
+/// more serves a replica that missed several promotions, and changes nothing in `PSYNC`. A fork stays valid because the
+/// stream only grows: whatever replaces the data starts a new history.
 ///
-/// @param secondOffset the first offset that the previous id does not share with the current one, or -1 without a
-///     previous id
-public record ReplicationHistory(ReplicationId id, Optional<ReplicationId> id2, long secondOffset) {
+/// @param forks latest first; only the first [#MAX_FORKS] are kept
+public record ReplicationHistory(ReplicationId id, List<Fork> forks) {
     public static final long NO_SECOND_OFFSET = -1;
+    static final int MAX_FORKS = 64;
 
-    public ReplicationHistory {
-        if (id2.isPresent() ? secondOffset < 1 : secondOffset != NO_SECOND_OFFSET) {
-            throw new IllegalArgumentException(
-                    "second offset: expected " + (id2.isPresent() ? "1 or more" : "-1") + ", got " + secondOffset);
+    /// An earlier replication id, and the first offset that its stream may not share with the current one.
+    public record Fork(ReplicationId id, long offset) {
+        public Fork {
+            if (offset < 1) {
+                throw new IllegalArgumentException("fork offset: expected 1 or more, got " + offset);
+            }
         }
     }
 
-    /// Creates the state of a new replication stream, which has no secondary replication ID.
+    public ReplicationHistory {
+        forks = forks.stream().limit(MAX_FORKS).toList();
+    }
+
+    /// Creates the state of a new replication stream, which has no earlier replication ID.
     public static ReplicationHistory startingWith(ReplicationId id) {
-        return new ReplicationHistory(id, Optional.empty(), NO_SECOND_OFFSET);
+        return new ReplicationHistory(id, List.of());
+    }
+
+    /// The previous replication ID: `master_replid2`.
+    public Optional<ReplicationId> id2() {
+        return forks.stream().findFirst().map(Fork::id);
+    }
+
+    /// The offset of the latest fork: `second_repl_offset`.
+    public long secondOffset() {
+        return forks.isEmpty() ? NO_SECOND_OFFSET : forks.getFirst().offset();
     }
 
     /// Returns the replication IDs after a promotion to master. `freshId` becomes the current ID, and the old ID
     /// stays valid up to and including `offset`.
     public ReplicationHistory promotedAt(long offset, ReplicationId freshId) {
-        return new ReplicationHistory(freshId, Optional.of(id), offset + 1);
+        return new ReplicationHistory(
+                freshId,
+                Stream.concat(Stream.of(new Fork(id, offset + 1)), forks.stream())
+                        .toList());
     }
 
     /// Returns a replica's replication IDs after a partial sync at `offset`. If the upstream has a new ID, the
     /// replica adopts it and keeps the old one as its secondary ID.
     public ReplicationHistory continuedUnder(ReplicationId upstreamId, long offset) {
-        return upstreamId.equals(id) ? this : new ReplicationHistory(upstreamId, Optional.of(id), offset + 1);
+        return upstreamId.equals(id) ? this : promotedAt(offset, upstreamId);
     }
 
     /// Decides whether the backlog can serve `request` with a partial sync.
@@ -49,13 +71,15 @@ public record ReplicationHistory(ReplicationId id, Optional<ReplicationId> id2, 
     }
 
     private PsyncVerdict decidePartialSync(ReplicationId wanted, long from, Optional<BacklogRange> backlog) {
-        boolean isPresentHistory = wanted.equals(id);
-        boolean isEarlierHistory = id2.isPresent() && wanted.equals(id2.get());
-        if (!isPresentHistory && !isEarlierHistory) {
-            return new FullSync(Reason.UNKNOWN_HISTORY);
-        }
-        if (!isPresentHistory && from > secondOffset) {
-            return new FullSync(Reason.PAST_THE_FORK);
+        if (!wanted.equals(id)) {
+            Optional<Fork> fork =
+                    forks.stream().filter(each -> each.id().equals(wanted)).findFirst();
+            if (fork.isEmpty()) {
+                return new FullSync(Reason.UNKNOWN_HISTORY);
+            }
+            if (from > fork.get().offset()) {
+                return new FullSync(Reason.PAST_THE_FORK);
+            }
         }
         if (backlog.isEmpty()) {
             return new FullSync(Reason.NO_BACKLOG);

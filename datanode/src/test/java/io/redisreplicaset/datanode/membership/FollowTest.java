@@ -214,4 +214,18 @@ final class FollowTest {
         assertThat(hello).isEqualTo(new ReplicaHello(SET, 4, SELF, 3, 1, true, "cache-0"));
         assertThat(ReplicaHello.parse(hello.toArguments())).isEqualTo(hello);
     }
+
+    @Test
+    void a_marker_moves_the_link_into_its_epoch_until_a_later_promise() {
+        NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
+
+        node.execute(node.node.replica().markerApplied(new HistoryMarker(SET, 4, THREE_VOTERS, 2, 1), 100));
+
+        assertThat(node.node.isFenced()).isFalse();
+        assertThat(node.status().epoch()).isEqualTo(4);
+        assertThat(NodeUnderTest.restarted(node.disk, LoadedHistory.nothing()).effects)
+                .contains(new ConnectUpstream(new Upstream(4, "10.0.0.9", 6379)));
+        node.fence(5);
+        assertThat(node.effects).contains(new Effect.CloseUpstream());
+    }
 }

@@ -196,4 +196,19 @@ final class PromoteTest {
 
         assertThat(node.status().intact()).isTrue();
     }
+
+    @Test
+    void only_an_uninterrupted_master_keeps_its_replication_id() {
+        NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
+        master.fence(2);
+        master.promote(2);
+        assertThat(master.kindsOfEffects()).doesNotContain(ShiftReplicationId.class);
+
+        NodeUnderTest restarted = NodeUnderTest.restarted(master.disk, LoadedHistory.nothing());
+        for (NodeUnderTest interrupted : List.of(restarted, master.asReplicaIn(3))) {
+            interrupted.fence(4);
+            interrupted.promote(4);
+            assertThat(interrupted.kindsOfEffects()).contains(ShiftReplicationId.class);
+        }
+    }
 }

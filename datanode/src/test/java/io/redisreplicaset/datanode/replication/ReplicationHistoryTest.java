@@ -9,7 +9,7 @@ import io.redisreplicaset.datanode.replication.PsyncVerdict.Resume;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// Each test checks one statement of the Redis documentation on `PSYNC`.
+/// Checks the statements of the Redis documentation on `PSYNC`, and their extension to several earlier ids.
 final class ReplicationHistoryTest {
     private static final ReplicationId OURS = new ReplicationId("a".repeat(40));
     private static final ReplicationId BEFORE = new ReplicationId("b".repeat(40));
@@ -60,10 +60,26 @@ final class ReplicationHistoryTest {
     }
 
     @Test
-    void forgets_the_history_before_the_last() {
+    void resumes_a_replica_that_missed_several_promotions_up_to_its_own_fork() {
         ReplicationHistory thirdMaster = HISTORY.promotedAt(200, FOREIGN);
 
-        assertThat(thirdMaster.decide(new PsyncRequest.Continue(BEFORE, 60), BACKLOG))
+        assertThat(thirdMaster.decide(new PsyncRequest.Continue(BEFORE, 101), BACKLOG))
+                .isEqualTo(new Resume(101));
+        assertThat(thirdMaster.decide(new PsyncRequest.Continue(BEFORE, 102), BACKLOG))
+                .isEqualTo(new FullSync(Reason.PAST_THE_FORK));
+        assertThat(thirdMaster.id2()).contains(OURS);
+        assertThat(thirdMaster.secondOffset()).isEqualTo(201);
+    }
+
+    @Test
+    void forgets_the_oldest_id_at_the_bound() {
+        ReplicationHistory history = HISTORY;
+        for (int i = 0; i < ReplicationHistory.MAX_FORKS; i++) {
+            history = history.continuedUnder(new ReplicationId("%040x".formatted(i)), 200);
+        }
+
+        assertThat(history.decide(new PsyncRequest.Continue(OURS, 60), BACKLOG)).isEqualTo(new Resume(60));
+        assertThat(history.decide(new PsyncRequest.Continue(BEFORE, 60), BACKLOG))
                 .isEqualTo(new FullSync(Reason.UNKNOWN_HISTORY));
     }
 
@@ -97,11 +113,9 @@ final class ReplicationHistoryTest {
     }
 
     @Test
-    void a_second_offset_stands_beside_a_second_id_only() {
-        assertThatThrownBy(() -> new ReplicationHistory(OURS, Optional.empty(), 5))
-                .hasMessage("second offset: expected -1, got 5");
-        assertThatThrownBy(() -> new ReplicationHistory(OURS, Optional.of(BEFORE), -1))
-                .hasMessage("second offset: expected 1 or more, got -1");
+    void a_fork_has_a_positive_offset() {
+        assertThatThrownBy(() -> new ReplicationHistory.Fork(BEFORE, -1))
+                .hasMessage("fork offset: expected 1 or more, got -1");
     }
 
     @Test

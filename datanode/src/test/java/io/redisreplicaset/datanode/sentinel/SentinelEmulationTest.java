@@ -37,6 +37,7 @@ final class SentinelEmulationTest {
                 0,
                 0,
                 true,
+                false,
                 Optional.empty(),
                 false,
                 false,

@@ -174,7 +174,7 @@ final class NodeStatusReader {
                 upstream.isEmpty() ? Optional.empty() : Optional.of(upstream),
                 linkStatus(map.text("linkStatus", LinkStatus.NONE.word())),
                 map.integer("linkDownMs", -1),
-                map.flag("synced", false),
+                map.flag("synced", false) && !map.flag("catchingUp", false),
                 map.text("upstreamError", ""));
     }
 

@@ -204,7 +204,7 @@ public final class ConditionReport {
         return Optional.of(
                 switch (status.get().link().status()) {
                     case SYNC -> "is doing a full sync from " + upstream(status.get());
-                    case UP -> "has not reached the current epoch yet";
+                    case UP -> "is catching up with the master";
                     case DOWN -> "has no link to " + upstream(status.get());
                     case NONE -> "is " + status.get().role().word() + " and has no upstream yet";
                 });

@@ -188,6 +188,15 @@ final class NodeStatusReaderTest {
     }
 
     @Test
+    void a_replica_that_is_catching_up_is_not_synced() {
+        fields.put("synced", integer(1));
+        assertThat(parsed().link().synced()).isTrue();
+
+        fields.put("catchingUp", integer(1));
+        assertThat(parsed().link().synced()).isFalse();
+    }
+
+    @Test
     void what_a_newer_release_adds_does_no_harm() {
         fields.put("mood", text("sunny"));
         fields.put("weather", array());

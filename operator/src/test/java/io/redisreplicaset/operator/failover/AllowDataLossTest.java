@@ -91,4 +91,16 @@ final class AllowDataLossTest {
 
         assertThat(won(failover(set)).votersBefore()).isEqualTo(VotersBefore.ARE_ASKED);
     }
+
+    @Test
+    void an_approved_election_gives_no_vote_to_a_replica_of_an_earlier_lineage() {
+        SetFixture set = twoPromised();
+        set.record(record -> record.withMaster(record.master().orElseThrow(), 2));
+        set.node(1).rootEpoch = 2;
+        set.node(1).intact = false;
+        set.node(2).intact = false;
+        set.allowDataLoss = OptionalLong.of(1);
+
+        assertThat(votersToBe(failover(set)).nodeIds()).containsExactly("disk-1");
+    }
 }

@@ -180,8 +180,7 @@ final class ConditionReportTest {
 
         assertThat(line(scene, ConditionType.REPLICATION_HEALTHY))
                 .isEqualTo("ReplicationHealthy False ReplicasBehind: cache-1 does not exist; cache-2 does not answer;"
-                        + " cache-3 is doing a full sync from cache-0; cache-4 has not reached the current "
-                        + "epoch yet;"
+                        + " cache-3 is doing a full sync from cache-0; cache-4 is catching up with the master;"
                         + " cache-5 has no link to cache-3; cache-6 is joining and has no upstream yet");
     }
 

@@ -67,6 +67,9 @@ final class Convergence {
             if (!node.get().equals(master) && !node.get().upstream().isUp()) {
                 return pod.name() + " follows nobody";
             }
+            if (node.get().membership().status(node.get().now()).catchingUp()) {
+                return pod.name() + " is catching up";
+            }
         }
         return voters.size() == sim.intent().replicas() ? "" : "there are " + voters.size() + " voters";
     }

@@ -36,7 +36,7 @@ final class NodeStatusOf {
                         status.upstream().map(Upstream::address),
                         node.upstream().status(),
                         node.upstream().downMillis(),
-                        node.upstream().isUp(),
+                        node.upstream().isUp() && !status.catchingUp(),
                         ""),
                 new NodeStatus.Disk(
                         node.disk().canPromise(),

@@ -124,6 +124,7 @@ final class RetainedVolumesSimTest {
         at.immediatelyWhen(() -> at.isMasterOf("n-0", 2), () -> at.sim().store().forget());
         at.until(() -> at.sim().store().record().master().isPresent());
         at.kill("n-0");
+        at.resetLink("n-1");
         at.healAll();
         at.advance(30_000);
 

@@ -123,6 +123,11 @@ final class Schedule {
         Stream.of(others).forEach(other -> sim.network().healBothWays(host(one), host(other)));
     }
 
+    /// Resets the replica's link, so that writes held up by a partition never arrive.
+    void resetLink(String replica) {
+        node(replica).upstream().retryLater("reset");
+    }
+
     void healAll() {
         sim.network().healAll();
     }

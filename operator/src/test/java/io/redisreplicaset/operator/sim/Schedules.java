@@ -175,6 +175,7 @@ final class Schedules {
         at.writeWithout(ZERO, ONE);
         at.sim().changeIntent(intent -> IntentChange.replicas(intent, 2));
         at.immediatelyWhen(() -> at.isMasterOf(ZERO, 2), () -> at.kill(ZERO));
+        at.resetLink(ONE);
         at.heal(ZERO, ONE);
     }
 

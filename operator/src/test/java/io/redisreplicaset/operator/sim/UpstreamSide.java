@@ -132,7 +132,8 @@ final class UpstreamSide {
         connection = new Connection(hello, request, to.host());
     }
 
-    private void retryLater(String why) {
+    /// Drops the connection, with whatever is in flight on it, and reconnects.
+    void retryLater(String why) {
         if (state == State.UP) {
             downSince = node.now();
         }
@@ -289,6 +290,7 @@ final class UpstreamSide {
 
         private void isUp(String how, Entry end) {
             state = State.UP;
+            node.membership().replica().linkCameUp(node.now());
             retryDelay = FIRST_RETRY;
             node.addTrace("linked", how, end);
             sim.notifyWatchers(node, "synced");

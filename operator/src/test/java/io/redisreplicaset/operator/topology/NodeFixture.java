@@ -71,6 +71,7 @@ public final class NodeFixture {
     public NodeStatus.Memory memory = NodeStatus.Memory.UNKNOWN;
     public OptionalInt shard = OptionalInt.empty();
     public Activity activity = Activity.IDLE;
+    public SourceReport source = SourceReport.NONE;
     public Optional<Durability> durability = Optional.empty();
 
     NodeFixture(int ordinal) {
@@ -246,7 +247,7 @@ public final class NodeFixture {
                 priority,
                 peers,
                 NodeStatus.Certificates.NONE,
-                SourceReport.NONE,
+                source,
                 timing,
                 memory,
                 activity,

@@ -80,7 +80,7 @@ public final class ReplicaBackPressure {
         long soft =
                 limits.softBytes() == 0 ? hard : Math.min(hard, Math.max(limits.softBytes(), limits.backlogBytes()));
         // A new master without any acks counts from the offset at which it was promoted.
-        long base = Math.max(commitOffset, writePath.mastership().succession().previousEnd());
+        long base = Math.max(commitOffset, writePath.mastership().startOffset());
         limit = Math.min(limit, window.update(writePath.stream().offset(), base, soft / WINDOW_DIVISOR, nowNanos));
         long timeoutNanos = MILLISECONDS.toNanos(env.settings().getLong(Directives.REPLICASET_QUORUM_MILLIS))
                 + writePath.replyGate().extensionNanos(nowNanos);

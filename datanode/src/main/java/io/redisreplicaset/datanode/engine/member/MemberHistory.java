@@ -172,7 +172,11 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
 
     @Override
     public void linkChanged() {
-        machine.watchers().push(machine.ports().replication().link().isSynced() ? "synced" : "link");
+        boolean isUp = machine.ports().replication().link().isSynced();
+        if (isUp) {
+            replica().linkCameUp(clock.nanos());
+        }
+        machine.watchers().push(isUp ? "synced" : "link");
     }
 
     // ---- Admitting this node's replicas, and recording their acks

@@ -76,6 +76,9 @@ final class MemberStatus {
         fields.text("linkStatus", link.status());
         fields.integer("linkDownMs", link.unreachableMillis());
         fields.flag("synced", link.isSynced() && !disk.lacksBase());
+        if (status.catchingUp()) {
+            fields.flag("catchingUp", true);
+        }
         fields.text("upstreamError", link.failure());
         fields.flag("writesOpen", status.writesOpen());
         if (status.writesOpen() && replication.lacksGoodReplicas()) {

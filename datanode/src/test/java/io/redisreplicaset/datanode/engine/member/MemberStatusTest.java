@@ -99,6 +99,7 @@ final class MemberStatusTest {
             0,
             1234567890123L,
             true,
+            false,
             Optional.of(new Upstream(3, "10.0.0.1", 6379)),
             false,
             false,

@@ -13,6 +13,7 @@ import io.redisreplicaset.datanode.replication.PsyncVerdict;
 import io.redisreplicaset.datanode.replication.ReplicationHistory;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -141,7 +142,8 @@ final class ReplicationLineageTest {
     void a_promoted_upstream_changes_the_replication_id() {
         lineage.replacedBy(THEIRS, 1000, 0);
         lineage.continuedUnder(OTHER);
-        assertThat(lineage.history()).isEqualTo(new ReplicationHistory(OTHER, Optional.of(THEIRS), 1001));
+        assertThat(lineage.history())
+                .isEqualTo(new ReplicationHistory(OTHER, List.of(new ReplicationHistory.Fork(THEIRS, 1001))));
     }
 
     @Test

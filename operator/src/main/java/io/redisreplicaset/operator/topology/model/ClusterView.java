@@ -82,7 +82,7 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
         return !recorded.waitsForQuorum() && wanted.waitsForQuorum() && recordIsBehind() ? wanted : recorded;
     }
 
-    /// Whether this is a healthy replica: it has synced the current master's data, is not blocked in a long
+    /// Whether this is a healthy replica: it has caught up with the current master, is not blocked in a long
     /// command, and is still applying writes.
     public boolean isSynced(NodeStatus status) {
         long epoch = record.master().map(MasterRecord::epoch).orElse(0L);

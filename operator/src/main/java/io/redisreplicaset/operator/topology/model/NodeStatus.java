@@ -97,6 +97,7 @@ public record NodeStatus(
     ///
     /// @param upstream the `host:port` that it replicates from, or was told to replicate from
     /// @param downMillis time since the link was last up; -1 if it is up
+    /// @param synced whether the link is up, and the replica has caught up with the master on it
     /// @param error why it failed to apply the replication stream, worded so that the node's name can be put in
     ///     front; empty if there was no failure in the last ten minutes
     public record Link(Optional<String> upstream, LinkStatus status, long downMillis, boolean synced, String error) {}

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.topology.plan;
 
+import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.model.Action;
@@ -131,7 +132,7 @@ public final class TopologyPlanner {
                     && !hasStopped(node, status.get())
                     && !view.wasRefusedLately(node, "FOLLOW")) {
                 actions.addAll(
-                        follow(node, status.get(), epoch, entry.getValue().name(), address.get()));
+                        follow(view, node, status.get(), epoch, entry.getValue().name(), address.get()));
             }
         }
         return actions;
@@ -143,10 +144,10 @@ public final class TopologyPlanner {
     }
 
     private static List<Action> follow(
-            ObservedNode node, NodeStatus status, long epoch, String upstream, Address address) {
+            ClusterView view, ObservedNode node, NodeStatus status, long epoch, String upstream, Address address) {
         boolean isStaleMaster = status.role() == NodeRole.MASTER && status.epoch() < epoch;
-        boolean hasDesiredUpstream =
-                status.link().upstream().equals(Optional.of(address.toString())) && status.epoch() >= epoch;
+        boolean hasDesiredUpstream = status.link().upstream().equals(Optional.of(address.toString()))
+                && (status.epoch() >= epoch || learnsEpochFromLink(view, status));
         boolean mayFollow = status.promisedEpoch() <= epoch && (status.role() != NodeRole.MASTER || isStaleMaster);
         if (!mayFollow || (status.role() == NodeRole.REPLICA && hasDesiredUpstream)) {
             return List.of();
@@ -166,6 +167,15 @@ public final class TopologyPlanner {
                     node.name()));
         }
         return actions;
+    }
+
+    /// Whether the replica's link will deliver the master's marker. `FOLLOW` would reopen that link, and so abort a
+    /// full sync.
+    private static boolean learnsEpochFromLink(ClusterView view, NodeStatus status) {
+        LinkStatus link = status.link().status();
+        return (link == LinkStatus.UP || link == LinkStatus.SYNC)
+                && status.promisedEpoch() <= status.epoch()
+                && !view.busyNodes().isStalled(status);
     }
 
     /// Points the master Service at `node`, the current or next master. The action carries the latest epoch

@@ -178,7 +178,9 @@ final class Upstreams {
         boolean isServed = view.fresh(node)
                 .filter(status -> status.link().status() == LinkStatus.SYNC
                         ? !missesHeartbeats(node)
-                        : view.isSynced(status) && !isCutOff(node))
+                        : status.link().status() == LinkStatus.UP
+                                && !view.busyNodes().isBusyOrStalled(status)
+                                && !isCutOff(node))
                 .isPresent();
         return isServed && ancestors(relay).stream().anyMatch(higher -> follows(node, higher))
                 ? Optional.of(new ReattachCheck(view, node, relay)).filter(way -> !way.canReattach())

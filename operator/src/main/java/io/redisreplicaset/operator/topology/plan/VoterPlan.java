@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.topology.plan;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.SetIntent;
+import io.redisreplicaset.operator.topology.model.SourceReport;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 /// Plans the next change to which data nodes vote in elections. It changes one voter at a time if possible, and only if
 /// a quorum can acknowledge the change now.
 ///
-/// - A new node becomes a voter once it is synced.
+/// - A new node becomes a voter once it is synced, which includes having caught up with the master.
 /// - A scaled-down node is removed from the voters.
 /// - A node that lost its disk returns with a new ID, which replaces the old one once the node is synced. This is a
 ///   single change, so the majority that a master must reach never shrinks.
@@ -22,7 +23,7 @@ final class VoterPlan {
     private VoterPlan() {}
 
     static Optional<EpochChangeRequest> nextChange(ClusterView view) {
-        if (view.record().unfinished().isPresent()) {
+        if (view.record().unfinished().isPresent() || awaitsSourceSync(view)) {
             return Optional.empty();
         }
         return Stream.of(
@@ -35,6 +36,16 @@ final class VoterPlan {
                 .filter(nextChange -> canBeCommitted(view, nextChange.group()))
                 .findFirst()
                 .map(nextChange -> nextChange);
+    }
+
+    /// A new epoch reopens the master's link to its source, which would abort a full sync. So a change waits for that
+    /// sync, unless a voter is missing.
+    private static boolean awaitsSourceSync(ClusterView view) {
+        VoterGroup config = view.record().config();
+        return view.servingMaster()
+                        .filter(master -> master.source().link() == SourceReport.Link.SYNC)
+                        .isPresent()
+                && view.holders(config) == config.size();
     }
 
     private static boolean canBeCommitted(ClusterView view, VoterGroup group) {

@@ -144,12 +144,17 @@ final class TopologyPlannerTest {
     }
 
     @Test
-    void a_replica_with_the_right_upstream_in_an_earlier_epoch_is_sent_the_later_one() {
+    void a_replica_with_the_right_upstream_is_sent_a_later_epoch_only_if_its_link_will_not_deliver_it() {
         SetFixture set = SetFixture.running(3)
                 .record(record -> record.withMaster(
                         new MasterRecord(record.master().orElseThrow().node(), 2), 1));
         set.node(0).asMasterOf(2, set.groupOf(0, 1, 2));
 
+        set.node(1).linkStatus = LinkStatus.SYNC;
+        assertThat(actions(plan(set), Action.Follow.class)).isEmpty();
+
+        set.node(1).linkStatus = LinkStatus.DOWN;
+        set.node(2).stalled(SetFixture.TIMEOUT.toMillis());
         assertThat(actions(plan(set), Action.Follow.class)).hasSize(2).allMatch(follow -> follow.epoch() == 2);
         assertThat(events(plan(set))).doesNotContain(Reason.REPLICA_REPOINTED);
     }

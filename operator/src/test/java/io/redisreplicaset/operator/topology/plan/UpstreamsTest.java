@@ -176,6 +176,11 @@ final class UpstreamsTest {
     }
 
     @Test
+    void a_node_catches_up_before_it_goes_back() {
+        assertThat(upstreams(bypassed().with(2, node -> node.synced = false))).containsEntry("cache-2", "cache-0");
+    }
+
+    @Test
     void a_node_finishes_its_full_sync_before_it_goes_back() {
         SetFixture set = bypassed().with(2, node -> node.synced = false);
         set.node(2).linkStatus = LinkStatus.SYNC;

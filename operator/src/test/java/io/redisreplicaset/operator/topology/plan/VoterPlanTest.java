@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.SourceReport;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.List;
@@ -208,5 +209,26 @@ final class VoterPlanTest {
         set.record(record -> record.withVoters(set.groupOf(0, 1), Optional.of(set.groupOf(0, 1, 2))));
 
         assertThat(VoterPlan.fallback(set.view(), set.groupOf(0, 1))).isEmpty();
+    }
+
+    @Test
+    void a_change_waits_for_a_full_sync_from_the_source_unless_a_voter_is_missing() {
+        SetFixture set = SetFixture.running(3).learner(3);
+        set.replicas = 4;
+        set.node(0).source = new SourceReport(
+                SourceReport.Stage.AWAITING,
+                true,
+                "token",
+                SourceReport.Link.SYNC,
+                "",
+                0,
+                SourceReport.Cutover.NONE,
+                "",
+                "",
+                "");
+        assertThat(wantedVoters(set)).isEmpty();
+
+        isReplaced(set, 1);
+        assertThat(wantedVoters(set)).contains(set.node(1).disk);
     }
 }
