@@ -13,6 +13,9 @@ final class ReplicaCatchUp {
     /// A round ends with the first heartbeat after this time.
     private static final long ROUND_NANOS = 1_000_000_000L;
 
+    /// The age up to which a new link keeps the target of the previous one.
+    private static final long MAX_INHERITED_NANOS = 3 * ROUND_NANOS;
+
     private record Target(long epoch, long offset, long askedAtNanos) {}
 
     private final LocalHistory history;
@@ -31,7 +34,7 @@ final class ReplicaCatchUp {
 
     /// Starts over for a new link. A target from before an outage says nothing about the master's present offset.
     void begin(long nowNanos) {
-        if (target != null && nowNanos - target.askedAtNanos() > maxTargetAgeNanos) {
+        if (target != null && nowNanos - target.askedAtNanos() > MAX_INHERITED_NANOS) {
             target = null;
         }
         isPending = !isAtTarget();

@@ -10,7 +10,8 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import org.jspecify.annotations.Nullable;
 
-/// One entry of `status.nodes`. No field changes in steady state; replication offsets are in the metrics instead.
+/// One entry of `status.nodes`. In steady state only the backlog's reach changes, in three steps; replication offsets
+/// are in the metrics instead.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record DataNodeStatus(

@@ -36,7 +36,9 @@ public final class StorageLimitSync {
     /// @param limits bytes by data node name
     /// @return the errors that persist
     public List<String> reconcile(ClusterView view, Map<String, Long> limits) {
-        if (view.record().attempt().isEmpty() && !view.now().isBefore(retryAt)) {
+        if (view.record().attempt().isPresent()) {
+            failures = 0;
+        } else if (!view.now().isBefore(retryAt)) {
             errors = view.observed().nodes().stream()
                     .flatMap(node -> Optional.ofNullable(limits.get(node.name()))
                             .filter(bytes -> needs(view, node, bytes))

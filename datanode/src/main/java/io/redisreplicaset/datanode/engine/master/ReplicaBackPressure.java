@@ -123,7 +123,10 @@ public final class ReplicaBackPressure {
                 reader.lagBytes(),
                 memoryBytes + Math.min(maxDiskBytes, backlog.diskCapacityFor(reader)),
                 peer.output().sentBytes(),
-                peer.attachedSession().isOnline() ? 0 : Math.max(1, memoryUse.usedBytes()));
+                peer.attachedSession().isOnline() && !peer.attachedSession().isLoading(nowNanos)
+                        ? 0
+                        : Math.max(1, memoryUse.usedBytes()),
+                peer.hello != null);
         long limit = peer.throttle.update(position, nowNanos);
         // Free disk space helps only as fast as the disk writes. Memory is left for the case that it stops.
         long unstoredLimit = offset - reader.memoryBytes() + memoryBytes / 3 * 2;
@@ -166,8 +169,7 @@ public final class ReplicaBackPressure {
             peer.hasSlowedWriters = true;
             env.log()
                     .notice("Writes are slowed for replica " + peer.name() + ", which is " + reader.lagBytes()
-                            + " bytes behind: the backlog "
-                            + (backlog.isSpilling() ? "waits for the disk" : "is nearly full"));
+                            + " bytes behind, " + reader.memoryBytes() + " of them only in memory");
         }
     }
 

@@ -2,7 +2,8 @@ package io.redisreplicaset.datanode.replication.master;
 
 /// Admits writes in step with one replica's progress, once its lag nears the capacity of memory and disk.
 ///
-/// Writes are free until they have used 2/3 of the capacity that was spare at the replica's smallest lag. From then
+/// Writes are free until they have used 2/3 of the capacity that was spare at the replica's smallest lag, or until a
+/// joining member stops gaining on them. From then
 /// until the replica has caught up, they must be earned:
 ///
 /// | the replica | earns |
@@ -22,15 +23,28 @@ public final class CatchUpThrottle {
     /// and over at least this much.
     private static final long MIN_HORIZON_NANOS = 4_000_000_000L;
 
+    /// A member that gains less than 1/16 of its lag in this time would stay unready for too long.
+    private static final long GAIN_NANOS = 30_000_000_000L;
+
+    private static final int GAIN_DIVISOR = 16;
+
     /// One replica's state.
     ///
     /// @param lagBytes the part of the stream that it has not been sent
     /// @param capacityBytes the lag that memory and disk can hold
     /// @param sentBytes all that its connection has been sent
     /// @param snapshotBytes the estimated size of the RDB that it is receiving; 0 once it receives the stream
-    public record Position(long streamOffset, long lagBytes, long capacityBytes, long sentBytes, long snapshotBytes) {}
+    public record Position(
+            long streamOffset,
+            long lagBytes,
+            long capacityBytes,
+            long sentBytes,
+            long snapshotBytes,
+            boolean isMember) {}
 
     private long minLagBytes = Long.MAX_VALUE;
+    private long gainLagBytes = Long.MAX_VALUE;
+    private long gainNanos;
     private boolean hasCaughtUp;
     private long catchUpNanos;
     private boolean isActive;
@@ -48,7 +62,8 @@ public final class CatchUpThrottle {
         hasCaughtUp |= at.snapshotBytes() == 0 && at.lagBytes() <= CAUGHT_UP_BYTES;
         long freeBytes = minLagBytes + (at.capacityBytes() - minLagBytes) / 3 * 2 - at.lagBytes();
         // The capacity doubles when the disk is back.
-        if (freeBytes > 0
+        if (!failsToGain(at, nowNanos)
+                && freeBytes > 0
                 && (!isActive || at.lagBytes() <= CAUGHT_UP_BYTES || at.capacityBytes() / 2 > initialCapacityBytes)) {
             isActive = false;
             catchUpNanos = 0;
@@ -70,6 +85,14 @@ public final class CatchUpThrottle {
         return at.streamOffset() + (long) Math.ceil(creditBytes);
     }
 
+    private boolean failsToGain(Position at, long nowNanos) {
+        if (hasCaughtUp || at.snapshotBytes() > 0 || at.lagBytes() <= gainLagBytes - gainLagBytes / GAIN_DIVISOR) {
+            gainLagBytes = at.lagBytes();
+            gainNanos = nowNanos;
+        }
+        return at.isMember() && nowNanos - gainNanos >= GAIN_NANOS;
+    }
+
     private void earn(Position at, long nowNanos) {
         double spareBytes = (double) Math.max(0, at.capacityBytes() - at.lagBytes());
         long sent = at.sentBytes() - lastSentBytes;
@@ -88,6 +111,7 @@ public final class CatchUpThrottle {
     public void suspend() {
         isActive = false;
         minLagBytes = Long.MAX_VALUE;
+        gainLagBytes = Long.MAX_VALUE;
         hasCaughtUp = false;
     }
 

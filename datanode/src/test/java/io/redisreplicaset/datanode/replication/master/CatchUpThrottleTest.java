@@ -31,7 +31,7 @@ final class CatchUpThrottleTest {
             long sent = Math.min(SNAPSHOT_BYTES, millis * linkPerMilli) + streamed;
             long limit = throttle.update(
                     new CatchUpThrottle.Position(
-                            offset, offset - streamed, capacity, sent, isOnline ? 0 : SNAPSHOT_BYTES),
+                            offset, offset - streamed, capacity, sent, isOnline ? 0 : SNAPSHOT_BYTES, true),
                     millis * 1_000_000);
             wait = offset >= limit ? wait + 1 : 0;
             while (offset < Math.min(limit, millis * offeredPerMilli)) {
@@ -69,13 +69,18 @@ final class CatchUpThrottleTest {
     @Test
     void a_replica_that_returns_far_behind_gets_a_share_of_the_remaining_capacity() {
         CatchUpThrottle throttle = new CatchUpThrottle();
-        throttle.update(new CatchUpThrottle.Position(0, 0, 100 * MB, 0, 0), 0);
+        throttle.update(new CatchUpThrottle.Position(0, 0, 100 * MB, 0, 0, true), 0);
         assertThat(throttle.hasCaughtUp()).isTrue();
 
         throttle.suspend();
 
-        assertThat(throttle.update(new CatchUpThrottle.Position(70 * MB, 70 * MB, 100 * MB, 0, 0), 0))
+        assertThat(throttle.update(new CatchUpThrottle.Position(70 * MB, 70 * MB, 100 * MB, 0, 0, true), 0))
                 .isEqualTo(90 * MB);
         assertThat(throttle.hasCaughtUp()).isFalse();
+    }
+
+    @Test
+    void a_member_that_is_only_as_fast_as_the_writes_catches_up_without_filling_the_backlog() {
+        assertThat(sync(16_000 * MB, 10_000, 10_000, 300, 0).maxLagBytes()).isLessThan(SNAPSHOT_BYTES + MB);
     }
 }

@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.topology.model;
 
 import io.redisreplicaset.operator.api.Durability;
+import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.NodeRole;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -85,9 +86,17 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
     /// Whether this is a healthy replica: it has caught up with the current master, is not blocked in a long
     /// command, and is still applying writes.
     public boolean isSynced(NodeStatus status) {
+        return status.link().synced() && appliesCurrentEpoch(status);
+    }
+
+    /// Whether the replica applies the current master's stream, however far it is behind.
+    public boolean isStreaming(NodeStatus status) {
+        return status.link().status() == LinkStatus.UP && appliesCurrentEpoch(status);
+    }
+
+    private boolean appliesCurrentEpoch(NodeStatus status) {
         long epoch = record.master().map(MasterRecord::epoch).orElse(0L);
         return status.role() == NodeRole.REPLICA
-                && status.link().synced()
                 && status.historyEpoch() == epoch
                 && !busyNodes().isBusyOrStalled(status);
     }

@@ -19,8 +19,8 @@ public final class SwitchoverTargets {
     /// Returns the replicas that could become master in a switchover. Each must be a responsive, synced voter that
     /// has lost no writes, is not shutting down, and can write its vote to disk.
     ///
-    /// A replica that the user has taken out of service or scaled down qualifies only if writes would otherwise
-    /// stop.
+    /// A replica that is still catching up, or that the user has taken out of service or scaled down, qualifies
+    /// only if writes would otherwise stop.
     public static List<Voter> all(ClusterView view) {
         return view.record().config().voters().stream()
                 .filter(voter -> !view.record().isMaster(voter.name()))
@@ -30,7 +30,7 @@ public final class SwitchoverTargets {
                         .filter(node -> !node.deleting())
                         .isPresent())
                 .filter(voter -> view.fresh(voter)
-                        .filter(status -> view.isSynced(status)
+                        .filter(status -> (view.isSynced(status) || (isUrgent(view) && view.isStreaming(status)))
                                 && status.intact()
                                 && !status.shuttingDown()
                                 && status.canPromise())
@@ -51,6 +51,7 @@ public final class SwitchoverTargets {
     /// the replica to catch up. In order of importance, prefers a replica that:
     ///
     /// - has a healthy disk, since a master must save;
+    /// - has caught up;
     /// - is neither scaled down nor taken out of service;
     /// - has no replication error;
     /// - is not on a draining Kubernetes node;
@@ -70,6 +71,7 @@ public final class SwitchoverTargets {
         return all(view).stream()
                 .min(Comparator.comparing((Voter voter) ->
                                 !view.fresh(voter).orElseThrow().hasHealthyDisk())
+                        .thenComparing(voter -> !view.isSynced(view.fresh(voter).orElseThrow()))
                         .thenComparing(isUrgent(view) ? preference : INDIFFERENT)
                         .thenComparing(voter -> !isInService(view, voter))
                         .thenComparing(voter -> view.fresh(voter).orElseThrow().hasFailedToApply())

@@ -13,6 +13,7 @@ import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.RejectedCommand;
+import io.redisreplicaset.operator.topology.model.Voter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -381,5 +382,17 @@ final class TopologyPlannerTest {
         List<Action> actions = TopologyPlanner.alwaysSafeActions(set.view());
 
         assertThat(actions).hasExactlyElementsOfTypes(Action.CreateNode.class, Action.Emit.class, Action.Peers.class);
+    }
+
+    @Test
+    void a_voter_that_is_catching_up_takes_over_only_from_a_leaving_master_and_as_a_last_resort() {
+        SetFixture set = SetFixture.running(3).with(1, node -> node.synced = false);
+        assertThat(SwitchoverTargets.all(set.view())).extracting(Voter::name).containsExactly("cache-2");
+
+        set.node(0).deleting = true;
+        assertThat(SwitchoverTargets.best(set.view()).map(Voter::name)).contains("cache-2");
+
+        set.node(2).silent();
+        assertThat(SwitchoverTargets.best(set.view()).map(Voter::name)).contains("cache-1");
     }
 }
