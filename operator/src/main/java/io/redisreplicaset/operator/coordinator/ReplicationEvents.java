@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.ObservedSet;
+import io.redisreplicaset.operator.topology.model.PeerReport;
 import io.redisreplicaset.operator.topology.model.ReplicationReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,7 @@ final class ReplicationEvents {
             // Every new set begins with full syncs of no data.
             boolean isTrivial = after.history().empty() && sync.attempts() == 1;
             if (!isTrivial && !then.fullSyncs().contains(sync)) {
-                events.add(ofSync(sync, node, set));
+                events.add(ofSync(sync, node, after, set));
             }
         }
         if (!now.throttledBy().isEmpty() && then.throttledBy().isEmpty()) {
@@ -43,14 +44,20 @@ final class ReplicationEvents {
         return events;
     }
 
-    private static Action.Emit ofSync(ReplicationReport.FullSync sync, String upstream, ObservedSet set) {
+    private static Action.Emit ofSync(
+            ReplicationReport.FullSync sync, String upstream, NodeStatus report, ObservedSet set) {
         Optional<String> member = set.nodes().stream()
                 .filter(node -> node.status()
                         .known()
                         .filter(status -> status.nodeId().equals(sync.replica()))
                         .isPresent())
                 .map(ObservedNode::name)
-                .findFirst();
+                .findFirst()
+                // The upstream also knows a member that does not answer the operator.
+                .or(() -> report.peers().stream()
+                        .filter(peer -> peer.nodeId().equals(sync.replica()))
+                        .map(PeerReport::name)
+                        .findFirst());
         return Action.emit(
                 sync.attempts() < FAILING_ATTEMPTS ? Reason.FULL_SYNC_STARTED : Reason.FULL_SYNC_FAILING,
                 "Full sync of " + member.orElse(sync.replica()) + " from " + upstream + ": " + sync.reason()

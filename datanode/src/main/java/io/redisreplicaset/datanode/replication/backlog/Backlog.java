@@ -250,6 +250,12 @@ public final class Backlog {
 
     /// Why the backlog has fallen back to memory; empty if it has not.
     public String diskError() {
-        return budget.lacksSpace() ? "the disk has no space beside the reserve for a snapshot" : error;
+        if (!budget.lacksSpace()) {
+            return error;
+        }
+        return "no space is left beside 64 MiB and a snapshot, on the disk"
+                + (limits.directoryBytes() == 0
+                        ? ""
+                        : " or within dir-max-size (" + limits.directoryBytes() + " bytes)");
     }
 }
