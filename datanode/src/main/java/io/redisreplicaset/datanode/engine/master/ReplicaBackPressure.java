@@ -71,8 +71,7 @@ public final class ReplicaBackPressure {
         long hard = Math.min(
                 MAX_LIMIT_BYTES,
                 Math.min(memoryUse.bufferLimits().outputBytes(), Math.max(limits.hardBytes(), limits.backlogBytes())));
-        // The last write that is admitted may fill the other half.
-        long limit = catchUpLimit(replicas, hard / 2, nowNanos);
+        long limit = catchUpLimit(replicas, hard, nowNanos);
         if (commitOffset == CommitNotice.UNTRACKED) {
             writePath.backPressure().limit(limit, false);
             return;
@@ -92,12 +91,13 @@ public final class ReplicaBackPressure {
                                 && !writePath.mastership().isNew(nowNanos));
     }
 
-    private long catchUpLimit(List<ReplicaPeer> replicas, long memoryBytes, long nowNanos) {
+    private long catchUpLimit(List<ReplicaPeer> replicas, long hardBytes, long nowNanos) {
         if (isThrottling) {
             throttledNanos += nowNanos - lastThrottledNanos;
             isThrottling = false;
         }
         long lowest = Long.MAX_VALUE;
+        long lowestJoining = Long.MAX_VALUE;
         for (int i = 0; i < replicas.size(); i++) {
             ReplicaPeer peer = replicas.get(i);
             BacklogReader reader = peer.reader();
@@ -106,31 +106,44 @@ public final class ReplicaBackPressure {
                 peer.throttle.suspend();
                 continue;
             }
-            long limit = limitFor(peer, reader, memoryBytes, nowNanos);
-            if (limit <= writePath.stream().offset()) {
+            long lagLimit = peer.throttle.update(position(peer, reader, hardBytes, nowNanos), nowNanos);
+            long limit = Math.min(lagLimit, diskSpeedLimit(reader, hardBytes));
+            boolean limitsLarge = !peer.throttle.hasCaughtUp() && lagLimit < lowestJoining;
+            if (limitsLarge) {
+                lowestJoining = lagLimit;
+            }
+            if (limit <= writePath.stream().offset()
+                    || (limitsLarge && writePath.backPressure().hasHeldLarge())) {
                 recordThrottling(peer, reader, nowNanos);
             }
             lowest = Math.min(lowest, limit);
         }
+        writePath.backPressure().limitLarge(lowestJoining);
         return lowest;
     }
 
-    private long limitFor(ReplicaPeer peer, BacklogReader reader, long memoryBytes, long nowNanos) {
-        long offset = writePath.stream().offset();
-        long maxDiskBytes = peer.hello != null && peer.throttle.hasCaughtUp() ? MAX_MEMBER_DISK_BYTES : Long.MAX_VALUE;
-        CatchUpThrottle.Position position = new CatchUpThrottle.Position(
-                offset,
+    /// Once a replica has caught up, a write of any size is admitted, and may fill half of its output buffer.
+    private CatchUpThrottle.Position position(ReplicaPeer peer, BacklogReader reader, long hardBytes, long nowNanos) {
+        boolean hasCaughtUp = peer.throttle.hasCaughtUp();
+        boolean isMember = peer.hello != null;
+        long memoryBytes = hasCaughtUp ? hardBytes / 2 : hardBytes / 4 * 3;
+        long diskBytes = Math.min(
+                backlog.diskCapacityFor(reader), isMember && hasCaughtUp ? MAX_MEMBER_DISK_BYTES : Long.MAX_VALUE);
+        boolean isSyncing =
+                !peer.attachedSession().isOnline() || peer.attachedSession().isLoading(nowNanos);
+        return new CatchUpThrottle.Position(
+                writePath.stream().offset(),
                 reader.lagBytes(),
-                memoryBytes + Math.min(maxDiskBytes, backlog.diskCapacityFor(reader)),
+                memoryBytes + diskBytes,
                 peer.output().sentBytes(),
-                peer.attachedSession().isOnline() && !peer.attachedSession().isLoading(nowNanos)
-                        ? 0
-                        : Math.max(1, memoryUse.usedBytes()),
-                peer.hello != null);
-        long limit = peer.throttle.update(position, nowNanos);
-        // Free disk space helps only as fast as the disk writes. Memory is left for the case that it stops.
-        long unstoredLimit = offset - reader.memoryBytes() + memoryBytes / 3 * 2;
-        return unstoredLimit > offset || backlog.isSpilling() ? Math.min(limit, unstoredLimit) : limit;
+                isSyncing ? Math.max(1, memoryUse.usedBytes()) : 0,
+                isMember);
+    }
+
+    /// Free disk space helps only as fast as the disk writes. Memory is left for the case that it stops.
+    private long diskSpeedLimit(BacklogReader reader, long hardBytes) {
+        long freeBytes = hardBytes / 3 - reader.memoryBytes();
+        return freeBytes > 0 || backlog.isSpilling() ? writePath.stream().offset() + freeBytes : Long.MAX_VALUE;
     }
 
     private boolean isProgressing(ReplicaPeer peer, BacklogReader reader, long nowNanos) {

@@ -41,7 +41,7 @@ public final class ReplicaPeer {
     /// Whether an RDB without keys should still include functions.
     boolean wantsFunctions;
 
-    final CatchUpThrottle throttle = new CatchUpThrottle();
+    final CatchUpThrottle throttle;
     final ProgressWatch progress;
 
     /// Whether writers would wait for this replica rather than overflow its buffer.
@@ -67,6 +67,7 @@ public final class ReplicaPeer {
     private boolean usesPsync;
 
     ReplicaPeer(Client client, ReplicaOutput output, long nowNanos) {
+        this.throttle = new CatchUpThrottle(nowNanos);
         this.progress = new ProgressWatch(nowNanos);
         this.client = client;
         this.output = output;

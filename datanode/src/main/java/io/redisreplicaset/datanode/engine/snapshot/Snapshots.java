@@ -415,7 +415,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     @Override
     public void describe(String section, InfoLines lines) {
         if (section.equals("persistence")) {
-            info.describe(lines, saving != null);
+            info.describe(lines, saving != null, isScheduled && awaitsDefrag());
         }
     }
 }

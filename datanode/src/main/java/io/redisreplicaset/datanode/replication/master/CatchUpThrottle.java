@@ -1,27 +1,34 @@
 package io.redisreplicaset.datanode.replication.master;
 
+import org.jspecify.annotations.Nullable;
+
 /// Admits writes in step with one replica's progress, once its lag nears the capacity of memory and disk.
 ///
 /// Writes are free until they have used 2/3 of the capacity that was spare at the replica's smallest lag, or until a
-/// joining member stops gaining on them. From then
-/// until the replica has caught up, they must be earned:
+/// joining member stops gaining on them. From then until the replica has caught up, they are limited:
 ///
-/// | the replica | earns |
+/// | the replica | writes get |
 /// |---|---|
-/// | receives a share of the RDB | the same share of the spare capacity |
-/// | receives two bytes of the stream | one byte |
-/// | receives nothing, as while it loads | a share of the spare capacity that shrinks with time |
+/// | is in its full sync | the spare capacity, spread over the time that the sync still needs at its speed so far |
+/// | receives the stream | one byte for two that it receives |
+/// | pauses | the spare capacity, spread over as much time as the throttling has lasted |
 ///
-/// None of these can use up the capacity, however long the sync takes. A large write is a debt that is paid in full.
+/// None of these can use up the capacity, however long the replica takes. An overdraft is paid in full.
 public final class CatchUpThrottle {
     private static final long CAUGHT_UP_BYTES = 64 * 1024;
 
-    /// A replica counts as receiving nothing after this long.
-    private static final long IDLE_NANOS = 20_000_000;
+    /// A streaming replica counts as pausing after this long.
+    private static final long PAUSE_NANOS = 20_000_000;
 
-    /// While a replica receives nothing, the spare capacity is spread over as much time as the throttling has lasted,
-    /// and over at least this much.
     private static final long MIN_HORIZON_NANOS = 4_000_000_000L;
+
+    /// The rest of a sync counts as at most this multiple of its past, because an RDB can be far smaller than
+    /// estimated.
+    private static final double MAX_HORIZON_FACTOR = 8;
+
+    /// If a pause or a failed disk leaves less spare capacity, waiting for a full sync would stop the writes rather
+    /// than slow them.
+    private static final long MIN_SPARE_BYTES = 2 << 20;
 
     /// A member that gains less than 1/16 of its lag in this time would stay unready for too long.
     private static final long GAIN_NANOS = 30_000_000_000L;
@@ -33,85 +40,76 @@ public final class CatchUpThrottle {
     /// @param lagBytes the part of the stream that it has not been sent
     /// @param capacityBytes the lag that memory and disk can hold
     /// @param sentBytes all that its connection has been sent
-    /// @param snapshotBytes the estimated size of the RDB that it is receiving; 0 once it receives the stream
+    /// @param snapshotBytes the estimated size of the RDB that it is receiving or loading; 0 afterwards
     public record Position(
             long streamOffset,
             long lagBytes,
             long capacityBytes,
             long sentBytes,
             long snapshotBytes,
-            boolean isMember) {}
+            boolean isMember) {
+        boolean isSyncing() {
+            return snapshotBytes > 0;
+        }
 
+        long spareBytes() {
+            return Math.max(0, capacityBytes - lagBytes);
+        }
+    }
+
+    private final long connectedNanos;
     private long minLagBytes = Long.MAX_VALUE;
+    private long lastLagBytes = Long.MAX_VALUE;
     private long gainLagBytes = Long.MAX_VALUE;
     private long gainNanos;
     private boolean hasCaughtUp;
     private long catchUpNanos;
-    private boolean isActive;
-    private long activeSinceNanos;
-    private long initialCapacityBytes;
-    private double creditBytes;
-    private long lastOffset;
-    private long lastSentBytes;
-    private long lastSentNanos;
-    private long lastNanos;
+
+    /// Null while writes are free.
+    private @Nullable Credit credit;
+
+    public CatchUpThrottle(long connectedNanos) {
+        this.connectedNanos = connectedNanos;
+    }
 
     /// Returns the replication offset at which further writes must wait.
     public long update(Position at, long nowNanos) {
         minLagBytes = Math.min(minLagBytes, at.lagBytes());
-        hasCaughtUp |= at.snapshotBytes() == 0 && at.lagBytes() <= CAUGHT_UP_BYTES;
-        long freeBytes = minLagBytes + (at.capacityBytes() - minLagBytes) / 3 * 2 - at.lagBytes();
-        // The capacity doubles when the disk is back.
-        if (!failsToGain(at, nowNanos)
-                && freeBytes > 0
-                && (!isActive || at.lagBytes() <= CAUGHT_UP_BYTES || at.capacityBytes() / 2 > initialCapacityBytes)) {
-            isActive = false;
+        long spareBeforeWrites = at.capacityBytes() - Math.min(lastLagBytes, at.lagBytes());
+        lastLagBytes = at.lagBytes();
+        hasCaughtUp |= !at.isSyncing() && at.lagBytes() <= CAUGHT_UP_BYTES;
+        if (credit != null && credit.isOver(at)) {
+            credit = null;
             catchUpNanos = 0;
-            return at.streamOffset() + freeBytes;
         }
-        if (isActive) {
-            earn(at, nowNanos);
-            catchUpNanos += at.snapshotBytes() == 0 ? nowNanos - lastNanos : 0;
-        } else {
-            isActive = true;
-            activeSinceNanos = nowNanos;
-            lastSentNanos = nowNanos;
-            initialCapacityBytes = at.capacityBytes();
-            creditBytes = 0;
+        boolean failsToGain = failsToGain(at, nowNanos);
+        if (credit == null) {
+            long freeBytes = minLagBytes + (at.capacityBytes() - minLagBytes) / 3 * 2 - at.lagBytes();
+            if (freeBytes > 0 && !failsToGain) {
+                return at.streamOffset() + freeBytes;
+            }
+            if (at.isSyncing() && spareBeforeWrites < Math.min(MIN_SPARE_BYTES, at.capacityBytes() / 16)) {
+                return Long.MAX_VALUE;
+            }
+            credit = new Credit(at, nowNanos);
         }
-        lastOffset = at.streamOffset();
-        lastSentBytes = at.sentBytes();
-        lastNanos = nowNanos;
-        return at.streamOffset() + (long) Math.ceil(creditBytes);
+        return at.streamOffset() + credit.update(at, nowNanos);
     }
 
     private boolean failsToGain(Position at, long nowNanos) {
-        if (hasCaughtUp || at.snapshotBytes() > 0 || at.lagBytes() <= gainLagBytes - gainLagBytes / GAIN_DIVISOR) {
+        if (hasCaughtUp || at.isSyncing() || at.lagBytes() <= gainLagBytes - gainLagBytes / GAIN_DIVISOR) {
             gainLagBytes = at.lagBytes();
             gainNanos = nowNanos;
         }
         return at.isMember() && nowNanos - gainNanos >= GAIN_NANOS;
     }
 
-    private void earn(Position at, long nowNanos) {
-        double spareBytes = (double) Math.max(0, at.capacityBytes() - at.lagBytes());
-        long sent = at.sentBytes() - lastSentBytes;
-        if (sent != 0) {
-            lastSentNanos = nowNanos;
-            creditBytes += at.snapshotBytes() == 0 ? sent / 2.0 : spareBytes * sent / at.snapshotBytes();
-        } else if (nowNanos - lastSentNanos >= IDLE_NANOS) {
-            creditBytes +=
-                    spareBytes * (nowNanos - lastNanos) / Math.max(MIN_HORIZON_NANOS, nowNanos - activeSinceNanos);
-        }
-        creditBytes =
-                Math.min(creditBytes - (at.streamOffset() - lastOffset), Math.max(CAUGHT_UP_BYTES, spareBytes / 2));
-    }
-
-    /// Forgets the debt of writes that did not wait for this replica.
+    /// Starts over, after writes that did not wait for this replica.
     public void suspend() {
-        isActive = false;
+        credit = null;
         minLagBytes = Long.MAX_VALUE;
         gainLagBytes = Long.MAX_VALUE;
+        lastLagBytes = Long.MAX_VALUE;
         hasCaughtUp = false;
     }
 
@@ -123,5 +121,60 @@ public final class CatchUpThrottle {
     /// How long writes have been held to half the speed of the replica's stream.
     public long catchUpNanos() {
         return catchUpNanos;
+    }
+
+    /// The bytes that may be written, during one period of throttling.
+    private final class Credit {
+        private final long sinceNanos;
+        private final long capacityBytes;
+        private double bytes;
+        private Position last;
+        private long lastNanos;
+        private long lastSentNanos;
+
+        Credit(Position at, long nowNanos) {
+            sinceNanos = nowNanos;
+            capacityBytes = at.capacityBytes();
+            last = at;
+            lastNanos = nowNanos;
+            lastSentNanos = nowNanos;
+        }
+
+        /// Whether the replica has caught up, or the disk has come back or gone away.
+        boolean isOver(Position at) {
+            return at.lagBytes() <= CAUGHT_UP_BYTES
+                    || at.capacityBytes() / 2 > capacityBytes
+                    || (at.capacityBytes() < last.capacityBytes() && at.spareBytes() == 0);
+        }
+
+        long update(Position at, long nowNanos) {
+            long sent = at.sentBytes() - last.sentBytes();
+            if (sent != 0) {
+                lastSentNanos = nowNanos;
+            }
+            if (at.isSyncing() || nowNanos - lastSentNanos >= PAUSE_NANOS) {
+                bytes += (double) at.spareBytes()
+                        * (nowNanos - lastNanos)
+                        / Math.max(MIN_HORIZON_NANOS, horizonNanos(at, nowNanos));
+            } else {
+                bytes += sent / 2.0;
+            }
+            bytes = Math.min(
+                    bytes - (at.streamOffset() - last.streamOffset()),
+                    Math.max(CAUGHT_UP_BYTES, at.spareBytes() / 2.0));
+            catchUpNanos += at.isSyncing() ? 0 : nowNanos - lastNanos;
+            last = at;
+            lastNanos = nowNanos;
+            return (long) Math.ceil(bytes);
+        }
+
+        /// The time for which the spare capacity must last. Loading is assumed to take as long as the transfer.
+        private long horizonNanos(Position at, long nowNanos) {
+            if (!at.isSyncing()) {
+                return nowNanos - sinceNanos;
+            }
+            double factor = 2.0 * at.snapshotBytes() / Math.max(1, at.sentBytes()) - 1;
+            return (long) ((nowNanos - connectedNanos) * Math.clamp(factor, 1, MAX_HORIZON_FACTOR));
+        }
     }
 }

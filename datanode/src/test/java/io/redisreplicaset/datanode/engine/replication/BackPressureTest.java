@@ -205,4 +205,24 @@ final class BackPressureTest {
         assertThat(master.info("repl_throttled")).isEqualTo("0");
         assertThat(Long.parseLong(master.info("repl_throttled_ms"))).isBetween(500L, 1000L);
     }
+
+    @Test
+    void a_large_write_waits_for_a_full_sync_alone() {
+        master.ask("CONFIG SET repl-throttle all");
+        FakeReplica loading = new FakeReplica(master, 7001);
+        loading.sendAndReceive("PSYNC ? -1");
+        long before = master.offset();
+
+        master.client().send("SET", "large", "x".repeat(600_000));
+        master.advance(100);
+        writer.send("SET small v");
+        links.carryAll();
+
+        assertThat(writer.received()).isEqualTo("+OK");
+        assertThat(master.offset() - before).isLessThan(1000);
+        assertThat(master.info("repl_throttled")).isEqualTo("1");
+        loading.acksAll();
+        links.carryAll();
+        assertThat(master.ask("STRLEN large")).isEqualTo(":600000");
+    }
 }

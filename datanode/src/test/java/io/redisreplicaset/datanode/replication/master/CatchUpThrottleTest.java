@@ -15,7 +15,7 @@ final class CatchUpThrottleTest {
 
     private static Outcome sync(
             long capacity, long offeredPerMilli, long linkPerMilli, long writeBytes, long loadMillis) {
-        CatchUpThrottle throttle = new CatchUpThrottle();
+        CatchUpThrottle throttle = new CatchUpThrottle(0);
         long onlineMillis = SNAPSHOT_BYTES / linkPerMilli + loadMillis;
         long offset = 0;
         long streamed = 0;
@@ -68,7 +68,7 @@ final class CatchUpThrottleTest {
 
     @Test
     void a_replica_that_returns_far_behind_gets_a_share_of_the_remaining_capacity() {
-        CatchUpThrottle throttle = new CatchUpThrottle();
+        CatchUpThrottle throttle = new CatchUpThrottle(0);
         throttle.update(new CatchUpThrottle.Position(0, 0, 100 * MB, 0, 0, true), 0);
         assertThat(throttle.hasCaughtUp()).isTrue();
 
@@ -82,5 +82,12 @@ final class CatchUpThrottleTest {
     @Test
     void a_member_that_is_only_as_fast_as_the_writes_catches_up_without_filling_the_backlog() {
         assertThat(sync(16_000 * MB, 10_000, 10_000, 300, 0).maxLagBytes()).isLessThan(SNAPSHOT_BYTES + MB);
+    }
+
+    @Test
+    void a_full_sync_that_has_overrun_the_capacity_holds_no_writes() {
+        var overrun = new CatchUpThrottle.Position(45 * MB, 45 * MB, 40 * MB, MB, SNAPSHOT_BYTES, true);
+
+        assertThat(new CatchUpThrottle(0).update(overrun, 0)).isEqualTo(Long.MAX_VALUE);
     }
 }
