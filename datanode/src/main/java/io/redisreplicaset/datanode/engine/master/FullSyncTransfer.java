@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 ///   WAITING --first bytes written (all bytes, if the length is sent first)--> SENDING --last byte sent--> SENT
 /// ```
 final class FullSyncTransfer {
+    /// The time for sending in one event-loop iteration. TLS takes 40 ms per MiB until the JIT has compiled it.
+    private static final long SLICE_NANOS = 500_000;
+
     private final Environment env;
     private final NodeStats stats;
     private final ReplicaPeer replica;
@@ -24,6 +27,7 @@ final class FullSyncTransfer {
     private final SnapshotFraming.@Nullable UntilMark mark;
 
     private boolean isBegun;
+    private boolean isOutOfTime;
 
     FullSyncTransfer(
             Environment env, NodeStats stats, ReplicaPeer replica, SnapshotTail tail, boolean isSentWhileWritten) {
@@ -47,29 +51,33 @@ final class FullSyncTransfer {
         return tail.isComplete();
     }
 
-    /// Sends the available RDB bytes until the connection is full.
+    /// Sends the available RDB bytes until the connection is full or the time slice is over.
     ///
     /// @return whether the whole RDB has been sent
     boolean sendAvailable() {
-        boolean hasWritten = false;
-        while (mayBegin() && replica.output().canTakeMore()) {
+        long deadline = env.clock().nanos() + SLICE_NANOS;
+        isOutOfTime = false;
+        while (!isOutOfTime && mayBegin() && replica.output().canTakeMore()) {
             ByteBuf block = tail.next();
             if (block == null) {
                 break;
             }
             begin();
             write(block);
-            hasWritten = true;
+            replica.output().flush();
+            isOutOfTime = env.clock().nanos() - deadline > 0;
         }
         boolean isSent = isBegun && tail.isConsumed();
         if (isSent && mark != null) {
             write(Unpooled.copiedBuffer(mark.mark(), StandardCharsets.ISO_8859_1));
-            hasWritten = true;
-        }
-        if (hasWritten) {
             replica.output().flush();
         }
         return isSent;
+    }
+
+    /// Whether [#sendAvailable] must run again at once.
+    boolean isOutOfTime() {
+        return isOutOfTime;
     }
 
     private boolean mayBegin() {

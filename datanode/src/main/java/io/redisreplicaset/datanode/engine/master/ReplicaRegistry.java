@@ -190,6 +190,12 @@ public final class ReplicaRegistry {
     /// How long the event loop may sleep. Returns 0 if writes ran after the last send to the replicas ([#pump]), so
     /// that they are sent without delay.
     public long nanosUntilNextRun() {
+        for (int i = 0; i < attached.size(); i++) {
+            FullSyncTransfer transfer = attached.get(i).transfer();
+            if (transfer != null && transfer.isOutOfTime()) {
+                return 0;
+            }
+        }
         return !attached.isEmpty() && pumpedOffset != writePath.stream().offset()
                 ? 0
                 : backPressure.nanosUntilNextRun();
