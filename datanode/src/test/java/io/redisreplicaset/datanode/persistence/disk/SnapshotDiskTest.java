@@ -146,7 +146,9 @@ final class SnapshotDiskTest {
 
     @Test
     void files_that_are_being_written_are_removed_when_the_process_ends_at_once() throws IOException {
-        disk.share(directory.toString()).begin();
+        SharedSnapshotFile save = disk.share(directory.toString());
+        save.saveAs("dump.rdb");
+        save.begin();
         disk.createInBackground(directory.toString(), "dump.rdb", listener);
         runDisk();
         assertThat(names()).hasSize(2);
