@@ -67,7 +67,7 @@ def measure(bed: Testbed) -> Iterator[Row]:
         for number in range(bed.options.rounds):
             for side in (0, 1) if number % 2 == 0 else (1, 0):
                 runs[side].append(pair.run(directive, values[side], pipeline))
-                disk_states[side].add(pair.chain.master.info("replication").get("repl_backlog_disk_status", "none"))
+                disk_states[side].add(pair.chain.master.info("stats").get("repl_backlog_disk_status", "none"))
         syncs.sample()
         ratios = runs.ratios()
         figures = [

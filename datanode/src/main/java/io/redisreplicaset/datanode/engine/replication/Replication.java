@@ -520,6 +520,8 @@ public final class Replication
     public void describe(String section, InfoLines lines) {
         if (section.equals("replication")) {
             info().describe(lines);
+        } else if (section.equals("stats")) {
+            info().describeBacklog(lines);
         }
     }
 }

@@ -76,7 +76,6 @@ final class ReplicationInfo {
         }
         replicas(lines, now);
         history(lines);
-        backlog(lines);
     }
 
     BacklogReport backlogReport() {
@@ -91,7 +90,8 @@ final class ReplicationInfo {
                 roster.backPressure().throttledMillis());
     }
 
-    private void backlog(InfoLines lines) {
+    /// Adds the fields that Redis lacks. They go to INFO stats, so that INFO replication stays as in Redis.
+    void describeBacklog(InfoLines lines) {
         BacklogReport report = backlogReport();
         String working = report.diskLimitBytes() > 0 ? "ok" : "off";
         lines.add("repl_backlog_seconds", report.reachSeconds())
