@@ -19,9 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// 5. Disconnect the clients with small buffers.
 /// 6. Evict keys or reject writes, even though `maxmemory` is not reached.
 ///
-/// A large client request triggers only step 1 before it is rejected, and step 3 if the snapshot has stalled. If it has
-/// a large argument, stalled clients are disconnected too. Replication and data loading matter more, and may trigger
-/// steps 1 to 5.
+/// A large client request triggers only step 1 before it is rejected. If it has a large argument, stalled clients are
+/// disconnected too. Replication and data loading matter more, and may trigger steps 1 to 5.
 public final class MemoryPressure implements Memory.Guard {
     private static final long MEASURE_NANOS = 1_000_000;
 
@@ -121,7 +120,7 @@ public final class MemoryPressure implements Memory.Guard {
             use.process().shrink(false);
             use.measure();
         }
-        if (throttle.isSnapshotOutOfMemory()) {
+        if (use.spareBytes() < 0 && throttle.protectsSnapshot()) {
             clients.closeLargestStuck(-use.spareBytes(), LARGE_CLIENT_BYTES);
         }
     }

@@ -12,8 +12,14 @@ package io.redisreplicaset.datanode.engine.limits;
 /// ```
 /// The throttle watches free memory rather than copy-on-write memory. So it also covers new keys and the replication
 /// stream, and does not charge a large DEL, which takes nothing.
+///
+/// If a large value or a client's buffers leave no spare memory, small writes get a *reserve*, evenly over the rest of
+/// the snapshot.
 final class SnapshotThrottle {
-    /// Writes stop waiting for a snapshot that has made no progress for this long, as on a hung disk.
+    /// A single write of this size could abort the snapshot, so it gets no reserve and waits through a stall.
+    static final long LARGE_BYTES = 1 << 20;
+
+    /// Small writes stop waiting for a snapshot that has made no progress for this long, as on a hung disk.
     static final long STALLED_NANOS = 1_000_000_000;
 
     /// The share is small because, early on, almost every write copies a block of the hash table.
@@ -23,13 +29,17 @@ final class SnapshotThrottle {
     /// a client's buffers, is spread over the rest of the snapshot instead.
     private static final long MAX_DEBT_BYTES = 128 * 1024;
 
+    private final long reserveBytes;
+    private boolean usesReserve;
     private double withheldBytes;
     private double remaining = 1;
     private long steps;
     private long stepNanos;
     private boolean isStalled;
 
-    SnapshotThrottle(long spareBytes, long nowNanos) {
+    /// @param reserveBytes how far below 0 the spare memory may fall
+    SnapshotThrottle(long spareBytes, long reserveBytes, long nowNanos) {
+        this.reserveBytes = reserveBytes;
         this.stepNanos = nowNanos;
         advance(spareBytes, 0, 0, nowNanos);
     }
@@ -42,7 +52,11 @@ final class SnapshotThrottle {
             stepNanos = nowNanos;
         }
         isStalled = nowNanos - stepNanos > STALLED_NANOS;
-        long spare = Math.max(0, spareBytes);
+        if (!usesReserve && spareBytes + MAX_DEBT_BYTES < reserveBytes * WITHHELD_SHARE * remaining) {
+            usesReserve = true;
+            withheldBytes += reserveBytes;
+        }
+        long spare = Math.max(0, usable(spareBytes));
         withheldBytes = Math.min(withheldBytes, (double) (spare + Math.min(spare, MAX_DEBT_BYTES)));
         if (1 - done < remaining) {
             withheldBytes *= (1 - done) / remaining;
@@ -51,11 +65,18 @@ final class SnapshotThrottle {
         withheldBytes = Math.max(withheldBytes, spare * WITHHELD_SHARE * remaining);
     }
 
-    boolean isStalled() {
-        return isStalled;
+    private long usable(long spareBytes) {
+        return usesReserve ? spareBytes + reserveBytes : spareBytes;
+    }
+
+    /// Whether the snapshot is making progress, but has no memory left at all.
+    boolean isExhausted(long spareBytes) {
+        return !isStalled && usable(spareBytes) < 0;
     }
 
     boolean admits(long bytes, long spareBytes) {
-        return isStalled || bytes <= spareBytes - (long) withheldBytes;
+        return bytes >= LARGE_BYTES
+                ? bytes <= spareBytes - (long) withheldBytes
+                : isStalled || bytes <= usable(spareBytes) - (long) withheldBytes;
     }
 }

@@ -64,11 +64,16 @@ public final class WriteThrottle {
     // ---- Following the running snapshot
 
     public void snapshotBegan(long nowNanos) {
-        snapshot = new SnapshotThrottle(use.spareBytes(), nowNanos);
+        snapshot = new SnapshotThrottle(use.spareBytes(), use.budget().lowWaterBytes() / 3, nowNanos);
         snapshotDelays = 0;
         streamArgumentBytes = 0;
         streamHeldSinceNanos = OptionalLong.empty();
         isStreamExempt = false;
+    }
+
+    /// Lets writes ignore the running snapshot, at the risk of aborting it.
+    public void ignoreSnapshot() {
+        snapshot = null;
     }
 
     /// See [SnapshotThrottle#advance].
@@ -83,14 +88,14 @@ public final class WriteThrottle {
         return snapshotDelays;
     }
 
-    /// Whether a snapshot is running and making progress. It then outranks writes and large requests.
+    /// Whether a running snapshot outranks writes and large requests.
     boolean protectsSnapshot() {
-        return memory.hasSnapshot() && snapshot != null && !snapshot.isStalled();
+        return memory.hasSnapshot() && snapshot != null;
     }
 
     /// Whether the snapshot has no memory left even for the hash table blocks that deleting keys would copy.
     public boolean isSnapshotOutOfMemory() {
-        return protectsSnapshot() && use.spareBytes() < 0;
+        return memory.hasSnapshot() && snapshot != null && snapshot.isExhausted(use.spareBytes());
     }
 
     public boolean waitsForSnapshot() {
@@ -126,7 +131,11 @@ public final class WriteThrottle {
 
     private static long bytesToStore(Client client, Request request) {
         Transaction transaction = client.transaction();
-        return transaction == null ? request.heapBytes() : transaction.argumentBytes();
+        if (transaction != null) {
+            return transaction.argumentBytes();
+        }
+        long bytes = request.heapBytes();
+        return bytes < SnapshotThrottle.LARGE_BYTES ? bytes : (ELEMENT_COPIES - 1) * bytes;
     }
 
     private boolean isReclaiming() {

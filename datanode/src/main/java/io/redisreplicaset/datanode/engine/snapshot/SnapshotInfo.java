@@ -36,15 +36,15 @@ final class SnapshotInfo {
     /// Adds the RDB loading and saving fields to INFO.
     ///
     /// @param isSaving whether the running snapshot is saved to disk, rather than only sent to replicas
-    /// @param awaitsDefrag whether a BGSAVE is about to begin. A client that polls must not take it for finished
-    void describe(InfoLines lines, boolean isSaving, boolean awaitsDefrag) {
+    /// @param isPostponed whether a BGSAVE is about to begin. A client that polls must not take it for finished
+    void describe(InfoLines lines, boolean isSaving, boolean isPostponed) {
         SnapshotLoad load = loads.loading();
         boolean isAside = load != null && load.mode().isAside();
         // A load into a temporary keyspace counts as `async_loading` only if the old data is still served.
         lines.add("loading", datasetState.isLoading()).add("async_loading", isAside && !datasetState.isLoading());
         progress(lines, scheduler.progress());
         lines.add("rdb_changes_since_last_save", stats.dirty)
-                .add("rdb_bgsave_in_progress", scheduler.isShared() || scheduler.isSending() || awaitsDefrag)
+                .add("rdb_bgsave_in_progress", scheduler.isShared() || scheduler.isSending() || isPostponed)
                 .add("rdb_last_save_time", status.lastGoodSeconds())
                 .add("rdb_last_bgsave_status", status.lastFailed() ? "err" : "ok")
                 .add("rdb_last_bgsave_time_sec", status.lastDurationSeconds())

@@ -98,6 +98,7 @@ public final class SnapshotScheduler implements EventLoopTask {
     private final SnapshotExecutor worker;
     private final Executor mainThread;
     private final LongSupplier budget;
+    private final SaveCooldown cooldown;
     private final List<User> users = new ArrayList<>();
     private @Nullable Running running;
     private long backoffUntilNanos;
@@ -115,9 +116,6 @@ public final class SnapshotScheduler implements EventLoopTask {
         final long dataBytes;
         final long budgetBytes;
         long heldBytes;
-
-        /// The steps that count as progress for the [WriteThrottle].
-        long steps;
 
         long delaysAtLastTick;
 
@@ -181,6 +179,7 @@ public final class SnapshotScheduler implements EventLoopTask {
         this.worker = worker;
         this.mainThread = mainThread;
         this.budget = budget;
+        this.cooldown = new SaveCooldown(env.clock().nanos());
         this.backoffUntilNanos = env.clock().nanos();
         this.defragWaitStartNanos = backoffUntilNanos;
     }
@@ -214,6 +213,11 @@ public final class SnapshotScheduler implements EventLoopTask {
     /// might have to wait from the snapshot's start to its end.
     boolean awaitsDefrag(long nowNanos) {
         return needsDefrag() && nowNanos - defragWaitStartNanos < MAX_DEFRAG_WAIT_NANOS;
+    }
+
+    /// See [SaveCooldown].
+    boolean isCoolingDown() {
+        return cooldown.isActive();
     }
 
     private boolean needsDefrag() {
@@ -434,9 +438,11 @@ public final class SnapshotScheduler implements EventLoopTask {
     @Override
     public void tick(long nowNanos) {
         Running present = running;
+        boolean hasDelayedWrites = present != null && throttle.snapshotDelays() > present.delaysAtLastTick;
+        cooldown.update(present != null, hasDelayedWrites, nowNanos);
         if (present != null) {
             start(present);
-            if (throttle.snapshotDelays() > present.delaysAtLastTick) {
+            if (hasDelayedWrites) {
                 present.delaysAtLastTick = throttle.snapshotDelays();
                 memoryLimits.pressure().reclaimForSnapshot();
             }
@@ -460,11 +466,10 @@ public final class SnapshotScheduler implements EventLoopTask {
         }
         long budgetBytes = budget.getAsLong();
         memory.raiseSnapshotBudget(budgetBytes);
-        // A snapshot that `rdb-key-save-delay` slows on purpose counts as stalled, so that it does not block writes.
-        if (keyDelayNanos() == 0) {
-            present.steps = present.job.progress();
+        if (keyDelayNanos() > 0) {
+            throttle.ignoreSnapshot(); // it is slow on purpose
         }
-        throttle.snapshotAdvanced(present.done(), present.steps, nowNanos);
+        throttle.snapshotAdvanced(present.done(), present.job.progress(), nowNanos);
         if (present.heldBytes > budgetBytes / HURRY_DIVISOR || throttle.snapshotDelays() > 0) {
             present.job.stopYielding();
         }

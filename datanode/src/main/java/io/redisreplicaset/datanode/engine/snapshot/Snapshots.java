@@ -147,7 +147,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
             // LASTSAVE change and assume that its BGSAVE was done.
             cancelBackground("BGSAVE supersedes the save after FLUSHALL");
         }
-        if (isInTransaction || !scheduler.isIdle() || awaitsDefrag()) {
+        if (isInTransaction || !scheduler.isIdle() || isPostponed()) {
             isScheduled = true;
             return "Background saving scheduled";
         }
@@ -192,8 +192,10 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
         }
     }
 
-    private boolean awaitsDefrag() {
-        return !fileHasFlushedKeys && scheduler.awaitsDefrag(env.clock().nanos());
+    private boolean isPostponed() {
+        return !fileHasFlushedKeys
+                && (scheduler.isCoolingDown()
+                        || scheduler.awaitsDefrag(env.clock().nanos()));
     }
 
     private void begin() {
@@ -384,7 +386,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     @Override
     public void endOfIteration(long nowNanos) {
         isFlushUnsaved = false;
-        if (isScheduled && scheduler.isIdle() && hasData() && !awaitsDefrag()) {
+        if (isScheduled && scheduler.isIdle() && hasData() && !isPostponed()) {
             begin();
         }
     }
@@ -406,7 +408,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
             return;
         }
         SavePoint due = status.due();
-        if (due != null && !scheduler.isReserved()) {
+        if (due != null && !scheduler.isReserved() && !isPostponed()) {
             env.log().notice(due.changes() + " changes in " + due.seconds() + " seconds. Saving...");
             begin();
         }
@@ -415,7 +417,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     @Override
     public void describe(String section, InfoLines lines) {
         if (section.equals("persistence")) {
-            info.describe(lines, saving != null, isScheduled && awaitsDefrag());
+            info.describe(lines, saving != null, isScheduled && isPostponed());
         }
     }
 }

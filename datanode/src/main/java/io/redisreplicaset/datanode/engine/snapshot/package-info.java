@@ -17,6 +17,7 @@
 /// | [SnapshotScheduler] | starts and ends snapshot jobs, and tracks their consumers and memory budget |
 /// | `SnapshotJob` | one snapshot job, run by the snapshot thread |
 /// | `SnapshotStallDetector` | detects a snapshot job that is stalled on a hung disk |
+/// | `SaveCooldown` | postpones saves after a snapshot that delayed writes |
 /// | [SnapshotFailure] | why a snapshot was not written |
 /// | [SnapshotLoad], [RdbKeyspaceLoader] | load one RDB in time slices, and insert its keys |
 /// | [SnapshotLoads] | the current load, and the INFO statistics of the last one |

@@ -113,7 +113,7 @@ final class MemoryPressureTest {
     }
 
     @Test
-    void a_large_request_ends_only_a_snapshot_that_has_stalled() {
+    void a_large_request_aborts_only_a_snapshot_that_is_slowed_on_purpose() {
         liveBytes = 60 * MIB;
         holdInSnapshot(24 * MIB);
         node.core.memoryLimits().use().measure();
@@ -121,6 +121,9 @@ final class MemoryPressureTest {
         assertThat(memory.hasSnapshot()).isTrue();
 
         node.engine.writeThrottle().snapshotAdvanced(0, 0, node.clock.nanos() + SnapshotThrottle.STALLED_NANOS + 1);
+        assertThat(node.core.memoryLimits().pressure().reserve(20 * MIB)).isFalse();
+
+        node.engine.writeThrottle().ignoreSnapshot();
         assertThat(node.core.memoryLimits().pressure().reserve(20 * MIB)).isTrue();
         assertThat(memory.hasSnapshot()).isFalse();
     }

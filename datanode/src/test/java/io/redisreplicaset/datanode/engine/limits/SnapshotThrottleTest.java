@@ -12,7 +12,7 @@ final class SnapshotThrottleTest {
     private static final long STEP_NANOS = 200_000_000;
     private static final int STEPS = 1000;
 
-    private final SnapshotThrottle throttle = new SnapshotThrottle(100 * MIB, 0);
+    private final SnapshotThrottle throttle = new SnapshotThrottle(100 * MIB, 0, 0);
 
     @Test
     void a_write_is_charged_its_size_before_it_runs() {
@@ -64,5 +64,22 @@ final class SnapshotThrottleTest {
 
         throttle.advance(0, 0, 1, SnapshotThrottle.STALLED_NANOS + 2);
         assertThat(throttle.admits(1, 0)).isFalse();
+    }
+
+    @Test
+    void small_writes_are_served_evenly_from_the_reserve_if_no_memory_is_spare() {
+        long spare = -10 * MIB;
+        SnapshotThrottle starved = new SnapshotThrottle(spare, 40 * MIB, 0);
+        int servedAt = 0;
+        for (int step = 0; step < STEPS; step++) {
+            starved.advance(spare, (double) step / STEPS, step, step * STEP_NANOS);
+            assertThat(starved.admits(MIB, spare)).isFalse();
+            while (starved.admits(100, spare)) {
+                spare -= SPAN_BYTES;
+                servedAt = step;
+            }
+            assertThat(step - servedAt).isLessThanOrEqualTo(5);
+        }
+        assertThat(spare + 40 * MIB).isBetween(-SPAN_BYTES, SPAN_BYTES);
     }
 }

@@ -187,4 +187,43 @@ final class SnapshotUnderLoadTest {
         assertFinishes();
         assertThat(writer.connection.isRead()).isTrue();
     }
+
+    @Test
+    void a_large_upload_keeps_waiting_while_the_disk_pauses_for_two_seconds() {
+        fillAndBegin("SET key", VALUE);
+        overwriteKeys(35);
+        passTime(2000);
+
+        assertThat(node.engine.writeThrottle().pausesUpload(writer.client(), MIB))
+                .isTrue();
+        assertThat(node.client().send("SETRANGE large 3000000 x")).startsWith("-OOM");
+
+        assertFinishes();
+    }
+
+    @Test
+    void a_large_rpush_waits_until_all_copies_of_its_elements_fit() {
+        fillAndBegin("SET key", VALUE);
+
+        assertThat(writer.send("RPUSH list" + (" " + VALUE).repeat(20))).isEmpty();
+
+        assertFinishes();
+        assertThat(writer.received()).isEqualTo(":20");
+    }
+
+    @Test
+    void the_next_save_is_postponed_for_as_long_as_writes_have_waited() {
+        fillAndBegin("SET key", VALUE);
+        writer.send("RPUSH list" + (" " + VALUE).repeat(20));
+        saveBlock();
+        scheduler.tick(node.clock.nanos());
+        assertFinishes();
+
+        passTime(BLOCK_MILLIS - 1);
+        scheduler.tick(node.clock.nanos());
+        assertThat(scheduler.isCoolingDown()).isTrue();
+        passTime(1);
+        scheduler.tick(node.clock.nanos());
+        assertThat(scheduler.isCoolingDown()).isFalse();
+    }
 }
