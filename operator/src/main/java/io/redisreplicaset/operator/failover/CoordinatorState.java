@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// What the operator remembers about one replica set between failover steps. Losing it is safe: the operator then only
 /// waits a little longer before it resumes unfinished work.
@@ -81,18 +82,12 @@ public record CoordinatorState(
                 .map(_ -> uncommitted
                         .filter(before -> before.epoch() == epoch)
                         .orElseGet(() -> new SeenMaster(epoch, now)));
-        return new CoordinatorState(
-                coordinator,
-                watchingSince,
-                seenMaster,
-                seen,
-                waiting,
-                lostDisks,
-                failures,
-                backOffUntil,
-                missed,
-                outage.observing(record),
-                lastBusy);
+        return copy(next -> {
+            next.master = seenMaster;
+            next.attempt = seen;
+            next.uncommitted = waiting;
+            next.outage = outage.observing(record);
+        });
     }
 
     /// Returns a copy that records when the master last replied to the operator. The state machine cannot track
@@ -102,18 +97,7 @@ public record CoordinatorState(
     }
 
     CoordinatorState with(OutageMemory other) {
-        return new CoordinatorState(
-                coordinator,
-                watchingSince,
-                master,
-                attempt,
-                uncommitted,
-                lostDisks,
-                failures,
-                backOffUntil,
-                missed,
-                other,
-                lastBusy);
+        return copy(next -> next.outage = other);
     }
 
     CoordinatorState observingActivity(ClusterView view) {
@@ -125,18 +109,10 @@ public record CoordinatorState(
                     .filter(status -> status.activity().busyMillis() >= timeout.toMillis() / 2)
                     .ifPresent(_ -> seen.put(node.name(), view.now()));
         }
-        return new CoordinatorState(
-                coordinator,
-                watchingSince,
-                master,
-                attempt,
-                uncommitted,
-                lostDisks,
-                failures,
-                backOffUntil,
-                missed,
-                outage.observingMaster(view),
-                Map.copyOf(seen));
+        return copy(next -> {
+            next.outage = outage.observingMaster(view);
+            next.lastBusy = Map.copyOf(seen);
+        });
     }
 
     /// Returns the nodes that are running a long command, or did so recently. "Recently" is twice the failure
@@ -146,18 +122,7 @@ public record CoordinatorState(
     }
 
     CoordinatorState withLostDisks(Set<String> disks) {
-        return new CoordinatorState(
-                coordinator,
-                watchingSince,
-                master,
-                attempt,
-                uncommitted,
-                disks,
-                failures,
-                backOffUntil,
-                missed,
-                outage,
-                lastBusy);
+        return copy(next -> next.lostDisks = disks);
     }
 
     CoordinatorState withTargetFarAt(Instant now) {
@@ -175,64 +140,27 @@ public record CoordinatorState(
     }
 
     private CoordinatorState withAttempt(Optional<SeenAttempt> seen) {
-        return new CoordinatorState(
-                coordinator,
-                watchingSince,
-                master,
-                seen,
-                uncommitted,
-                lostDisks,
-                failures,
-                backOffUntil,
-                missed,
-                outage,
-                lastBusy);
+        return copy(next -> next.attempt = seen);
     }
 
     CoordinatorState afterFailure(Instant now) {
         Duration wait = Deadlines.doubled(Deadlines.BACKOFF, failures, Deadlines.BACKOFF_MAX);
-        return new CoordinatorState(
-                coordinator,
-                watchingSince,
-                master,
-                attempt,
-                uncommitted,
-                lostDisks,
-                failures + 1,
-                Optional.of(now.plus(wait)),
-                missed,
-                outage,
-                lastBusy);
+        return copy(next -> {
+            next.failures = failures + 1;
+            next.backOffUntil = Optional.of(now.plus(wait));
+        });
     }
 
     CoordinatorState afterMiss(Voter target, Instant now) {
-        return new CoordinatorState(
-                coordinator,
-                watchingSince,
-                master,
-                attempt,
-                uncommitted,
-                lostDisks,
-                failures,
-                backOffUntil,
-                missed.and(target, now),
-                outage,
-                lastBusy);
+        return copy(next -> next.missed = missed.and(target, now));
     }
 
     CoordinatorState afterSuccess() {
-        return new CoordinatorState(
-                coordinator,
-                watchingSince,
-                master,
-                attempt,
-                uncommitted,
-                lostDisks,
-                0,
-                Optional.empty(),
-                MissedSwitchovers.NONE,
-                outage,
-                lastBusy);
+        return copy(next -> {
+            next.failures = 0;
+            next.backOffUntil = Optional.empty();
+            next.missed = MissedSwitchovers.NONE;
+        });
     }
 
     /// Returns when the operator first saw the pending change to the list of voting nodes; empty if none is pending.
@@ -251,5 +179,39 @@ public record CoordinatorState(
 
     public boolean owns(Attempt open) {
         return open.coordinator().equals(coordinator);
+    }
+
+    private CoordinatorState copy(Consumer<Builder> change) {
+        Builder next = new Builder();
+        change.accept(next);
+        return next.build();
+    }
+
+    /// The components that a copy may change, starting with this record's values.
+    private final class Builder {
+        Optional<SeenMaster> master = master();
+        Optional<SeenAttempt> attempt = attempt();
+        Optional<SeenMaster> uncommitted = uncommitted();
+        Set<String> lostDisks = lostDisks();
+        int failures = failures();
+        Optional<Instant> backOffUntil = backOffUntil();
+        MissedSwitchovers missed = missed();
+        OutageMemory outage = outage();
+        Map<String, Instant> lastBusy = lastBusy();
+
+        CoordinatorState build() {
+            return new CoordinatorState(
+                    coordinator,
+                    watchingSince,
+                    master,
+                    attempt,
+                    uncommitted,
+                    lostDisks,
+                    failures,
+                    backOffUntil,
+                    missed,
+                    outage,
+                    lastBusy);
+        }
     }
 }
