@@ -30,7 +30,8 @@ import java.util.function.Supplier;
 /// ```
 /// This port never serves a replica's data. In a switchover, its clients move to the new master, along with their state
 /// and pending requests ([HandoffBuffer]).
-public final class MasterPort implements EventLoopTask, InfoSource, NextMaster, ShutdownParticipants.ProxiedClients {
+public final class MasterPort
+        implements EventLoopTask, InfoSource, NextMaster, SessionHandoff.Proxy, ShutdownParticipants.ProxiedClients {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final MainEventLoop mainLoop;
@@ -139,6 +140,16 @@ public final class MasterPort implements EventLoopTask, InfoSource, NextMaster, 
     void awaitMaster(ProxiedClient proxied) {
         all.add(proxied);
         awaitingMaster.add(proxied);
+    }
+
+    @Override
+    public void forward(Engine engine, ChannelHandlerContext ctx, HandoffBuffer buffer) {
+        ProxiedClient.fromSession(this, engine, ctx, buffer);
+    }
+
+    @Override
+    public void sendBack(ChannelHandlerContext ctx, HandoffBuffer buffer) {
+        HandoffReturnHandler.begin(this, ctx, buffer);
     }
 
     void addClosing(ClosingConnection connection) {

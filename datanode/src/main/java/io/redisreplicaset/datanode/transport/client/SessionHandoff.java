@@ -14,6 +14,15 @@ import org.jspecify.annotations.Nullable;
 /// Keeps a client connected during a switchover, by moving its session to the new master and proxying its requests
 /// there. How this works depends on how the client reached this node.
 final class SessionHandoff {
+    /// Takes over a connection whose session has ended on this node.
+    public interface Proxy {
+        /// Forwards a client of this node to the new master.
+        void forward(Engine engine, ChannelHandlerContext ctx, HandoffBuffer buffer);
+
+        /// Returns a client to the node that forwarded it here.
+        void sendBack(ChannelHandlerContext ctx, HandoffBuffer buffer);
+    }
+
     private enum Origin {
         /// The client chose this specific node, by connecting to its regular Redis port. It stays here when the
         /// master changes.
@@ -27,17 +36,17 @@ final class SessionHandoff {
     }
 
     private final Engine engine;
-    private final Optional<MasterPort> port;
+    private final Optional<? extends Proxy> port;
     private Origin origin = Origin.OWN_PORT;
     private byte @Nullable [] arriving;
 
     /// @param port the listener that forwards clients to the current master; empty on a standalone node
-    SessionHandoff(Engine engine, Optional<MasterPort> port) {
+    SessionHandoff(Engine engine, Optional<? extends Proxy> port) {
         this.engine = engine;
         this.port = port;
     }
 
-    static SessionHandoff ofMasterPort(Engine engine, MasterPort port) {
+    static SessionHandoff ofMasterPort(Engine engine, Proxy port) {
         SessionHandoff handoff = new SessionHandoff(engine, Optional.of(port));
         handoff.origin = Origin.MASTER_PORT;
         return handoff;
@@ -82,9 +91,9 @@ final class SessionHandoff {
             buffer.clear();
             ChannelActions.closeAfterWrites(ctx);
         } else if (origin == Origin.OTHER_NODE) {
-            HandoffReturnHandler.begin(port.orElseThrow(), ctx, buffer);
+            port.orElseThrow().sendBack(ctx, buffer);
         } else {
-            ProxiedClient.fromSession(port.orElseThrow(), engine, ctx, buffer);
+            port.orElseThrow().forward(engine, ctx, buffer);
         }
     }
 }
