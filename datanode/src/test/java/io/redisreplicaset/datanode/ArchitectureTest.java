@@ -181,7 +181,7 @@ final class ArchitectureTest {
                     "slots",
                     "cut"),
             "transport",
-            List.of("", "client", "link"),
+            List.of("socket", "tls", "", "client", "proxy", "standby", "listener", "link"),
             "server",
             List.of("process", "files", "member", "admin", "sentinel", ""));
 

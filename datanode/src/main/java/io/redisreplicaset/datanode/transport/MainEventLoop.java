@@ -11,6 +11,8 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.resp.RequestBatch;
+import io.redisreplicaset.datanode.transport.socket.HostResolver;
+import io.redisreplicaset.datanode.transport.tls.TlsPolicy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -6,6 +6,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
+import io.redisreplicaset.datanode.transport.socket.ChannelActions;
+import io.redisreplicaset.datanode.transport.socket.HostResolver;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,11 @@
 ///
 /// | subpackage | responsibility |
 /// |---|---|
-/// | `client` | Incoming connections: listeners, client sessions, and the proxy to the master |
+/// | `socket`, `tls` | Operations on one socket; TLS handshakes |
+/// | `client` | Client sessions |
+/// | `proxy` | Forwards clients to the master |
+/// | `standby` | Answers heartbeats and the operator while the main thread is busy |
+/// | `listener` | The listening sockets |
 /// | `link` | Connections between servers: replication, heartbeats, Sentinel and MIGRATE |
 ///
 /// | file | responsibility |
@@ -16,20 +20,11 @@
 /// | `IdlePolling`, `PollBackoff` | polls before the loop sleeps; less often if that finds nothing |
 /// | [ReadCoalescing] | when the loop may pause so that requests accumulate |
 /// | [IoThreads], [MainThreadQueue] | `io-threads`; their queue |
-/// | [TlsPolicy], `Handshakes` | which connections use TLS; starts and limits handshakes |
-/// | [TlsDetectionHandler] | detects TLS or plaintext, and delays the session until the handshake is done |
-/// | `HandshakeQueue`, `TlsInputBudget` | handshake admission; the memory budget for incomplete TLS records |
-/// | [TlsInboundThrottle], [TlsSessionHandler] | the socket side of Netty's TLS handler; its session side |
-/// | [PacedWrites] | sends large values one window at a time |
 /// | [QueryBufferPool] | reuses the arrays of query buffers |
 /// | [ReplyBatch] | flushes the small replies of an event-loop iteration together |
-/// | [ReadSwitch] | pauses and resumes reading from a connection |
 /// | [SharedReadBuffer] | one read buffer for all connections of a loop |
-/// | [ProxyFrame] | framing from master to proxy |
 /// | [PrewarmedConnections] | TLS connections to the next master, opened ahead of a switchover |
 /// | [TransportKind] | epoll, io_uring or NIO |
-/// | [HostResolver], [ConnectionAddresses] | non-blocking DNS lookups; a connection's addresses as text |
-/// | [ChannelActions], [SocketOptions] | fire-and-forget channel operations; TCP options |
 /// | `StandbyThread` | the thread that answers while the main thread is busy |
 @NullMarked
 package io.redisreplicaset.datanode.transport;

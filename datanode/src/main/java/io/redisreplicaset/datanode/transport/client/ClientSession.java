@@ -16,11 +16,11 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.resp.RequestParser;
 import io.redisreplicaset.datanode.resp.RespWriter;
-import io.redisreplicaset.datanode.transport.ChannelActions;
-import io.redisreplicaset.datanode.transport.ConnectionAddresses;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
-import io.redisreplicaset.datanode.transport.ReadSwitch;
 import io.redisreplicaset.datanode.transport.SharedReadBuffer;
+import io.redisreplicaset.datanode.transport.socket.ChannelActions;
+import io.redisreplicaset.datanode.transport.socket.ConnectionAddresses;
+import io.redisreplicaset.datanode.transport.socket.ReadSwitch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
@@ -56,7 +56,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     private String localAddress = "?:0";
     private boolean isLoopback;
 
-    ClientSession(Engine engine, MainEventLoop mainLoop, SessionHandoff handoff) {
+    public ClientSession(Engine engine, MainEventLoop mainLoop, SessionHandoff handoff) {
         this.engine = engine;
         this.handoff = handoff;
         this.mainLoop = mainLoop;
@@ -333,7 +333,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     /// Starts serving a client that was waiting for a master or connected to the previous one (see
     /// [ProxiedClient]). Restores its connection state, then runs its pending requests in `unrun` and releases that
     /// buffer.
-    void takeOver(byte[] state, ByteBuf unrun) {
+    public void takeOver(byte[] state, ByteBuf unrun) {
         Client itsClient = client;
         if (itsClient != null && !isClosing) {
             engine.receive(itsClient, state);
@@ -518,7 +518,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     /// over.
     ///
     /// @return false if the connection is already closing, for example because the client was rejected
-    boolean withdraw() {
+    public boolean withdraw() {
         boolean isOpen = client != null && !isClosing;
         if (isOpen) {
             engine.stats().connectionsReceived--;
@@ -528,13 +528,13 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         return isOpen;
     }
 
-    void afterFlush(Runnable task) {
+    public void afterFlush(Runnable task) {
         afterFlush = task;
     }
 
     /// The engine's state for this client; null once the connection is refused or closed.
     @Nullable
-    Client client() {
+    public Client client() {
         return client;
     }
 

@@ -11,26 +11,26 @@ import java.util.Deque;
 
 /// Holds a client's connection state and unexecuted requests while the client is being moved to a new master. This
 /// memory counts against the limit for query buffers, [QueryBufferBudget].
-final class HandoffBuffer {
+public final class HandoffBuffer {
     private final QueryBufferBudget budget;
     private final Deque<byte[]> chunks = new ArrayDeque<>();
     private byte[] state = {};
     private long requestBytes;
 
-    HandoffBuffer(QueryBufferBudget budget) {
+    public HandoffBuffer(QueryBufferBudget budget) {
         this.budget = budget;
     }
 
     /// The client's serialized connection state, to be restored on the new master. Empty if no master has served
     /// the client yet.
-    byte[] state() {
+    public byte[] state() {
         return state;
     }
 
     /// Appends a part of the client's serialized connection state, and releases `bytes`.
     ///
     /// @return false if the state would be too large, or the memory for query buffers is used up
-    boolean addState(ByteBuf bytes) {
+    public boolean addState(ByteBuf bytes) {
         int before = state.length;
         int count = bytes.readableBytes();
         boolean fits = before + (long) count <= Connection.MAX_STATE_BYTES && budget.hasForSmall(count);
@@ -42,7 +42,7 @@ final class HandoffBuffer {
         return fits;
     }
 
-    void dropState() {
+    public void dropState() {
         state(new byte[0]);
     }
 
@@ -51,14 +51,14 @@ final class HandoffBuffer {
         state = value;
     }
 
-    boolean hasRequests() {
+    public boolean hasRequests() {
         return !chunks.isEmpty();
     }
 
     /// Buffers client requests for the next master, and releases `bytes`.
     ///
     /// @return false if this client has buffered too much, or the memory for query buffers is used up
-    boolean add(ByteBuf bytes) {
+    public boolean add(ByteBuf bytes) {
         int count = bytes.readableBytes();
         boolean fits =
                 count == 0 || (requestBytes + count <= Connection.MAX_HANDOFF_BYTES && budget.hasForSmall(count));
@@ -74,7 +74,7 @@ final class HandoffBuffer {
 
     /// Moves the contents of `earlier` into this buffer. Its requests go first, and its copy of the client's
     /// connection state replaces this buffer's.
-    void putInFront(HandoffBuffer earlier) {
+    public void putInFront(HandoffBuffer earlier) {
         earlier.chunks.reversed().forEach(chunks::addFirst);
         count(earlier.requestBytes);
         state(earlier.state);
@@ -82,21 +82,21 @@ final class HandoffBuffer {
     }
 
     /// Removes and returns the first chunk of request bytes, at most the size of one socket read.
-    ByteBuf nextChunk() {
+    public ByteBuf nextChunk() {
         byte[] piece = chunks.remove();
         count(-piece.length);
         return Unpooled.wrappedBuffer(piece);
     }
 
     /// Removes and returns all buffered request bytes.
-    ByteBuf allChunks() {
+    public ByteBuf allChunks() {
         ByteBuf all = Unpooled.wrappedBuffer(chunks.toArray(byte[][]::new));
         chunks.clear();
         count(-requestBytes);
         return all;
     }
 
-    void clear() {
+    public void clear() {
         chunks.clear();
         count(-requestBytes);
         dropState();

@@ -7,12 +7,12 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandler;
 import io.netty.channel.socket.DuplexChannel;
-import io.redisreplicaset.datanode.transport.ConnectionAddresses;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
+import io.redisreplicaset.datanode.transport.socket.ConnectionAddresses;
 
 /// Forwards a connection's events from one of the `IoThreads` to its session on the main thread. Writes need no such
 /// bridge, because Netty moves them to the channel's thread.
-final class IoThreadBridge extends ChannelDuplexHandler {
+public final class IoThreadBridge extends ChannelDuplexHandler {
     private interface Event {
         void dispatch() throws Exception;
     }
@@ -23,7 +23,7 @@ final class IoThreadBridge extends ChannelDuplexHandler {
     /// The handler that receives this connection's events. Accessed only on the main thread.
     private ChannelInboundHandler session;
 
-    IoThreadBridge(MainEventLoop mainLoop, ChannelInboundHandler session) {
+    public IoThreadBridge(MainEventLoop mainLoop, ChannelInboundHandler session) {
         this(mainLoop, session, true);
     }
 
@@ -35,7 +35,7 @@ final class IoThreadBridge extends ChannelDuplexHandler {
 
     /// Creates a bridge that queues events for the main thread even when the queue is full. It is for operator and
     /// heartbeat connections ([ControlConnection]), which must never block and limit their own input.
-    static IoThreadBridge withoutWaiting(MainEventLoop mainLoop, ChannelInboundHandler session) {
+    public static IoThreadBridge withoutWaiting(MainEventLoop mainLoop, ChannelInboundHandler session) {
         return new IoThreadBridge(mainLoop, session, false);
     }
 
@@ -43,7 +43,7 @@ final class IoThreadBridge extends ChannelDuplexHandler {
     /// for the main thread also go to the new handler.
     ///
     /// @return the new handler's context
-    static ChannelHandlerContext replaceSession(ChannelHandlerContext ctx, ChannelInboundHandler next) {
+    public static ChannelHandlerContext replaceSession(ChannelHandlerContext ctx, ChannelInboundHandler next) {
         if (ctx.handler() instanceof IoThreadBridge handover) {
             handover.session = next;
             return ctx;
@@ -76,7 +76,7 @@ final class IoThreadBridge extends ChannelDuplexHandler {
     }
 
     /// Passes input to the client session immediately, without queueing it. Main thread only.
-    void deliver(ChannelHandlerContext ctx, byte[] bytes) {
+    public void deliver(ChannelHandlerContext ctx, byte[] bytes) {
         run(() -> read(ctx, bytes));
     }
 

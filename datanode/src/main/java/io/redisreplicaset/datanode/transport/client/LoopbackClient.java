@@ -15,6 +15,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
+
 /// A blocking client of an engine in the same process, over TCP on the loopback interface.
 ///
 /// The client listens and the engine's side dials, so no other process can ever send the engine a command. The

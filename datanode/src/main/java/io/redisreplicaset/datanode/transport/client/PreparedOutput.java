@@ -4,7 +4,6 @@ import io.netty.buffer.ByteBuf;
 import io.redisreplicaset.datanode.buffer.ByteSink;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.client.Connection;
-import io.redisreplicaset.datanode.transport.PacedWrites;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

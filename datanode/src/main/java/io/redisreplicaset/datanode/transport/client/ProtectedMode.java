@@ -5,7 +5,7 @@ import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.text.Ascii;
 
 /// Implements `protected-mode`: a server without a password accepts only local connections.
-final class ProtectedMode {
+public final class ProtectedMode {
     static final byte[] REFUSAL = Ascii.bytes(
             "-DENIED Redis is running in protected mode because protected mode is enabled and no password is set"
                     + " for the default user. Connect from this machine, set a password with CONFIG SET requirepass,"
@@ -13,7 +13,7 @@ final class ProtectedMode {
 
     private ProtectedMode() {}
 
-    static boolean refuses(Engine engine) {
+    public static boolean refuses(Engine engine) {
         return engine.settings().isOn(Directives.PROTECTED_MODE)
                 && engine.access().defaultNeedsNoPassword();
     }

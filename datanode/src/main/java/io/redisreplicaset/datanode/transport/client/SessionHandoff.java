@@ -5,15 +5,14 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.engine.Engine;
-import io.redisreplicaset.datanode.transport.ChannelActions;
-import io.redisreplicaset.datanode.transport.ProxyFrame;
+import io.redisreplicaset.datanode.transport.socket.ChannelActions;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps a client connected during a switchover, by moving its session to the new master and proxying its requests
 /// there. How this works depends on how the client reached this node.
-final class SessionHandoff {
+public final class SessionHandoff {
     /// Takes over a connection whose session has ended on this node.
     public interface Proxy {
         /// Forwards a client of this node to the new master.
@@ -41,12 +40,12 @@ final class SessionHandoff {
     private byte @Nullable [] arriving;
 
     /// @param port the listener that forwards clients to the current master; empty on a standalone node
-    SessionHandoff(Engine engine, Optional<? extends Proxy> port) {
+    public SessionHandoff(Engine engine, Optional<? extends Proxy> port) {
         this.engine = engine;
         this.port = port;
     }
 
-    static SessionHandoff ofMasterPort(Engine engine, Proxy port) {
+    public static SessionHandoff ofMasterPort(Engine engine, Proxy port) {
         SessionHandoff handoff = new SessionHandoff(engine, Optional.of(port));
         handoff.origin = Origin.MASTER_PORT;
         return handoff;

@@ -7,8 +7,8 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.SocketChannel;
 import io.redisreplicaset.datanode.command.client.Connection;
 import io.redisreplicaset.datanode.engine.master.ReplicaOutput;
-import io.redisreplicaset.datanode.transport.ChannelActions;
 import io.redisreplicaset.datanode.transport.client.ClientSession;
+import io.redisreplicaset.datanode.transport.socket.ChannelActions;
 
 /// The output to one replica. Slices of the shared replication stream are written to the socket without copying.
 ///

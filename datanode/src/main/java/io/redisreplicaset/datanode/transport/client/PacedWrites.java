@@ -1,0 +1,129 @@
+package io.redisreplicaset.datanode.transport.client;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.PendingWriteQueue;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.util.ReferenceCountUtil;
+import io.redisreplicaset.datanode.transport.tls.TlsSessionHandler;
+import java.nio.channels.ClosedChannelException;
+import java.util.NoSuchElementException;
+import java.util.concurrent.TimeUnit;
+
+/// Writes large output to the socket in 1 MiB chunks, and serves other connections in between. Otherwise one fast
+/// client could occupy the event loop, and TLS would encrypt a whole value into memory at once.
+///
+/// Output that is waiting here still counts towards the client's output buffer limit.
+public final class PacedWrites extends ChannelDuplexHandler {
+    private static final int WINDOW_BYTES = 1 << 20;
+
+    private final PendingWriteQueue queue;
+    private long maxWindowBytes = WINDOW_BYTES;
+    private long windowBytes;
+    private boolean awaitsWindow;
+
+    private PacedWrites(Channel channel) {
+        this.queue = new PendingWriteQueue(channel);
+    }
+
+    /// Adds this handler to the channel's pipeline, as the last one that output passes before TLS or the socket.
+    public static void install(Channel channel) {
+        ChannelPipeline pipeline = channel.pipeline();
+        if (pipeline.get(PacedWrites.class) != null
+                || !channel.isActive()
+                || (channel instanceof DuplexChannel socket && socket.isInputShutdown())) {
+            return;
+        }
+        ChannelHandlerContext tls = pipeline.context(TlsSessionHandler.class);
+        try {
+            if (tls == null) {
+                pipeline.addFirst(new PacedWrites(channel));
+            } else {
+                pipeline.addAfter(tls.name(), null, new PacedWrites(channel));
+            }
+        } catch (NoSuchElementException _) {
+            // An I/O thread has just closed the connection and removed its handlers. No cleanup is needed, because
+            // Netty frees any further output.
+        }
+    }
+
+    @Override
+    public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
+        if (ctx.channel().isActive() && (!queue.isEmpty() || windowBytes >= maxWindowBytes)) {
+            queue.add(message, promise);
+        } else {
+            pass(ctx, message, promise);
+        }
+    }
+
+    private void pass(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
+        windowBytes += message instanceof ByteBuf bytes ? bytes.readableBytes() : 0;
+        ChannelFuture _ = ctx.write(message, promise);
+    }
+
+    @Override
+    public void flush(ChannelHandlerContext ctx) {
+        if (windowBytes >= maxWindowBytes && !awaitsWindow) {
+            awaitsWindow = true;
+            // Send the next chunk once this one is written. Schedule it with a tiny delay, so that Netty serves other
+            // connections first.
+            ChannelFuture _ = ctx.write(Unpooled.EMPTY_BUFFER).addListener(_ -> {
+                var _ = ctx.executor().schedule(() -> nextWindow(ctx), 1, TimeUnit.NANOSECONDS);
+            });
+        }
+        ctx.flush();
+    }
+
+    private void nextWindow(ChannelHandlerContext ctx) {
+        awaitsWindow = false;
+        windowBytes = 0;
+        while (!queue.isEmpty() && windowBytes < maxWindowBytes) {
+            pass(ctx, ReferenceCountUtil.retain(queue.current()), queue.remove());
+        }
+        flush(ctx);
+    }
+
+    /// Writes all queued output at once when the peer half-closes. A node that forwards a client does this while it
+    /// still expects replies. Writing in chunks would lose some: once a half-closed epoll channel has drained,
+    /// Netty closes it at the next write that blocks.
+    ///
+    /// This is skipped for a directly connected TLS client. It is about to be closed, so encrypting its output
+    /// would be wasted work.
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        ChannelPipeline pipeline = ctx.pipeline();
+        if (event instanceof ChannelInputShutdownEvent
+                && (pipeline.get(TlsSessionHandler.class) == null || pipeline.get(ProxyFrame.Writer.class) != null)) {
+            maxWindowBytes = Long.MAX_VALUE;
+            nextWindow(ctx);
+        }
+        ctx.fireUserEventTriggered(event);
+    }
+
+    @Override
+    public void close(ChannelHandlerContext ctx, ChannelPromise promise) {
+        ChannelFuture _ = ctx.close(promise);
+        discard();
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext ctx) {
+        discard();
+    }
+
+    private void discard() {
+        while (!queue.isEmpty()) {
+            ChannelPromise promise = queue.remove();
+            if (!promise.isVoid()) {
+                promise.tryFailure(new ClosedChannelException());
+            }
+        }
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.datanode.transport.proxy;
+
+import org.jspecify.annotations.NullMarked;

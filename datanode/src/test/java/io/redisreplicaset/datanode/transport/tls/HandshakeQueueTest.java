@@ -1,0 +1,82 @@
+package io.redisreplicaset.datanode.transport.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class HandshakeQueueTest {
+    private final List<String> events = new ArrayList<>();
+    private final HandshakeQueue queue = new HandshakeQueue(3, 1, 1);
+
+    private HandshakeQueue.PendingHandshake silent(String name) {
+        HandshakeQueue.PendingHandshake newcomer = new HandshakeQueue.PendingHandshake() {
+            @Override
+            public void startHandshake() {
+                events.add(name + " shakes");
+            }
+
+            @Override
+            public void abort(String why) {
+                events.add(name + " goes");
+            }
+        };
+        queue.register(newcomer);
+        return newcomer;
+    }
+
+    private HandshakeQueue.PendingHandshake greeting(String name) {
+        HandshakeQueue.PendingHandshake newcomer = silent(name);
+        queue.wantsHandshake(newcomer);
+        return newcomer;
+    }
+
+    @Test
+    void a_free_slot_goes_to_the_oldest_waiting_connection() {
+        HandshakeQueue.PendingHandshake first = greeting("a");
+        queue.unregister(greeting("b"));
+        HandshakeQueue.PendingHandshake third = greeting("c");
+        greeting("d");
+
+        queue.unregister(first);
+        queue.unregister(first);
+
+        assertThat(events).containsExactly("a shakes", "c shakes");
+        queue.unregister(third);
+        assertThat(events).endsWith("d shakes");
+    }
+
+    @Test
+    void silent_connections_push_out_each_other_and_not_one_that_waits() {
+        greeting("a");
+        greeting("b");
+        List.of("c", "d", "e", "f").forEach(this::silent);
+
+        assertThat(events).containsExactly("a shakes", "c goes", "d goes");
+    }
+
+    @Test
+    void a_stalled_slot_goes_to_the_newest_connection_and_the_oldest_stalled_one_is_aborted() {
+        HandshakeQueue.PendingHandshake first = greeting("a");
+        greeting("b");
+        greeting("c");
+        HandshakeQueue.PendingHandshake newest = greeting("d");
+
+        queue.hasStalled(first);
+        assertThat(events).containsExactly("a shakes", "d shakes");
+
+        queue.hasStalled(newest);
+        assertThat(events).containsExactly("a shakes", "d shakes", "a goes", "c shakes");
+    }
+
+    @Test
+    void stalled_handshakes_stay_until_their_slot_is_needed() {
+        queue.hasStalled(greeting("a"));
+        queue.hasStalled(greeting("b"));
+        assertThat(events).containsExactly("a shakes", "b shakes");
+
+        greeting("c");
+        assertThat(events).endsWith("a goes", "c shakes");
+    }
+}
