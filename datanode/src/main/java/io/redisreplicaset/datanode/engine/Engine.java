@@ -174,7 +174,7 @@ public final class Engine {
                 new CommandTimeLimit(env, diagnostics.busy(), ports.membership().isMember());
         this.dispatcher = new Dispatcher(
                 env.clock(),
-                writePath.propagation(),
+                writePath,
                 memoryLimits,
                 node,
                 expiry,
@@ -185,16 +185,13 @@ public final class Engine {
                 serverClient);
         this.scriptYield = dispatcher.scriptYield();
         this.parked = new ParkedClients(
-                env.clock(),
                 diagnostics.stats(),
                 writePath.replyGate(),
-                memoryLimits,
-                ports,
-                pause,
-                admission,
-                core.cluster(),
+                ports.process(),
                 new ServiceOfParked(),
-                unblocked);
+                unblocked,
+                dispatcher.holdRules(),
+                core.cluster());
         this.blocked = new BlockedClients(
                 diagnostics.stats(),
                 core.dataset().keyspace(),
@@ -247,7 +244,6 @@ public final class Engine {
                 ports.process(),
                 dispatcher,
                 pause,
-                parked,
                 blocked,
                 expiry,
                 info);
@@ -298,7 +294,7 @@ public final class Engine {
         for (EventLoopTask part : ports.tasks()) {
             part.duringScript(now);
         }
-        parked.serveDuringScript(scripts.refusesClients(), now);
+        parked.serveDuringScript(scripts.refusesClients());
         unblocked.resumeAll();
     }
 
@@ -457,11 +453,6 @@ public final class Engine {
             dispatcher.answer(client, replies, answer);
             endBurst(client);
         }
-
-        @Override
-        public void answerMeanwhile(Client client, Consumer<RespWriter> answer) {
-            blocked.answer(client, answer);
-        }
     }
 
     /// Replies to malformed input with a protocol error, and disconnects the client.
@@ -536,7 +527,7 @@ public final class Engine {
     /// Called when this node becomes a replica. Clients blocked in WAIT or in a command such as BLPOP get `error`
     /// and are disconnected.
     public void endWaits(String error) {
-        parked.disconnectWithError(client -> client.blockReason() instanceof BlockReason.ForAcks, error);
+        disconnectParked(BlockReason.ForAcks.class, error);
         blocked.disconnectAll(error);
     }
 
@@ -658,7 +649,7 @@ public final class Engine {
     /// A client whose command has not run yet gets `error`. A reply that still waits for acknowledgements is
     /// dropped, because it is unknown whether its write will survive.
     public void dropClients(String error) {
-        parked.disconnectWithError(client -> client.blockReason() instanceof BlockReason.Postponed, error);
+        disconnectParked(BlockReason.Postponed.class, error);
         writePath.replyGate().dropAll();
         for (Client client : List.copyOf(clientState.clients().all())) {
             if (client.isOrdinary() && !client.isClosing()) {
@@ -716,5 +707,13 @@ public final class Engine {
 
     public SnapshotControl snapshots() {
         return ports.snapshots();
+    }
+
+    private void disconnectParked(Class<? extends BlockReason> reason, String error) {
+        for (Client client : List.copyOf(clientState.clients().all())) {
+            if (reason.isInstance(client.blockReason())) {
+                parked.disconnectWithError(client, error);
+            }
+        }
     }
 }

@@ -6,7 +6,6 @@ import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.Transaction;
 import io.redisreplicaset.datanode.command.stats.MemoryUsage;
 import io.redisreplicaset.datanode.engine.clients.BlockedClients;
-import io.redisreplicaset.datanode.engine.clients.ParkedClients;
 import io.redisreplicaset.datanode.engine.dispatch.Dispatcher;
 import io.redisreplicaset.datanode.engine.expiry.Expiry;
 import io.redisreplicaset.datanode.engine.info.InfoReport;
@@ -28,7 +27,6 @@ final class EngineControl implements NodeControl {
     private final ProcessControl process;
     private final Dispatcher dispatcher;
     private final PauseGate pause;
-    private final ParkedClients parked;
     private final BlockedClients blocked;
     private final Expiry expiry;
     private final InfoReport info;
@@ -42,7 +40,6 @@ final class EngineControl implements NodeControl {
             ProcessControl process,
             Dispatcher dispatcher,
             PauseGate pause,
-            ParkedClients parked,
             BlockedClients blocked,
             Expiry expiry,
             InfoReport info) {
@@ -53,7 +50,6 @@ final class EngineControl implements NodeControl {
         this.process = process;
         this.dispatcher = dispatcher;
         this.pause = pause;
-        this.parked = parked;
         this.blocked = blocked;
         this.expiry = expiry;
         this.info = info;
@@ -75,11 +71,7 @@ final class EngineControl implements NodeControl {
 
     @Override
     public boolean unblock(Client client, boolean isError) {
-        if (BlockedClients.isBlocked(client)) {
-            blocked.unblock(client, isError);
-            return true;
-        }
-        return parked.endWait(client, isError);
+        return blocked.unblock(client, isError);
     }
 
     @Override

@@ -132,7 +132,7 @@ public final class EngineCore {
     private static MemoryLimits newMemoryLimits(
             Environment env, Keyspace keyspace, WritePath writePath, ClientRegistry clients, FreeHeap freeHeap) {
         MemoryUse use = new MemoryUse(env.settings(), keyspace.memory(), writePath.stream(), clients);
-        WriteThrottle throttle = new WriteThrottle(use, keyspace, writePath.backPressure());
+        WriteThrottle throttle = new WriteThrottle(use, keyspace);
         MemoryPressure pressure = new MemoryPressure(use, keyspace, throttle, freeHeap, env.clock());
         OutputBufferBudget outputBudget = new OutputBufferBudget(
                 clients,

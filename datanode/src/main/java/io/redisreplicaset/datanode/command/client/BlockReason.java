@@ -9,23 +9,16 @@ public sealed interface BlockReason {
     /// Releases the resources held while blocked. Call exactly once, when the client unblocks.
     void release();
 
-    /// What must happen before a delayed request may run, such as the end of a CLIENT PAUSE.
-    enum Until {
-        END_OF_ITERATION,
-        END_OF_PAUSE,
-        /// The request waits for a handover of hash slots, or for a congested broadcast to other shards.
-        CLUSTER_CHANGE,
-        /// The request waits for free memory. Eviction, defragmentation or a running snapshot may release some.
-        MEMORY_IS_FREE,
-        /// Unsent replies are using too much memory, so the request waits until they have been sent.
-        REPLIES_HAVE_LEFT
-    }
-
     /// The client's request has not run yet. It is delayed until a condition is met, such as the end of a CLIENT
     /// PAUSE.
     ///
     /// @param request a copy of the request, made by [QueryBufferBudget#keep]
-    record Postponed(Request request, QueryBufferBudget budget, Until until) implements BlockReason {
+    record Postponed(Request request, EffectiveFlags flags, QueryBufferBudget budget, HoldReason reason)
+            implements BlockReason {
+        public Postponed withReason(HoldReason next) {
+            return new Postponed(request, flags, budget, next);
+        }
+
         @Override
         public void release() {
             budget.free(request);

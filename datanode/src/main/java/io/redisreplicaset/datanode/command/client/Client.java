@@ -276,15 +276,19 @@ public final class Client {
         return blockReason;
     }
 
+    /// Why the client's request has not run yet; null unless it is held.
+    public @Nullable HoldReason holdReason() {
+        return blockReason instanceof BlockReason.Postponed held ? held.reason() : null;
+    }
+
     /// Whether the client's next request must wait because unsent replies are using too much memory.
     public boolean waitsForReplies() {
-        return blockReason instanceof BlockReason.Postponed postponed
-                && postponed.until() == BlockReason.Until.REPLIES_HAVE_LEFT;
+        return holdReason() == HoldReason.OUTPUT;
     }
 
     public boolean waitsForEndOfIteration() {
         return blockReason instanceof BlockReason.Postponed postponed
-                && postponed.until() == BlockReason.Until.END_OF_ITERATION;
+                && postponed.reason().release() == HoldReason.Release.AT_END_OF_ITERATION;
     }
 
     public boolean isBlocked() {

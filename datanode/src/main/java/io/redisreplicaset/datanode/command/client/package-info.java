@@ -6,6 +6,7 @@
 /// | [Client], [ClientLine], [ClientRegistry] | one client; its CLIENT LIST line; all clients by id |
 /// | [Connection], [NullConnection] | a client's socket; a stub for clients without one |
 /// | [BlockReason], [QueryBufferBudget] | why a client is blocked; the heap budget for pending requests |
+/// | [HoldReason] | the reasons for which a request waits before it runs |
 /// | [Transaction] | the commands between MULTI and EXEC |
 /// | [PushOutput] | keeps a client's push messages in order with its replies |
 /// | [Subscriptions] | one client's subscriptions |

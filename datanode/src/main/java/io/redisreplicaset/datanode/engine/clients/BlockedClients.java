@@ -173,12 +173,8 @@ public final class BlockedClients {
     /// Sends a nil reply to the blocked clients that have timed out.
     public void expire(long nowNanos) {
         while (!deadlines.isEmpty() && nowNanos - deadline(deadlines.first()) >= 0) {
-            answerEmpty(deadlines.first());
+            answer(deadlines.first(), RespWriter::nilArray);
         }
-    }
-
-    private void answerEmpty(Client client) {
-        answer(client, RespWriter::nilArray);
     }
 
     /// Unblocks a client with the given reply. Safe to call while another client's requests are running.
@@ -195,16 +191,22 @@ public final class BlockedClients {
     }
 
     /// CLIENT UNBLOCK.
-    public void unblock(Client client, boolean isError) {
-        if (isError) {
-            answer(client, to -> failForced(stats, client, to));
-        } else {
-            answerEmpty(client);
+    ///
+    /// @return whether the client was blocked on keys, or in WAIT or WAITAOF
+    public boolean unblock(Client client, boolean isError) {
+        Consumer<RespWriter> onTimeout = RespWriter::nilArray;
+        if (client.blockReason() instanceof BlockReason.ForAcks acks) {
+            parked.remove(client);
+            onTimeout = acks.count()::write;
+        } else if (!isBlocked(client)) {
+            return false;
         }
+        answer(client, isError ? to -> failForced(client, to) : onTimeout);
+        return true;
     }
 
     /// Replies with the -UNBLOCKED error of CLIENT UNBLOCK, and counts the command as failed.
-    static void failForced(NodeStats stats, Client client, RespWriter reply) {
+    private void failForced(Client client, RespWriter reply) {
         CommandSpec command = client.lastCommand();
         if (command != null) {
             command.stats().failed();

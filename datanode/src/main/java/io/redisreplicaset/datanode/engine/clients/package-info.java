@@ -3,7 +3,8 @@
 /// | file | responsibility |
 /// |---|---|
 /// | [ConnectionLimit] | `maxclients`, and the slots reserved for internal connections |
-/// | [ParkedClients] | clients whose request is postponed |
+/// | [ParkedClients] | clients that wait for anything but keys |
+/// | `HeldRequests` | releases the requests that wait before they run |
 /// | `AckWaits` | clients in WAIT and WAITAOF, sorted so that an iteration checks few of them |
 /// | [BlockedClients] | clients blocked on keys |
 /// | [UnblockedClients] | unblocked clients whose further requests must be resumed |

@@ -158,13 +158,13 @@ public final class Admission {
         return spec.has(CommandFlag.SUBSCRIBED) && spec.has(CommandFlag.PUBSUB);
     }
 
-    private boolean needsEndOfLoad(EffectiveFlags flags) {
+    boolean needsEndOfLoad(EffectiveFlags flags) {
         return (now.isLoading() && flags.lacks(CommandFlag.LOADING))
                 || (flags.has(CommandFlag.NO_ASYNC_LOADING) && now.isLoadingSnapshot());
     }
 
-    private boolean waitsThroughLoad(Client client) {
-        return load.isBrief() && client.kind() == Client.Kind.NORMAL && !client.isControl() && !client.isRetrying();
+    boolean waitsThroughLoad(Client client) {
+        return load.isBrief() && isFirstAttempt(client) && !client.isControl();
     }
 
     private void requireElementsWithinLimit(CommandSpec spec, Request request) {
@@ -278,7 +278,7 @@ public final class Admission {
         return awaitsReplicas(nowNanos) || now.gate().verdict(nowNanos) instanceof WriteVerdict.Park;
     }
 
-    private boolean awaitsReplicas(long nowNanos) {
+    boolean awaitsReplicas(long nowNanos) {
         return writePath.mastership().isNew(nowNanos) && lacksGoodReplicas();
     }
 
@@ -328,79 +328,58 @@ public final class Admission {
         }
     }
 
-    /// Whether the command must wait. Commands wait during a change of master, during a short RDB load, and while
-    /// the replicas or the AOF are too far behind.
+    /// The last check, for a request that [HoldRules] does not hold.
     ///
-    /// @throws ErrorReply the command is rejected instead
-    boolean isParked(Client client, EffectiveFlags flags, long nowNanos) {
-        if (waitsThroughLoad(client) && needsEndOfLoad(flags)) {
-            return true;
-        }
-        if ((aofBuffer.isCongested() || awaitsReplicas(nowNanos))
-                && client.kind() == Client.Kind.NORMAL
-                && !client.isRetrying()
-                && (flags.has(CommandFlag.WRITE) || flags.has(CommandFlag.RUNS_SCRIPT))) {
-            return true;
-        }
-        if (flags.has(CommandFlag.RUNS_SCRIPT) && awaitsFirstCommit(nowNanos) && !client.isUpstream()) {
-            return true;
-        }
-        if (backPressure.isAtLimit()
-                && client.kind() == Client.Kind.NORMAL
-                && !client.isRetrying()
-                && (flags.has(CommandFlag.WRITE) || addsToStream(flags))
-                && !now.gate().isClosed(nowNanos)) {
+    /// @throws ErrorReply the replicas have stalled, or the state of the replica set forbids the request
+    void requireAvailable(Client client, EffectiveFlags flags, long nowNanos) {
+        if (exceedsLagLimit(client, flags, nowNanos)) {
             backPressure.requireProgress();
-            return true;
         }
-        DataGate gate = now.gate();
-        if (nowNanos < gate.writesOpenUntilNanos() || client.kind() != Client.Kind.NORMAL) {
-            return false;
-        }
-        if (needsReadBarrier(flags.spec()) && gate.verdict(nowNanos) instanceof WriteVerdict.Park) {
-            return true;
-        }
-        boolean writes = flags.has(CommandFlag.WRITE) || addsToStream(flags);
-        if (!writes && !isRead(flags)) {
-            return false;
-        }
-        return switch (writes ? gate.verdict(nowNanos) : gate.readVerdict(nowNanos)) {
-            case WriteVerdict.Execute() -> false;
-            case WriteVerdict.Park() -> true;
-            case WriteVerdict.Refuse(String error) -> {
-                if (client.connection().asksForMaster() && gate.readVerdict(nowNanos) instanceof WriteVerdict.Refuse) {
-                    // Client pools reuse a connection after an error, but only a new one can reach the new master.
-                    client.closeAfterReply();
-                }
-                throw new ErrorReply(error);
+        if (isGated(client, nowNanos) && verdictOn(flags, nowNanos) instanceof WriteVerdict.Refuse(String error)) {
+            if (client.connection().asksForMaster()
+                    && now.gate().readVerdict(nowNanos) instanceof WriteVerdict.Refuse) {
+                // Client pools reuse a connection after an error, but only a new one can reach the new master.
+                client.closeAfterReply();
             }
-        };
-    }
-
-    /// Whether this newly promoted master still awaits its first acknowledgement from a quorum. Scripts are delayed
-    /// until then, because an endless script could block the master before any replica has synced. The delay costs
-    /// nothing, since their replies would wait for the quorum anyway.
-    private boolean awaitsFirstCommit(long nowNanos) {
-        return writePath.mastership().isNew(nowNanos) && writePath.replyGate().hasCommittedNothing();
-    }
-
-    /// Whether delayed requests must keep waiting. They wait during a change of master, during a short RDB load,
-    /// and while the replicas or the AOF are too far behind.
-    public boolean parks(long nowNanos) {
-        if (aofBuffer.isCongested() || load.isBrief() || awaitsReplicas(nowNanos)) {
-            return true;
+            throw new ErrorReply(error);
         }
-        DataGate gate = now.gate();
-        if (nowNanos < gate.writesOpenUntilNanos()) {
-            return backPressure.holdsWrites();
-        }
-        return (gate.readVerdict(nowNanos) instanceof WriteVerdict.Park
-                || gate.verdict(nowNanos) instanceof WriteVerdict.Park);
     }
 
-    /// Whether a non-write command such as PUBLISH may append to this master's replication stream.
+    boolean exceedsLagLimit(Client client, EffectiveFlags flags, long nowNanos) {
+        return backPressure.isAtLimit()
+                && isFirstAttempt(client)
+                && addsToStream(flags)
+                && !now.gate().isClosed(nowNanos);
+    }
+
+    /// Whether a client has just sent the request. One that resumes, such as BLPOP, is not throttled again.
+    static boolean isFirstAttempt(Client client) {
+        return client.kind() == Client.Kind.NORMAL && !client.isRetrying();
+    }
+
+    /// Whether the client's requests need a verdict from the [DataGate].
+    boolean isGated(Client client, long nowNanos) {
+        return nowNanos >= now.gate().writesOpenUntilNanos() && client.kind() == Client.Kind.NORMAL;
+    }
+
+    /// The [DataGate]'s verdict; null for a request that neither reads nor writes.
+    @Nullable
+    WriteVerdict verdictOn(EffectiveFlags flags, long nowNanos) {
+        if (addsToStream(flags)) {
+            return now.gate().verdict(nowNanos);
+        }
+        return isRead(flags) ? now.gate().readVerdict(nowNanos) : null;
+    }
+
+    /// Whether the request must wait because this master may not advance its replication offset now.
+    boolean awaitsOpenWrites(EffectiveFlags flags, long nowNanos) {
+        return (addsToStream(flags) || needsReadBarrier(flags.spec()))
+                && now.gate().verdict(nowNanos) instanceof WriteVerdict.Park;
+    }
+
+    /// Whether the command is a write or, like PUBLISH, may append to this master's replication stream.
     private boolean addsToStream(EffectiveFlags flags) {
-        return !now.isReplica() && flags.has(CommandFlag.MAY_REPLICATE);
+        return flags.has(CommandFlag.WRITE) || (!now.isReplica() && flags.has(CommandFlag.MAY_REPLICATE));
     }
 
     /// Whether the command is a linearizable read, or may turn out to be one. It then waits while writes are paused.

@@ -9,6 +9,7 @@ import io.redisreplicaset.datanode.command.ServerContext;
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.EffectiveFlags;
+import io.redisreplicaset.datanode.command.client.HoldReason;
 import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
 import io.redisreplicaset.datanode.command.client.Transaction;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
@@ -20,6 +21,7 @@ import io.redisreplicaset.datanode.engine.expiry.Expiry;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.propagation.Propagation;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.engine.state.PauseGate;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.resp.Request;
@@ -41,7 +43,7 @@ public final class Dispatcher {
     private final Expiry expiry;
     private final Admission admission;
     private final Propagation propagation;
-    private final Postponement postponement;
+    private final HoldRules holdRules;
     private final Monitors monitors;
     private final CommandTimeLimit timeLimit;
     private final Clock clock;
@@ -86,7 +88,7 @@ public final class Dispatcher {
 
     public Dispatcher(
             Clock clock,
-            Propagation propagation,
+            WritePath writePath,
             MemoryLimits memoryLimits,
             ServerContext node,
             Expiry expiry,
@@ -101,13 +103,13 @@ public final class Dispatcher {
         this.failures = new CommandFailures(node);
         this.expiry = expiry;
         this.admission = admission;
-        this.propagation = propagation;
+        this.propagation = writePath.propagation();
         this.monitors = monitors;
         this.clock = clock;
         this.serverClient = serverClient;
         this.memoryLimits = memoryLimits;
         this.scriptYield = new ScriptYield(node.replication(), propagation, this::inSeparateBurst);
-        this.postponement = new Postponement(node, pause, scriptYield, admission, memoryLimits);
+        this.holdRules = new HoldRules(clock, pause, scriptYield, admission, writePath, memoryLimits);
         this.progress = scriptYield.progress();
         this.ownMessages = memoryLimits.newReplies(512);
         this.burst = new Burst();
@@ -196,14 +198,18 @@ public final class Dispatcher {
                 node.invalidations().beforeCommand(client);
                 replyMark = replyTarget.length();
             }
-            BlockReason.Until until = isAdmitted
-                    ? postponement.until(client, flags, request, burst.nowMillis, burst.lastNanos)
-                    : BlockReason.Until.CLUSTER_CHANGE;
-            if (until != null) {
+            HoldReason reason = isAdmitted
+                    ? holdRules.reasonToHold(client, flags, request, burst.nowMillis, burst.lastNanos)
+                    : HoldReason.CLUSTER;
+            if (reason != null) {
                 QueryBufferBudget queryBudget = node.clients().queryBufferBudget();
-                client.block(new BlockReason.Postponed(queryBudget.keep(request), queryBudget, until));
+                client.block(new BlockReason.Postponed(queryBudget.keep(request), flags, queryBudget, reason));
                 return;
             }
+            if (scriptYield.refuses(spec)) {
+                throw node.scripts().busy();
+            }
+            admission.requireAvailable(client, flags, burst.lastNanos);
             if (flags.isQueued()) {
                 queue(client, spec, request, replyTarget);
             } else if (scriptYield.isActive()) {
@@ -273,6 +279,10 @@ public final class Dispatcher {
         burst.invocation.releaseRequest();
         burst.nested.releaseRequest();
         scripted.releaseRequest();
+    }
+
+    public HoldRules holdRules() {
+        return holdRules;
     }
 
     public ScriptYield scriptYield() {

@@ -74,6 +74,11 @@ public final class ScriptYield {
         return !isInternal || !spec.has(CommandFlag.ALLOW_BUSY);
     }
 
+    /// Whether a request that is not held gets -BUSY. EXEC does too, although its commands were queued earlier.
+    boolean refuses(CommandSpec spec) {
+        return isActive() && !spec.has(CommandFlag.ALLOW_BUSY);
+    }
+
     /// Serves other connections, then returns to the script. Only the node's role may have changed meanwhile.
     public void serve(Runnable others) {
         boolean wasMaster = replication.producesStream();

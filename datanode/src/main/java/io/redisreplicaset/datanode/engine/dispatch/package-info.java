@@ -10,7 +10,7 @@
 /// | `MutedReplies` | CLIENT REPLY OFF and SKIP |
 /// | [PipelinePrefetcher] | prefetches the keys of pipelined requests |
 /// | [Admission] | decides whether the server's state allows a command |
-/// | `Postponement` | decides whether an admitted request must wait |
+/// | [HoldRules] | decides whether an admitted request must wait, and for how long |
 /// | [ScriptWatch] | supervises a long script |
 /// | `ScriptQuarantine` | rejects a repeat of a call that was killed for running too long |
 /// | [Scripts], `ScriptRun` | runs Lua scripts; one script's command calls |

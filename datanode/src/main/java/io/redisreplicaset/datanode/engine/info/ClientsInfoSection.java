@@ -2,14 +2,19 @@ package io.redisreplicaset.datanode.engine.info;
 
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.HoldReason;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.port.InfoSource;
 import io.redisreplicaset.datanode.engine.state.ClientState;
 import io.redisreplicaset.datanode.engine.state.PauseGate;
+import java.util.Locale;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// `INFO clients`.
 public record ClientsInfoSection(Environment env, ClientState clientState, PauseGate pause) implements InfoSource {
@@ -40,6 +45,16 @@ public record ClientsInfoSection(Environment env, ClientState clientState, Pause
                         "total_blocking_keys_on_nokey",
                         clientState.watches().waits().neededKeyCount());
         pause.describe(lines, env.clock().unixMillis());
+        lines.add("held_requests", heldRequests());
+    }
+
+    private String heldRequests() {
+        Map<HoldReason, Long> counts = clientState.clients().all().stream()
+                .flatMap(client -> Stream.ofNullable(client.holdReason()))
+                .collect(Collectors.groupingBy(reason -> reason, Collectors.counting()));
+        return Stream.of(HoldReason.values())
+                .map(reason -> reason.name().toLowerCase(Locale.ROOT) + "=" + counts.getOrDefault(reason, 0L))
+                .collect(Collectors.joining(","));
     }
 
     private long count(Predicate<Client> condition) {

@@ -4,7 +4,6 @@ import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.Connection.StopReason;
 import io.redisreplicaset.datanode.command.client.Transaction;
 import io.redisreplicaset.datanode.engine.port.Clock;
-import io.redisreplicaset.datanode.engine.propagation.BackPressure;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.resp.Request;
@@ -28,7 +27,6 @@ public final class WriteThrottle {
     private final MemoryUse use;
     private final Keyspace keyspace;
     private final Memory memory;
-    private final BackPressure backPressure;
 
     /// The clients that are not being read, each with the length of the argument that it is sending.
     private final Map<Client, Integer> uploads = new LinkedHashMap<>();
@@ -41,8 +39,7 @@ public final class WriteThrottle {
     private OptionalLong streamHeldSinceNanos = OptionalLong.empty();
     private boolean isStreamExempt;
 
-    public WriteThrottle(MemoryUse use, Keyspace keyspace, BackPressure backPressure) {
-        this.backPressure = backPressure;
+    public WriteThrottle(MemoryUse use, Keyspace keyspace) {
         this.use = use;
         this.keyspace = keyspace;
         this.memory = keyspace.memory();
@@ -117,16 +114,10 @@ public final class WriteThrottle {
 
     // ---- Delaying clients
 
-    /// Whether the write, or the transaction that it executes, must wait for memory or for space in the backlog.
+    /// Whether the write, or the transaction that it executes, must wait for memory.
     public boolean holds(Client client, Request request) {
         return (memory.hasSnapshot() && waitsForSnapshot(bytesToStore(client, request)))
-                || (isReclaiming() && waitsForReclaim(request.argumentBytes()))
-                || (backPressure.limitsLarge() && backPressure.holdsLarge(bytesToReplicate(client, request)));
-    }
-
-    private static long bytesToReplicate(Client client, Request request) {
-        Transaction transaction = client.transaction();
-        return transaction == null ? request.argumentBytes() : transaction.argumentBytes();
+                || (isReclaiming() && waitsForReclaim(request.argumentBytes()));
     }
 
     private static long bytesToStore(Client client, Request request) {

@@ -48,20 +48,19 @@ public final class PauseGate {
         isSet = isPausedByClient(nowMillis);
     }
 
+    public boolean holdsAll(long nowMillis) {
+        return isPausedByClient(nowMillis) && !onlyWrites;
+    }
+
     public boolean holds(EffectiveFlags request, long nowMillis) {
-        if (!isPaused(nowMillis)) {
-            return false;
-        }
-        if (isPausedByClient(nowMillis) && !onlyWrites) {
-            return true;
-        }
-        return request.has(CommandFlag.WRITE) || request.has(CommandFlag.MAY_REPLICATE);
+        boolean writes = request.has(CommandFlag.WRITE) || request.has(CommandFlag.MAY_REPLICATE);
+        return writes ? isPaused(nowMillis) : holdsAll(nowMillis);
     }
 
     /// Adds Valkey's `paused_*` fields of INFO. The timeout is that of CLIENT PAUSE.
     public void describe(InfoLines lines, long nowMillis) {
         boolean isByClient = isPausedByClient(nowMillis);
-        String actions = isByClient && !onlyWrites ? "all" : "write";
+        String actions = holdsAll(nowMillis) ? "all" : "write";
         lines.add("paused_reason", isByClient ? "client_pause" : holdReason())
                 .add("paused_actions", isPaused(nowMillis) ? actions : "none")
                 .add("paused_timeout_milliseconds", isByClient ? endMillis - nowMillis : 0);

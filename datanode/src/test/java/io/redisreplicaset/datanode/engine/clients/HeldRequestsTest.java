@@ -1,0 +1,155 @@
+package io.redisreplicaset.datanode.engine.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.command.client.BlockReason;
+import io.redisreplicaset.datanode.command.client.HoldReason;
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.limits.BufferLimits;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.membership.WriteVerdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class HeldRequestsTest {
+    private static final int MIB = 1 << 20;
+
+    private final EngineUnderTest node = new EngineUnderTest();
+    private final WritePath writePath = node.core.writePath();
+    private final ClientUnderTest client = node.client();
+    private final ClientUnderTest other = node.client();
+
+    @Test
+    void a_script_that_awaits_the_first_commit_is_not_retried_before_it() {
+        writePath.replyGate().on(true);
+        writePath.mastership().begin(writePath.mastership().succession());
+        client.send("EVAL", "return 1", "0");
+        BlockReason held = client.client().blockReason();
+
+        node.runIteration();
+        assertThat(client.client().blockReason()).isNotNull().isSameAs(held);
+
+        writePath.replyGate().committed(1, 1);
+        node.runIteration();
+        assertThat(client.received()).isEqualTo(":1");
+    }
+
+    @Test
+    void a_paused_read_runs_after_the_pause_although_writes_wait_for_replicas() {
+        writePath.backPressure().limit(0, false);
+        other.send("CLIENT PAUSE 10");
+        other.send("SET a 1");
+        assertThat(client.send("EXISTS a")).isEmpty();
+
+        node.advanceTime(10);
+
+        assertThat(client.received()).isEqualTo(":0");
+        assertThat(other.received()).isEmpty();
+    }
+
+    @Test
+    void a_held_read_runs_once_reads_open_although_writes_stay_closed() {
+        node.dependencies.verdict = new WriteVerdict.Park();
+        node.dependencies.readsAreParked = true;
+        assertThat(client.send("EXISTS a")).isEmpty();
+        other.send("SET a 1");
+
+        node.dependencies.readsAreParked = false;
+        node.runIteration();
+
+        assertThat(client.received()).isEqualTo(":0");
+        assertThat(other.received()).isEmpty();
+    }
+
+    @Test
+    void a_ping_held_for_unread_output_does_not_wait_for_the_replies_of_other_clients() {
+        node.core.memoryLimits().use().bufferLimits(new BufferLimits(48 * MIB, 32 * MIB));
+        writePath.replyGate().on(true);
+        other.send("SET a " + "v".repeat(1000));
+        other.send("MGET" + " a".repeat(4000));
+        client.connection.pendingBytes = 2 * MIB;
+        assertThat(client.send("PING")).isEmpty();
+
+        client.connection.pendingBytes = 0;
+        node.runIteration();
+
+        assertThat(client.received()).isEqualTo("+PONG");
+    }
+
+    @Test
+    void the_event_loop_sleeps_only_while_no_held_request_can_run() {
+        other.send("CLIENT PAUSE 1000 WRITE");
+        client.send("SET a 1");
+        node.runIteration();
+        assertThat(node.engine.maySleepNanos()).isPositive();
+
+        other.send("CLIENT UNPAUSE");
+        assertThat(node.engine.maySleepNanos()).isZero();
+
+        node.runIteration();
+        assertThat(node.engine.maySleepNanos()).isPositive();
+        client.send("EVAL", "return 1", "0");
+        assertThat(node.engine.maySleepNanos()).isZero();
+    }
+
+    @Test
+    void writes_keep_their_order_when_the_reason_to_hold_them_changes() {
+        writePath.backPressure().limit(0, false);
+        client.send("INCR n");
+        other.send("CLIENT PAUSE 10 WRITE");
+        other.send("INCR n");
+        node.runIteration();
+
+        writePath.backPressure().limit(Long.MAX_VALUE, false);
+        node.advanceTime(10);
+
+        assertThat(client.received()).isEqualTo(":1");
+        assertThat(other.received()).isEqualTo(":2");
+    }
+
+    @Test
+    void a_held_write_runs_although_the_clients_held_before_and_after_it_have_left() {
+        ClientUnderTest last = node.client();
+        other.send("CLIENT PAUSE 10 WRITE");
+        List.of(other, client, last).forEach(each -> each.send("INCR n"));
+        other.disconnect();
+        last.disconnect();
+        node.runIteration();
+        assertThat(node.engine.maySleepNanos()).isPositive();
+
+        node.advanceTime(10);
+
+        assertThat(client.received()).isEqualTo(":1");
+    }
+
+    @Test
+    void info_counts_each_held_request_under_its_current_reason() {
+        writePath.backPressure().limitLarge(0);
+        other.send("CLIENT PAUSE 10 WRITE");
+        client.send("SET large " + "v".repeat(MIB));
+        node.client().send("SET small 1");
+        assertThat(other.send("INFO clients")).contains("held_requests:cluster=0,", "pause_write=2", "large_write=0");
+
+        node.advanceTime(10);
+        assertThat(other.send("INFO clients")).contains("pause_write=0", "large_write=1", "memory=0");
+
+        writePath.backPressure().limitLarge(Long.MAX_VALUE);
+        node.runIteration();
+        assertThat(client.received()).isEqualTo("+OK");
+        assertThat(other.send("INFO clients")).contains("large_write=0");
+    }
+
+    @Test
+    void the_monitoring_page_has_a_row_for_every_reason() throws IOException {
+        assertThat(Files.readString(Path.of("../docs/monitoring.md")))
+                .containsSubsequence(Stream.of(HoldReason.values())
+                        .map(reason -> "| `" + reason.name().toLowerCase(Locale.ROOT) + "` |")
+                        .toList());
+    }
+}
