@@ -86,6 +86,15 @@ public final class Settings {
         return getLong(Directives.PORT) != 0 ? getLong(Directives.PORT) : getLong(Directives.TLS_PORT);
     }
 
+    /// Whether `replicaset-durability` makes replies wait for a quorum, with or without fsync.
+    public boolean needsQuorum() {
+        return !get(Directives.REPLICASET_DURABILITY).equals("async");
+    }
+
+    public boolean needsQuorumFsync() {
+        return get(Directives.REPLICASET_DURABILITY).equals("quorum-fsync");
+    }
+
     public <T> void set(Directive<T> directive, T value) {
         store(directive, Objects.requireNonNull(value));
     }

@@ -164,8 +164,7 @@ public final class ConfigChanges implements ConfigControl {
     private void requireQuorumForLinearizableReads() throws ConfigException {
         Settings settings = env.settings();
         boolean isMember = !settings.get(Directives.REPLICASET_ID).isEmpty();
-        if (settings.isOn(Directives.LINEARIZABLE_READS)
-                && (!isMember || settings.get(Directives.REPLICASET_DURABILITY).equals("async"))) {
+        if (settings.isOn(Directives.LINEARIZABLE_READS) && (!isMember || !settings.needsQuorum())) {
             throw new ConfigException("linearizable-reads needs a member of a set with replicaset-durability quorum or"
                     + " quorum-fsync, got " + (isMember ? "async" : "a standalone node")
                     + ". Set spec.durability, or remove linearizable-reads");

@@ -487,8 +487,7 @@ public final class Engine {
         if (writePath.backPressure().isAtLimit()) {
             return "a replica of this node is catching up";
         }
-        boolean isAwaited =
-                !env.settings().get(Directives.REPLICASET_DURABILITY).equals("async");
+        boolean isAwaited = env.settings().needsQuorum();
         if (writeThrottle().holdsStream(isAwaited, env.clock().nanos())) {
             return "a snapshot needs the memory that further writes would take";
         }

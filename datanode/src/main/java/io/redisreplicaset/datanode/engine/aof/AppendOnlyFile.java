@@ -114,9 +114,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
         Settings settings = env.settings();
         boolean syncsAlways = settings.get(Directives.APPEND_FSYNC).equals("always")
                 && !settings.isOn(Directives.NO_FSYNC_ON_REWRITE);
-        if (ports.isMember
-                && !syncsAlways
-                && settings.get(Directives.REPLICASET_DURABILITY).equals("quorum-fsync")) {
+        if (ports.isMember && !syncsAlways && settings.needsQuorumFsync()) {
             throw new ConfigException(
                     "change spec.durability first: with replicaset-durability quorum-fsync every write is fsynced");
         }

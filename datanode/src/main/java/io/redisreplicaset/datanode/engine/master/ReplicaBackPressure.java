@@ -66,8 +66,8 @@ public final class ReplicaBackPressure {
     /// @param commitOffset [CommitNotice#UNTRACKED] unless this is a master with `Quorum` durability
     void update(List<ReplicaPeer> replicas, OutputLimitWatch.Limits limits, long commitOffset, long nowNanos) {
         wasAtLimit = writePath.backPressure().isAtLimit();
-        isQuorumReplica = commitOffset == CommitNotice.UNTRACKED
-                && !env.settings().get(Directives.REPLICASET_DURABILITY).equals("async");
+        isQuorumReplica =
+                commitOffset == CommitNotice.UNTRACKED && env.settings().needsQuorum();
         long hard = Math.min(
                 MAX_LIMIT_BYTES,
                 Math.min(memoryUse.bufferLimits().outputBytes(), Math.max(limits.hardBytes(), limits.backlogBytes())));

@@ -89,7 +89,7 @@ public record Membership(
     /// Forces `appendonly yes` and `appendfsync always` if the durability mode is `quorum-fsync`, which requires an
     /// fsync for every write.
     static void applyDurability(Settings settings) {
-        if (settings.get(Directives.REPLICASET_DURABILITY).equals("quorum-fsync")) {
+        if (settings.needsQuorumFsync()) {
             settings.set(Directives.APPEND_ONLY, true);
             settings.set(Directives.APPEND_FSYNC, "always");
             settings.set(Directives.NO_FSYNC_ON_REWRITE, false);
@@ -110,8 +110,8 @@ public record Membership(
         return new MembershipConfig(
                 setId,
                 settings.get(Directives.REPLICASET_NAME),
-                !settings.get(Directives.REPLICASET_DURABILITY).equals("async"),
-                settings.get(Directives.REPLICASET_DURABILITY).equals("quorum-fsync"),
+                settings.needsQuorum(),
+                settings.needsQuorumFsync(),
                 settings.get(Directives.REPLICASET_ISOLATION).equals("close-writes"),
                 settings.getLong(Directives.REPLICASET_ISOLATION_MILLIS) * NANOS_PER_MILLI,
                 settings.getLong(Directives.REPLICASET_DETECTION_MILLIS) * NANOS_PER_MILLI);
