@@ -9,7 +9,17 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.EngineWiring;
+import io.redisreplicaset.datanode.engine.Scheduler;
+import io.redisreplicaset.datanode.engine.Sessions;
+import io.redisreplicaset.datanode.engine.StreamApplier;
+import io.redisreplicaset.datanode.engine.dispatch.Admission;
+import io.redisreplicaset.datanode.engine.limits.OutputBufferBudget;
+import io.redisreplicaset.datanode.engine.limits.WriteThrottle;
+import io.redisreplicaset.datanode.engine.propagation.BackPressure;
+import io.redisreplicaset.datanode.engine.state.PauseGate;
 import java.io.File;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -279,11 +289,39 @@ final class ArchitectureTest {
                         "DataServices",
                         "ScratchNode",
                         "Membership",
-                        "Engine",
+                        "EngineWiring",
                         "EngineServerContext",
                         "ConfigChanges",
                         "Replication",
                         "ReplicaSetMember");
+    }
+
+    @Test
+    void each_caller_sees_only_its_own_entry_point_to_the_engine() {
+        assertThat(outsideUsersOf(EngineWiring.class)).containsOnly("engine.replication.Replication");
+        assertThat(outsideUsersOf(Engine.class)).containsOnly("transport.client.RequestRunner");
+        assertThat(outsideUsersOf(Scheduler.class)).containsOnly("transport.MainEventLoop");
+        assertThat(outsideUsersOf(Sessions.class)).noneMatch(name -> name.startsWith("engine."));
+        assertThat(outsideUsersOf(StreamApplier.class)).noneMatch(name -> name.startsWith("transport."));
+    }
+
+    @Test
+    void held_requests_are_released_by_the_rules_that_hold_them() {
+        assertThat(outsideUsersOf(Admission.class)).containsOnly("engine.EngineWiring");
+        for (Class<?> cause :
+                List.of(PauseGate.class, BackPressure.class, WriteThrottle.class, OutputBufferBudget.class)) {
+            assertThat(outsideUsersOf(cause)).noneMatch(name -> name.startsWith("engine.clients."));
+        }
+    }
+
+    /// The classes of other packages that use `type`, except setup code, named relative to the root package.
+    private static List<String> outsideUsersOf(Class<?> type) {
+        return OURS.get(type).getDirectDependenciesToSelf().stream()
+                .map(use -> use.getOriginClass())
+                .filter(user -> !user.getPackageName().equals(type.getPackageName()))
+                .map(user -> user.getName().substring(ROOT.length() + 1))
+                .filter(name -> !name.startsWith("server.") && !name.startsWith("warmup."))
+                .toList();
     }
 
     @Test

@@ -19,46 +19,19 @@ import java.util.List;
 
 /// Implements server-wide operations such as CLIENT PAUSE, DEBUG and SHUTDOWN, by calling the component responsible for
 /// each.
-final class EngineControl implements NodeControl {
-    private final Environment env;
-    private final Dataset dataset;
-    private final AofBuffer aofBuffer;
-    private final MemoryUse memoryUse;
-    private final ProcessControl process;
-    private final Dispatcher dispatcher;
-    private final PauseGate pause;
-    private final BlockedClients blocked;
-    private final Expiry expiry;
-    private final InfoReport info;
-    private boolean pausesTicks;
-
-    EngineControl(
-            Environment env,
-            Dataset dataset,
-            AofBuffer aofBuffer,
-            MemoryUse memoryUse,
-            ProcessControl process,
-            Dispatcher dispatcher,
-            PauseGate pause,
-            BlockedClients blocked,
-            Expiry expiry,
-            InfoReport info) {
-        this.env = env;
-        this.dataset = dataset;
-        this.aofBuffer = aofBuffer;
-        this.memoryUse = memoryUse;
-        this.process = process;
-        this.dispatcher = dispatcher;
-        this.pause = pause;
-        this.blocked = blocked;
-        this.expiry = expiry;
-        this.info = info;
-    }
-
-    boolean pausesTicks() {
-        return pausesTicks;
-    }
-
+record EngineControl(
+        Environment env,
+        Dataset dataset,
+        AofBuffer aofBuffer,
+        MemoryUse memoryUse,
+        ProcessControl process,
+        Dispatcher dispatcher,
+        PauseGate pause,
+        BlockedClients blocked,
+        Expiry expiry,
+        InfoReport info,
+        Cron cron)
+        implements NodeControl {
     @Override
     public void runTransaction(Invocation exec, Transaction transaction) {
         dispatcher.runTransaction(exec, transaction);
@@ -91,7 +64,7 @@ final class EngineControl implements NodeControl {
 
     @Override
     public void pauseTicks(boolean wanted) {
-        pausesTicks = wanted;
+        cron.pause(wanted);
     }
 
     @Override

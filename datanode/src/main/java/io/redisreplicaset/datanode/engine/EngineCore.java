@@ -20,7 +20,9 @@ import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.limits.OutputBufferBudget;
+import io.redisreplicaset.datanode.engine.limits.PausedUploads;
 import io.redisreplicaset.datanode.engine.limits.PropagationBudget;
+import io.redisreplicaset.datanode.engine.limits.UpstreamThrottle;
 import io.redisreplicaset.datanode.engine.limits.WriteThrottle;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.port.Environment;
@@ -39,6 +41,7 @@ import io.redisreplicaset.datanode.engine.state.DatasetState;
 import io.redisreplicaset.datanode.engine.state.Diagnostics;
 import io.redisreplicaset.datanode.engine.state.Functions;
 import io.redisreplicaset.datanode.engine.state.NodeIdentity;
+import io.redisreplicaset.datanode.engine.state.PauseGate;
 import io.redisreplicaset.datanode.engine.state.RuntimeStateReplicator;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.memory.Memory;
@@ -108,7 +111,8 @@ public final class EngineCore {
                 new KeyspaceEvents(pubSub, keyspace.slotFilter()::hides),
                 new WatchTable(clients.queryBufferBudget(), invalidations),
                 invalidations,
-                new AccessControl(AllCommands.known(), env.settings(), env.clock()::unixMillis, env.random()));
+                new AccessControl(AllCommands.known(), env.settings(), env.clock()::unixMillis, env.random()),
+                new PauseGate());
     }
 
     private static WritePath newWritePath(
@@ -144,6 +148,8 @@ public final class EngineCore {
                 use,
                 pressure,
                 throttle,
+                new PausedUploads(throttle),
+                new UpstreamThrottle(throttle, keyspace.memory()),
                 outputBudget,
                 new PropagationBudget(use, pressure, clients.queryBufferBudget(), writePath.propagation()));
     }

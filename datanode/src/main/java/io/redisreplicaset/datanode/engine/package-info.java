@@ -6,12 +6,12 @@
 ///   bytes -> Request ->  Dispatcher -> CommandHandler -> Propagation  ->  ReplyGate -> bytes
 ///                         (allowed?)    (keyspace)        (stream)        (quorum?)
 /// ```
-/// Everything here runs on the main thread, and [Engine] is the entry point. This package opens no socket or file: I/O
-/// goes through interfaces that the server supplies. One event-loop iteration runs the requests of all ready
-/// connections, then [Engine#endOfIteration].
+/// Everything here runs on the main thread. This package opens no socket or file: I/O goes through interfaces that the
+/// server supplies. One event-loop iteration runs the requests of all ready connections, then
+/// [Scheduler#endOfIteration].
 ///
 /// This package wires the subpackages of the first table, each of which may use those above it. Larger features are
-/// built on [Engine], and each may depend only on those listed below it:
+/// built on it, and each may depend only on those listed below it:
 ///
 /// ```
 ///   cut                               a shard's part in a backup
@@ -38,10 +38,14 @@
 ///
 /// | file | responsibility |
 /// |---|---|
-/// | [Engine] | the entry point for connections, requests and iterations |
+/// | [Engine] | runs clients' requests |
+/// | [Sessions] | the entry point for client connections |
+/// | [StreamApplier] | the entry point for replicated commands |
+/// | [Scheduler] | the entry point for the event loop: the work between requests |
+/// | `Cron`, `Iteration` | periodic work; the state of the current iteration |
 /// | `EngineServerContext` | gives commands access to the server's components |
 /// | `EngineControl` | engine operations for commands: CLIENT PAUSE, INFO, DEBUG, SHUTDOWN |
-/// | [EngineCore] | creates the shared state |
+/// | [EngineCore], [EngineWiring] | create the shared state; create and connect the components |
 /// | [ConfigChanges] | applies settings at startup and on CONFIG SET; CONFIG REWRITE |
 @NullMarked
 package io.redisreplicaset.datanode.engine;

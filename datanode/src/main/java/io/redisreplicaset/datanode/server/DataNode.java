@@ -10,8 +10,9 @@ import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.ConfigChanges;
-import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.EngineWiring;
+import io.redisreplicaset.datanode.engine.StreamApplier;
 import io.redisreplicaset.datanode.engine.aof.AofStartupLoader;
 import io.redisreplicaset.datanode.engine.aof.AppendOnlyFile;
 import io.redisreplicaset.datanode.engine.port.DataGate;
@@ -88,7 +89,7 @@ final class DataNode {
     private final SnapshotDisk disk;
     private final AofStartupLoader loading;
     private final Shutdown shutdown;
-    private final Engine engine;
+    private final EngineWiring engine;
     private final Listeners listeners;
     private final ProcessFiles files;
     private final Admin admin;
@@ -204,12 +205,12 @@ final class DataNode {
                 rename(sentinel.map(SentinelService::commands).orElseGet(AllCommands::table), line.renamedCommands());
         if (membership.isPresent() && core.cluster().isEnabled()) {
             DataServices.Sharding shard =
-                    services.newSharding(core, loop, membership.get().member(), commands, this::engine);
+                    services.newSharding(core, loop, membership.get().member(), commands, this::applier);
             parts.addAll(List.of(shard.member(), shard.broadcast()));
             info.addAll(List.of(shard.member(), shard.broadcast()));
-            parts.add(services.newCutCommand(core, membership.get().member(), this::engine));
+            parts.add(services.newCutCommand(core, membership.get().member()));
         }
-        engine = new Engine(
+        engine = new EngineWiring(
                 core,
                 commands,
                 new EnginePorts(
@@ -232,7 +233,7 @@ final class DataNode {
                 new Client(0, new NullConnection("?:0"), 0));
         connectToEngine(snapshots);
         listeners = new Listeners(
-                engine,
+                engine.sessions(),
                 loop,
                 membership.map(Membership::masterPort),
                 membership.map(present -> present.member().responder()));
@@ -273,7 +274,7 @@ final class DataNode {
     private void connectToEngine(Snapshots snapshots) {
         replication.connect(engine);
         membership.ifPresent(present -> {
-            present.connect(replication, engine, snapshots, loop.tasks());
+            present.connect(replication, engine.roleChange(), snapshots, loop.tasks());
             present.member().connect(replication.forSource(new SourceNetwork(loop, settings)));
         });
     }
@@ -340,14 +341,14 @@ final class DataNode {
                         disk,
                         scheduler,
                         loads,
-                        this::engine,
+                        this::applier,
                         membership.isPresent()),
                 new NodeHistory(replication, membership.map(Membership::member)));
     }
 
     private ShutdownParticipants shutdownParticipants() {
         return new ShutdownParticipants(
-                wanted -> engine().holdWrites(WritePauseReason.SHUTDOWN, wanted),
+                wanted -> core.clientState().pause().holdWrites(WritePauseReason.SHUTDOWN, wanted),
                 replication,
                 membership
                         .<ShutdownParticipants.Member>map(Membership::member)
@@ -357,8 +358,8 @@ final class DataNode {
                         .orElse(ShutdownParticipants.ProxiedClients.NONE));
     }
 
-    private Engine engine() {
-        return engine;
+    private StreamApplier applier() {
+        return engine.applier();
     }
 
     /// Loads the data and serves clients until shutdown.
@@ -373,13 +374,13 @@ final class DataNode {
 
         boolean isMaster = settings.get(Directives.REPLICA_OF).isNone() && membership.isEmpty();
         if (sentinel.isEmpty()) {
-            byte[] _ = engine.warmUpScripts();
+            byte[] _ = engine.scripts().warmUp();
             loading.begin(isMaster, new AfterLoad(replication.restoring()));
         } else {
             systemd.ready(settings, log);
         }
         watch();
-        loop.run(engine);
+        loop.run(engine.scheduler());
         watchdog.period(0);
         systemd.stopping(log);
         listeners.flush();

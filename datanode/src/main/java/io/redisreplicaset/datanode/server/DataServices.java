@@ -4,8 +4,8 @@ import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.notify.PubSub;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.StreamApplier;
 import io.redisreplicaset.datanode.engine.cut.CutCommand;
 import io.redisreplicaset.datanode.engine.cut.ShardMaster;
 import io.redisreplicaset.datanode.engine.member.ReplicaSetMember;
@@ -76,9 +76,12 @@ record DataServices(
         return new DataServices(disk, loads, scheduler, replication, snapshots);
     }
 
-    CutCommand newCutCommand(EngineCore core, ReplicaSetMember member, Supplier<Engine> engine) {
+    CutCommand newCutCommand(EngineCore core, ReplicaSetMember member) {
         CutCommand cut = new CutCommand(
-                core.env().clock(), new ShardMaster(member, core.dataset(), engine), replication, scheduler);
+                core.env().clock(),
+                new ShardMaster(member, core.dataset(), core.clientState().pause()),
+                replication,
+                scheduler);
         member.connectCut(cut::run);
         return cut;
     }
@@ -118,7 +121,7 @@ record DataServices(
             MainEventLoop loop,
             ReplicaSetMember member,
             CommandTable commands,
-            Supplier<Engine> engine) {
+            Supplier<StreamApplier> applier) {
         ShardParts parts = new ShardParts(
                 core.env(),
                 core.diagnostics().stats(),
@@ -126,7 +129,7 @@ record DataServices(
                 core.writePath(),
                 core.memoryLimits(),
                 commands,
-                engine,
+                applier,
                 member,
                 replication,
                 scheduler,

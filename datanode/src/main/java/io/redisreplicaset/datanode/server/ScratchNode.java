@@ -9,8 +9,8 @@ import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.ConfigChanges;
-import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.EngineWiring;
 import io.redisreplicaset.datanode.engine.port.DataGate;
 import io.redisreplicaset.datanode.engine.port.EnginePorts;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
@@ -50,7 +50,7 @@ final class ScratchNode implements AutoCloseable {
     private final Thread thread = Thread.currentThread();
     private final MainEventLoop loop;
     private final EngineCore core;
-    private final Engine engine;
+    private final EngineWiring engine;
 
     /// Starts a scratch node on a new thread, and waits until it is built.
     static ScratchNode start(TransportKind transport, boolean isClusterMode) {
@@ -105,7 +105,7 @@ final class ScratchNode implements AutoCloseable {
                 List.of(services.scheduler(), services.snapshots(), services.replication()),
                 List.of(),
                 Optional.empty());
-        engine = new Engine(core, AllCommands.table(), ports, new Client(0, new NullConnection("?:0"), 0));
+        engine = new EngineWiring(core, AllCommands.table(), ports, new Client(0, new NullConnection("?:0"), 0));
         services.replication().connect(engine);
         // Without a backlog, writes would skip the code that encodes them for replicas.
         core.writePath().stream().enableBacklog();
@@ -113,7 +113,7 @@ final class ScratchNode implements AutoCloseable {
 
     private void run() {
         try {
-            loop.run(engine);
+            loop.run(engine.scheduler());
         } finally {
             loop.close();
             core.writePath().stream().disableBacklog();
@@ -124,7 +124,7 @@ final class ScratchNode implements AutoCloseable {
     }
 
     LoopbackClient connect() throws IOException {
-        return LoopbackClient.connect(engine, loop);
+        return LoopbackClient.connect(engine.sessions(), loop);
     }
 
     /// Stops the thread, and waits until it has freed the data and closed the sockets.

@@ -8,7 +8,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.ManualIoEventLoop;
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.Scheduler;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.resp.RequestBatch;
 import io.redisreplicaset.datanode.transport.socket.HostResolver;
@@ -166,13 +166,13 @@ public final class MainEventLoop {
     }
 
     /// Runs until [#stop].
-    public void run(Engine engine) {
-        engine.onScriptYield(this::serve);
+    public void run(Scheduler scheduler) {
+        scheduler.onScriptYield(this::serve);
         while (!isStopping) {
-            runReady(engine);
+            runReady(scheduler);
             replies.flush();
             inbox.runBatch();
-            endOfIteration(engine);
+            endOfIteration(scheduler);
         }
         inbox.close();
         Throwable cause = failure;
@@ -186,9 +186,9 @@ public final class MainEventLoop {
         replies.flush();
     }
 
-    private void runReady(Engine engine) {
-        long nanos = engine.maySleepNanos();
-        boolean mayPause = readCoalescing.beginIteration(engine.stats().commandsProcessed) && !engine.isOnCommitPath();
+    private void runReady(Scheduler scheduler) {
+        long nanos = scheduler.maySleepNanos();
+        boolean mayPause = readCoalescing.beginIteration(scheduler.commandsProcessed()) && !scheduler.isOnCommitPath();
         if (nanos <= 0) {
             // Poll without blocking. Netty's `run(0)` would block until an event arrives.
             loop.runNow();
@@ -211,10 +211,10 @@ public final class MainEventLoop {
         iterationEndNanos = clock.nanos();
     }
 
-    private void endOfIteration(Engine engine) {
-        engine.endOfIteration();
+    private void endOfIteration(Scheduler scheduler) {
+        scheduler.endOfIteration();
         flush();
-        engine.outputIsSent();
+        scheduler.outputIsSent();
         iterationEndNanos = clock.nanos();
     }
 

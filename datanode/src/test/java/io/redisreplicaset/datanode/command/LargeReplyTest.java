@@ -124,7 +124,7 @@ final class LargeReplyTest {
 
         client.send("MGET k k");
 
-        assertThat(node.engine.info(List.of("errorstats"))).contains("errorstat_ERR:count=1");
+        assertThat(node.control.info(List.of("errorstats"))).contains("errorstat_ERR:count=1");
     }
 
     @Test

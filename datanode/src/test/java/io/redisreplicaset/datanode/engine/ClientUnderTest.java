@@ -15,7 +15,7 @@ public final class ClientUnderTest {
     ClientUnderTest(EngineUnderTest node, FakeConnection connection) {
         this.node = node;
         this.connection = connection;
-        this.client = node.engine.connected(connection);
+        this.client = node.sessions.connected(connection);
     }
 
     /// The engine's client object. Throws if the engine rejected the connection.
@@ -61,7 +61,7 @@ public final class ClientUnderTest {
             }
         }
         node.engine.endBurst(client());
-        node.engine.recount(client());
+        node.sessions.recount(client());
         node.noticeClosed();
         return received();
     }
@@ -82,6 +82,6 @@ public final class ClientUnderTest {
     }
 
     public void disconnect() {
-        node.engine.disconnected(client());
+        node.sessions.disconnected(client());
     }
 }

@@ -139,12 +139,12 @@ final class EngineTest {
 
     @Test
     void the_end_of_the_process_holds_writes_until_it_is_taken_back() {
-        node.engine.holdWrites(WritePauseReason.SHUTDOWN, true);
+        node.core.clientState().pause().holdWrites(WritePauseReason.SHUTDOWN, true);
         assertThat(client.send("SET a 1")).isEmpty();
         node.advanceTime(100_000);
         assertThat(client.received()).isEmpty();
 
-        node.engine.holdWrites(WritePauseReason.SHUTDOWN, false);
+        node.core.clientState().pause().holdWrites(WritePauseReason.SHUTDOWN, false);
         node.runIteration();
 
         assertThat(client.received()).isEqualTo("+OK");
@@ -240,12 +240,12 @@ final class EngineTest {
     @Test
     void the_loop_may_sleep_until_the_next_tick_or_until_a_task_is_due() {
         node.runIteration();
-        assertThat(node.engine.maySleepNanos()).isEqualTo(100_000_000);
+        assertThat(node.scheduler.maySleepNanos()).isEqualTo(100_000_000);
         node.clock.advanceMillis(40);
-        assertThat(node.engine.maySleepNanos()).isEqualTo(60_000_000);
+        assertThat(node.scheduler.maySleepNanos()).isEqualTo(60_000_000);
 
         node.dependencies.taskDueInNanos = 5;
-        assertThat(node.engine.maySleepNanos()).isEqualTo(5);
+        assertThat(node.scheduler.maySleepNanos()).isEqualTo(5);
     }
 
     @Test
@@ -258,7 +258,7 @@ final class EngineTest {
         client.send("CLIENT PAUSE 1000 WRITE");
         waiting.send("SET a 1");
 
-        node.engine.dropClients("READONLY somebody else is the master");
+        node.wiring.roleChange().dropClients("READONLY somebody else is the master");
 
         assertThat(waiting.received()).isEqualTo("-READONLY somebody else is the master");
         assertThat(waiting.connection.closesAfterFlush).isTrue();
@@ -275,7 +275,7 @@ final class EngineTest {
         client.send("SET a 1");
         client.send("WAIT 1 0");
 
-        node.engine.endWaits("UNBLOCKED somebody else is the master");
+        node.wiring.roleChange().endWaits("UNBLOCKED somebody else is the master");
 
         assertThat(client.received()).isEqualTo("-UNBLOCKED somebody else is the master");
         assertThat(client.connection.closesAfterFlush).isTrue();
@@ -286,7 +286,7 @@ final class EngineTest {
         node.core.writePath().replyGate().on(true);
         client.sendPipeline("SET a 1", "WAIT 1 0");
 
-        node.engine.endWaits("UNBLOCKED somebody else is the master");
+        node.wiring.roleChange().endWaits("UNBLOCKED somebody else is the master");
 
         assertThat(client.received()).isEmpty();
         assertThat(client.connection.isClosed).isTrue();

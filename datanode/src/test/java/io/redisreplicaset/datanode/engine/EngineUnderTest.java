@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.engine;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.NodeControl;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.family.AllCommands;
 import io.redisreplicaset.datanode.config.ConfigException;
@@ -34,7 +35,12 @@ public final class EngineUnderTest {
     public final List<String> logged = new ArrayList<>();
     public final EngineCore core;
     public final ConfigChanges config;
+    public final EngineWiring wiring;
     public final Engine engine;
+    public final Sessions sessions;
+    public final StreamApplier applier;
+    public final Scheduler scheduler;
+    public final NodeControl control;
     private final CommandTable commands = everyCommand();
     private final ReplicationStream.Cursor cursor;
     private final List<ClientUnderTest> clients = new ArrayList<>();
@@ -71,7 +77,7 @@ public final class EngineUnderTest {
             RandomGenerator random,
             boolean isMember,
             int maxReplyBytes,
-            Wiring wiring,
+            Wiring realParts,
             String... configuration) {
         core = new EngineCore(
                 settings(configuration),
@@ -102,7 +108,12 @@ public final class EngineUnderTest {
                 List.of(),
                 Optional.empty());
         Client internalClient = new Client(0, new FakeConnection("?:0"), clock.unixMillis());
-        engine = new Engine(core, commands, wiring.parts(core, fakes), internalClient);
+        wiring = new EngineWiring(core, commands, realParts.parts(core, fakes), internalClient);
+        sessions = wiring.sessions();
+        engine = sessions.engine();
+        applier = wiring.applier();
+        scheduler = wiring.scheduler();
+        control = wiring.control();
         core.writePath().stream().enableBacklog();
         cursor = core.writePath().stream().cursorAt(1);
     }
@@ -187,14 +198,14 @@ public final class EngineUnderTest {
     }
 
     public void fromUpstream(Client upstream, String... words) {
-        engine.beginUpstreamBurst();
-        engine.runFromUpstream(upstream, Request.of(words), new RespWriter());
+        applier.beginBurst();
+        applier.apply(upstream, Request.of(words), new RespWriter());
     }
 
     /// Runs one event-loop iteration without input.
     public void runIteration() {
-        engine.endOfIteration();
-        engine.outputIsSent();
+        scheduler.endOfIteration();
+        scheduler.outputIsSent();
         noticeClosed();
     }
 
@@ -247,8 +258,8 @@ public final class EngineUnderTest {
         Client upstream = new Client(99, new FakeConnection("10.9.9.9:6379"), clock.unixMillis());
         upstream.kind(Client.Kind.UPSTREAM);
         for (byte[][] words : takePropagatedArguments()) {
-            replica.engine.beginUpstreamBurst();
-            UnappliedCommand failed = replica.engine.runFromUpstream(upstream, Request.of(words), new RespWriter());
+            replica.applier.beginBurst();
+            UnappliedCommand failed = replica.applier.apply(upstream, Request.of(words), new RespWriter());
             if (failed != null) {
                 throw new IllegalStateException("a replica can't apply the history: " + failed);
             }

@@ -21,7 +21,7 @@ final class LongNamesTest {
     }
 
     private void givenExpiredFields(int count, String name) {
-        node.engine.control().activeExpiry(false);
+        node.control.activeExpiry(false);
         client.send("HSET h1 stays 1");
         for (int i = 0; i < count; i++) {
             client.send("HSETEX h1 PX 1 FIELDS 1 " + i + name + " 1");
@@ -57,7 +57,7 @@ final class LongNamesTest {
 
         assertThat(client.send("HLEN h1")).isEqualTo(":1");
         assertThat(node.takePropagated().size()).isEqualTo(1);
-        node.engine.control().activeExpiry(true);
+        node.control.activeExpiry(true);
         for (int i = 0; i < 5; i++) {
             node.advanceTime(100);
         }

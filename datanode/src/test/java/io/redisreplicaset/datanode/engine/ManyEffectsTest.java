@@ -127,7 +127,7 @@ final class ManyEffectsTest {
 
     @Test
     void reads_that_meet_too_many_expired_keys_hide_the_rest() {
-        node.engine.control().activeExpiry(false);
+        node.control.activeExpiry(false);
         given(600, i -> "SET " + i + LONG + " 1 PX 1");
         node.clock.advanceMillis(2);
 

@@ -19,7 +19,7 @@ final class WritableReplicaExpiryTest {
     }
 
     private String tracked() {
-        return node.engine
+        return node.control
                 .info(List.of("stats"))
                 .lines()
                 .filter(line -> line.startsWith("slave_expires_tracked_keys:"))

@@ -2,7 +2,7 @@ package io.redisreplicaset.datanode.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.EngineWiring;
 import io.redisreplicaset.datanode.transport.TransportKind;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,13 +23,13 @@ final class WarmUpRunTest {
     void the_workload_succeeds_and_leaves_no_trace_in_another_engine(
             String transport, boolean isClusterMode, @TempDir Path directory) {
         WiredNode real = WiredNode.standalone(directory);
-        String before = real.engine.engine.info(SECTIONS);
+        String before = real.engine.control.info(SECTIONS);
 
         Future<?> run = WarmUpRun.start(TransportKind.choose(transport), isClusterMode, 100, UNLIMITED_CORES);
 
         assertThat(run).succeedsWithin(Duration.ofMinutes(1));
-        assertThat(real.engine.engine.info(SECTIONS)).isEqualTo(before);
-        assertThat(real.engine.engine.info(List.of("memory"))).contains("number_of_cached_scripts:0");
+        assertThat(real.engine.control.info(SECTIONS)).isEqualTo(before);
+        assertThat(real.engine.control.info(List.of("memory"))).contains("number_of_cached_scripts:0");
         assertThat(Thread.getAllStackTraces().keySet())
                 .extracting(Thread::getName)
                 .doesNotContain("warm-up-loop");
@@ -37,13 +37,13 @@ final class WarmUpRunTest {
 
     @Test
     void the_startup_script_creates_the_lua_engine_and_leaves_no_other_trace(@TempDir Path directory) {
-        Engine engine = WiredNode.standalone(directory).engine.engine;
-        String before = engine.info(SECTIONS);
+        EngineWiring engine = WiredNode.standalone(directory).engine.wiring;
+        String before = engine.control().info(SECTIONS);
 
-        assertThat(engine.warmUpScripts()).asString().isEqualTo("*2\r\n$6\r\nkey:1v\r\n:1\r\n");
+        assertThat(engine.scripts().warmUp()).asString().isEqualTo("*2\r\n$6\r\nkey:1v\r\n:1\r\n");
 
-        assertThat(engine.info(SECTIONS)).isEqualTo(before);
-        assertThat(engine.info(List.of("memory")))
+        assertThat(engine.control().info(SECTIONS)).isEqualTo(before);
+        assertThat(engine.control().info(List.of("memory")))
                 .contains("number_of_cached_scripts:0")
                 .doesNotContain("used_memory_lua:0");
     }

@@ -85,7 +85,7 @@ public final class WiredNode {
         parts = made.getFirst();
         engine.core.env().settings().set(Directives.DIR, directory.toString());
         engine.core.env().settings().set(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS, 0L);
-        parts.replication().connect(engine.engine);
+        parts.replication().connect(engine.wiring);
         parts.member().ifPresent(this::connect);
         parts.replication().start();
         parts.member().ifPresent(member -> member.boot(Optional.empty(), LoadedHistory.nothing()));
@@ -162,7 +162,7 @@ public final class WiredNode {
                 parts.replication().memberReplication(),
                 _ -> {},
                 (_, _, _) -> {},
-                new Clients(),
+                engine.wiring.roleChange(),
                 parts.snapshots()));
         member.connect(parts.replication().forSource(_ -> upstreams));
     }
@@ -226,7 +226,7 @@ public final class WiredNode {
 
     /// A field of INFO, in the sections `replication` and `stats`.
     public String info(String name) {
-        return find("(?m)^" + name + ":(.*)$", engine.engine.info(List.of("replication", "stats")));
+        return find("(?m)^" + name + ":(.*)$", engine.control.info(List.of("replication", "stats")));
     }
 
     /// A field of `REPLICASET STATUS`.
@@ -302,18 +302,6 @@ public final class WiredNode {
     public void runLongCommand(long millis) {
         client().send("PING");
         engine.clock.advanceMillis(millis);
-    }
-
-    private final class Clients implements ReplicaSetMember.ClientService {
-        @Override
-        public void dropClients(String error) {
-            engine.engine.dropClients(error);
-        }
-
-        @Override
-        public void handOffToNextMaster() {
-            engine.engine.handOffClients();
-        }
     }
 
     /// Sends the snapshot and the replication stream over the same connection as the replies, as a socket would. A

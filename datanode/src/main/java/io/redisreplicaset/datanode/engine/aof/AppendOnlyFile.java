@@ -8,7 +8,7 @@ import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.ConfigChanges;
-import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.StreamApplier;
 import io.redisreplicaset.datanode.engine.aof.AofWriter.Stage;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.port.Environment;
@@ -34,7 +34,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
     ///
     /// @param worker a dedicated disk thread, so that appends do not queue behind snapshot writes
     /// @param mainThread runs a task on the main thread and wakes the event loop
-    /// @param engine executes the replayed commands
+    /// @param applier executes the replayed commands
     public record Ports(
             Volume volume,
             DiskWorker worker,
@@ -42,7 +42,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
             SnapshotDisk disk,
             SnapshotScheduler snapshotScheduler,
             SnapshotLoads loads,
-            Supplier<Engine> engine,
+            Supplier<StreamApplier> applier,
             boolean isMember) {}
 
     private static final String FIXED_AT_STARTUP = "a member of a set can only enable or disable the AOF at startup";

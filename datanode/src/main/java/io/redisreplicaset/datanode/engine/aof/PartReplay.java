@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.engine.aof;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.NullConnection;
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.StreamApplier;
 import io.redisreplicaset.datanode.engine.aof.AofReplay.Failure;
 import io.redisreplicaset.datanode.engine.limits.LoadMemoryBudget;
 import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
@@ -36,7 +36,7 @@ final class PartReplay {
     private final Environment env;
     private final Dataset dataset;
     private final MemoryPressure pressure;
-    private final Engine engine;
+    private final StreamApplier applier;
     private final AofPart part;
     private final SnapshotBlocks blocks;
     private final Client client;
@@ -64,7 +64,7 @@ final class PartReplay {
         this.env = env;
         this.dataset = dataset;
         this.pressure = pressure;
-        this.engine = ports.engine().get();
+        this.applier = ports.applier().get();
         this.part = part;
         this.blocks = ports.disk()
                 .read(part.directory().toString(), part.name(), () -> {})
@@ -161,12 +161,12 @@ final class PartReplay {
 
     private void runBlock(byte[] block) throws AofFormatException, Failure {
         reader.feed(block);
-        engine.beginUpstreamBurst();
-        PrefetchHook prefetchHook = (buffer, from, to) -> engine.prefetcher().prefetch(client, buffer, from, to);
+        applier.beginBurst();
+        PrefetchHook prefetchHook = (buffer, from, to) -> applier.prefetcher().prefetch(client, buffer, from, to);
         for (Request request = reader.next(); request != null; request = reader.next()) {
             reader.prefetch(prefetchHook);
             discarded.clear();
-            UnappliedCommand failed = engine.runFromUpstream(client, request, discarded);
+            UnappliedCommand failed = applier.apply(client, request, discarded);
             // Ignore a failed SCRIPT command. Redis before 7.0 wrote those to the AOF, but replay does not need them,
             // because each script call was logged with its full source.
             if (failed != null

@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// Clients whose request waits for a pause to end, for replicas, for another server, for the disk or for shutdown.
 /// Their later requests do not run until it is answered.
@@ -20,7 +21,7 @@ public final class ParkedClients {
     /// Callbacks that resume or answer a waiting client.
     public interface Service {
         /// Runs the request that waited. The client may be parked again after it.
-        void run(Client client, Request request);
+        void retry(Client client, Request request);
 
         void answer(Client client, Consumer<RespWriter> answer);
     }
@@ -28,7 +29,7 @@ public final class ParkedClients {
     private final NodeStats stats;
     private final ReplyGate replyGate;
     private final ProcessControl process;
-    private final Service service;
+    private final Supplier<Service> service;
     private final UnblockedClients unblocked;
     private final HeldRequests held;
     private final AckWaits forAcks = new AckWaits();
@@ -40,7 +41,7 @@ public final class ParkedClients {
             NodeStats stats,
             ReplyGate replyGate,
             ProcessControl process,
-            Service service,
+            Supplier<Service> service,
             UnblockedClients unblocked,
             HoldRules rules,
             ClusterState cluster) {
@@ -139,7 +140,7 @@ public final class ParkedClients {
     }
 
     private void run(Client client, Request request) {
-        service.run(client, request);
+        service.get().retry(client, request);
         if (!client.isBlocked()) {
             client.endRetry();
         }
@@ -154,7 +155,7 @@ public final class ParkedClients {
 
     private void answer(Client client, Consumer<RespWriter> answer) {
         removeAndUnpark(client);
-        service.answer(client, answer);
+        service.get().answer(client, answer);
         unblocked.add(client);
     }
 
@@ -163,7 +164,7 @@ public final class ParkedClients {
         client.unblock();
     }
 
-    public void disconnectWithError(Client client, String error) {
+    void disconnectWithError(Client client, String error) {
         removeAndUnpark(client);
         client.closeAfterReply();
         if (client.heldBytes() > 0) {

@@ -3,6 +3,8 @@
 /// | file | responsibility |
 /// |---|---|
 /// | [ConnectionLimit] | `maxclients`, and the slots reserved for internal connections |
+/// | [WaitingClients] | all waiting clients, as one group |
+/// | [RoleChange] | disconnects or hands off clients when the role changes |
 /// | [ParkedClients] | clients that wait for anything but keys |
 /// | `HeldRequests` | releases the requests that wait before they run |
 /// | `AckWaits` | clients in WAIT and WAITAOF, sorted so that an iteration checks few of them |

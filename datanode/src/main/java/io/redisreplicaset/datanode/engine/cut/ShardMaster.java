@@ -1,17 +1,15 @@
 package io.redisreplicaset.datanode.engine.cut;
 
-import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.member.ReplicaSetMember;
 import io.redisreplicaset.datanode.engine.port.WritePauseReason;
 import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.state.PauseGate;
 import io.redisreplicaset.datanode.membership.MembershipStatus;
 import io.redisreplicaset.datanode.membership.Role;
 import io.redisreplicaset.datanode.slots.SlotRecord;
-import java.util.function.Supplier;
 
 /// Connects [CutPause] to the running data node.
-public record ShardMaster(ReplicaSetMember member, Dataset dataset, Supplier<Engine> engine)
-        implements CutPause.Master {
+public record ShardMaster(ReplicaSetMember member, Dataset dataset, PauseGate pause) implements CutPause.Master {
     @Override
     public long epoch() {
         return member.status()
@@ -42,6 +40,6 @@ public record ShardMaster(ReplicaSetMember member, Dataset dataset, Supplier<Eng
 
     @Override
     public void holdWrites(boolean wanted) {
-        engine.get().holdWrites(WritePauseReason.BACKUP, wanted);
+        pause.holdWrites(WritePauseReason.BACKUP, wanted);
     }
 }

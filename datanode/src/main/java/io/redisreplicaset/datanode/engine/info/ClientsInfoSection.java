@@ -8,7 +8,6 @@ import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.port.InfoSource;
 import io.redisreplicaset.datanode.engine.state.ClientState;
-import io.redisreplicaset.datanode.engine.state.PauseGate;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -17,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// `INFO clients`.
-public record ClientsInfoSection(Environment env, ClientState clientState, PauseGate pause) implements InfoSource {
+public record ClientsInfoSection(Environment env, ClientState clientState) implements InfoSource {
     @Override
     public void describe(String section, InfoLines lines) {
         if (!section.equals("clients")) {
@@ -44,7 +43,7 @@ public record ClientsInfoSection(Environment env, ClientState clientState, Pause
                 .add(
                         "total_blocking_keys_on_nokey",
                         clientState.watches().waits().neededKeyCount());
-        pause.describe(lines, env.clock().unixMillis());
+        clientState.pause().describe(lines, env.clock().unixMillis());
         lines.add("held_requests", heldRequests());
     }
 

@@ -7,6 +7,8 @@ public record MemoryLimits(
         MemoryUse use,
         MemoryPressure pressure,
         WriteThrottle writeThrottle,
+        PausedUploads uploads,
+        UpstreamThrottle upstreamThrottle,
         OutputBufferBudget outputBudget,
         PropagationBudget propagationBudget) {
     /// Creates a size-limited buffer for client replies.

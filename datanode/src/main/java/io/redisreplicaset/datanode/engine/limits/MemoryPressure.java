@@ -227,11 +227,6 @@ public final class MemoryPressure implements Memory.Guard {
         return obtainForStream(length) ? allocate(length) : null;
     }
 
-    /// Like [#allocateForStream], but an argument waits while a snapshot needs its memory.
-    public SharedBytes.Source upstreamArguments() {
-        return SharedBytes.Source.of(this::allocateForStream, throttle::pausesStreamArgument);
-    }
-
     /// Frees heap for a replicated command, disconnecting clients if needed. Must be called between commands.
     public void clearHeapForStream(long bytes) {
         boolean hasClosed = true;

@@ -1,25 +1,15 @@
 package io.redisreplicaset.datanode.engine.limits;
 
 import io.redisreplicaset.datanode.command.client.Client;
-import io.redisreplicaset.datanode.command.client.Connection.StopReason;
 import io.redisreplicaset.datanode.command.client.Transaction;
-import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.resp.Request;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /// Delays writes while ongoing work will free the memory that they need: eviction, defragmentation, or a snapshot
 /// ([SnapshotThrottle]). Reads continue. Without such work, a write either fits or is rejected.
-///
-/// A large argument takes its memory when it starts to arrive, so it waits in the socket.
 public final class WriteThrottle {
-    /// How long a replica delays writes that wait for its acknowledgement, before it puts its snapshot at risk.
-    private static final long MAX_QUORUM_DELAY_NANOS = 1_000_000_000;
 
     /// A large element is briefly in memory this often: as received, three times on the heap, and as stored.
     private static final int ELEMENT_COPIES = 5;
@@ -28,16 +18,11 @@ public final class WriteThrottle {
     private final Keyspace keyspace;
     private final Memory memory;
 
-    /// The clients that are not being read, each with the length of the argument that it is sending.
-    private final Map<Client, Integer> uploads = new LinkedHashMap<>();
-
     private boolean isEvicting;
     private boolean hasHeldWrite;
     private @Nullable SnapshotThrottle snapshot;
     private long snapshotDelays;
-    private int streamArgumentBytes;
-    private OptionalLong streamHeldSinceNanos = OptionalLong.empty();
-    private boolean isStreamExempt;
+    private Runnable onSnapshotBegan = () -> {};
 
     public WriteThrottle(MemoryUse use, Keyspace keyspace) {
         this.use = use;
@@ -63,9 +48,11 @@ public final class WriteThrottle {
     public void snapshotBegan(long nowNanos) {
         snapshot = new SnapshotThrottle(use.spareBytes(), use.budget().lowWaterBytes() / 3, nowNanos);
         snapshotDelays = 0;
-        streamArgumentBytes = 0;
-        streamHeldSinceNanos = OptionalLong.empty();
-        isStreamExempt = false;
+        onSnapshotBegan.run();
+    }
+
+    void onSnapshotBegan(Runnable listener) {
+        onSnapshotBegan = listener;
     }
 
     /// Lets writes ignore the running snapshot, at the risk of aborting it.
@@ -107,6 +94,10 @@ public final class WriteThrottle {
         return true;
     }
 
+    boolean argumentWaitsForSnapshot(int length) {
+        return waitsForSnapshot(peakBytes(length));
+    }
+
     /// The most memory that a large argument may need. Its command is not known yet.
     private long peakBytes(int length) {
         return length <= use.bufferLimits().elementsBytes() ? (long) ELEMENT_COPIES * length : length;
@@ -143,58 +134,10 @@ public final class WriteThrottle {
         return holds;
     }
 
-    /// Stops reading from the client if its large argument must wait for a snapshot or for defragmentation.
-    ///
-    /// @return whether the argument must wait
-    public boolean pausesUpload(Client client, int length) {
-        boolean waits = client.isOrdinary() && holdsUpload(length);
-        if (waits) {
-            uploads.put(client, length);
-            client.connection().readMore(false, StopReason.NO_MEMORY);
-        }
-        return waits;
-    }
-
-    private boolean holdsUpload(int length) {
+    boolean holdsUpload(int length) {
         long bytes = peakBytes(length);
         return memory.hasSnapshot()
                 ? waitsForSnapshot(bytes)
                 : keyspace.isCompacting() && use.isDefragUrgent() && use.spareBytes() < bytes;
-    }
-
-    /// Resumes the uploads that need not wait any longer.
-    public void resumeUploads(Clock clock) {
-        if (uploads.isEmpty()) {
-            return;
-        }
-        for (Client client : List.copyOf(uploads.keySet())) {
-            client.interacted(clock.unixMillis()); // it is neither idle nor stalled
-            if (client.isClosing() || !holdsUpload(uploads.getOrDefault(client, 0))) {
-                uploads.remove(client);
-                client.connection().readMore(true, StopReason.NO_MEMORY);
-            }
-        }
-    }
-
-    // ---- Delaying the replication stream on a replica
-
-    /// Whether a large replicated argument must wait. If so, [#holdsStream] is true until it fits.
-    boolean pausesStreamArgument(int length) {
-        streamArgumentBytes = !isStreamExempt && waitsForSnapshot(peakBytes(length)) ? length : 0;
-        return streamArgumentBytes > 0;
-    }
-
-    /// @param isAwaited whether the master's clients wait for this replica. The first attempt at a snapshot then holds
-    ///     the stream only briefly
-    public boolean holdsStream(boolean isAwaited, long nowNanos) {
-        if (isStreamExempt || !waitsForSnapshot(peakBytes(streamArgumentBytes))) {
-            streamArgumentBytes = 0;
-            streamHeldSinceNanos = OptionalLong.empty();
-            return false;
-        }
-        long sinceNanos = streamHeldSinceNanos.orElse(nowNanos);
-        streamHeldSinceNanos = OptionalLong.of(sinceNanos);
-        isStreamExempt = isAwaited && !memory.isSnapshotRetry() && nowNanos - sinceNanos > MAX_QUORUM_DELAY_NANOS;
-        return !isStreamExempt;
     }
 }

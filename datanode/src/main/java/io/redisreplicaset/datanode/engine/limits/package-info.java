@@ -9,6 +9,7 @@
 /// | [MemoryBudget], [BufferLimits] | limits derived from the memory limit; caps on each kind of buffer |
 /// | [MemoryPressure] | keeps the process within its budget |
 /// | [WriteThrottle] | holds writes until eviction, defragmentation or a snapshot has caught up |
+/// | [PausedUploads], [UpstreamThrottle] | apply it to large arguments; to a replica's replication stream |
 /// | `SnapshotThrottle` | how much memory writes may take at each point of a snapshot |
 /// | [ClientEviction] | `maxmemory-clients`: disconnects the largest clients |
 /// | [LoadMemoryBudget] | the memory budget for loading a data set |

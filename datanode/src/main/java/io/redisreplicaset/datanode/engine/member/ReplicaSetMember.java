@@ -5,6 +5,7 @@ import io.redisreplicaset.datanode.command.MembershipControl;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.port.ClientService;
 import io.redisreplicaset.datanode.engine.port.DataGate;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
@@ -62,16 +63,6 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
     /// @param worker a disk thread used only for `store`
     /// @param mainThread runs a task on the main thread and wakes the event loop
     public record MemberDisk(MetaStore store, DiskWorker worker, Executor mainThread) {}
-
-    /// When this node's role changes, disconnects its clients or moves them to the new master.
-    public interface ClientService {
-        /// Disconnects all application clients: see [io.redisreplicaset.datanode.engine.Engine#dropClients].
-        void dropClients(String error);
-
-        /// Moves clients to the new master without closing their connections: see
-        /// [io.redisreplicaset.datanode.engine.Engine#handOffClients].
-        void handOffToNextMaster();
-    }
 
     private final Environment env;
     private final Diagnostics diagnostics;

@@ -17,6 +17,7 @@
 /// | [Certificates] | the reported TLS fingerprints and expiry time |
 /// | [InfoSource] | a contributor of INFO fields |
 /// | `InfoLines` | the lines of one INFO section |
+/// | [ClientService] | what a change of role does to the clients |
 @NullMarked
 package io.redisreplicaset.datanode.engine.port;
 

@@ -2,10 +2,9 @@ package io.redisreplicaset.datanode.engine.replica;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.StreamApplier;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
-import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
 
 /// Implements `replica-ignore-disk-write-errors no`: pauses the replication stream during disk errors that would make a
 /// master reject writes.
@@ -15,25 +14,22 @@ import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
 final class DiskErrorHold {
     private final Settings settings;
     private final NodeLog log;
-    private final AofBuffer aofBuffer;
-    private final Engine engine;
+    private final StreamApplier applier;
     private final SetMembership membership;
     private boolean wasHolding;
 
-    DiskErrorHold(Settings settings, NodeLog log, AofBuffer aofBuffer, Engine engine, SetMembership membership) {
+    DiskErrorHold(Settings settings, NodeLog log, StreamApplier applier, SetMembership membership) {
         this.settings = settings;
         this.log = log;
-        this.aofBuffer = aofBuffer;
-        this.engine = engine;
+        this.applier = applier;
         this.membership = membership;
     }
 
     /// Whether the replication stream must pause. Logs each change.
     boolean holdsStream() {
-        boolean holds =
-                (engine.snapshots().failedToSave() || !aofBuffer.writeError().isEmpty())
-                        && !membership.isMember()
-                        && !settings.isOn(Directives.REPLICA_IGNORE_DISK_ERRORS);
+        boolean holds = applier.hasDiskError()
+                && !membership.isMember()
+                && !settings.isOn(Directives.REPLICA_IGNORE_DISK_ERRORS);
         if (holds && !wasHolding) {
             log.warning("Pausing replication from MASTER because disk writes fail. Fix the disk, or set "
                     + "replica-ignore-disk-write-errors yes");

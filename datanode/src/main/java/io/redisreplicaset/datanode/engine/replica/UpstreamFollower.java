@@ -5,11 +5,10 @@ import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.client.Connection.StopReason;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.StreamApplier;
 import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
-import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
@@ -36,7 +35,7 @@ public final class UpstreamFollower {
     private final Keyspace keyspace;
     private final MemoryPressure pressure;
     private final ClientRegistry clients;
-    private final Engine engine;
+    private final StreamApplier applier;
     private final ReplicationSink sink;
     private final SetMembership membership;
     private final UpstreamConnection.Connector connector;
@@ -59,10 +58,9 @@ public final class UpstreamFollower {
             Environment env,
             NodeStats stats,
             Keyspace keyspace,
-            AofBuffer aofBuffer,
             MemoryPressure pressure,
             ClientRegistry clients,
-            Engine engine,
+            StreamApplier applier,
             SetMembership membership,
             UpstreamConnection.Connector connector,
             ReplicationSink sink) {
@@ -71,12 +69,12 @@ public final class UpstreamFollower {
         this.keyspace = keyspace;
         this.pressure = pressure;
         this.clients = clients;
-        this.engine = engine;
+        this.applier = applier;
         this.sink = sink;
         this.membership = membership;
         this.connector = connector;
         this.writer = new UpstreamWriter(env.settings(), stats, membership);
-        this.diskErrors = new DiskErrorHold(env.settings(), env.log(), aofBuffer, engine, membership);
+        this.diskErrors = new DiskErrorHold(env.settings(), env.log(), applier, membership);
         long detectionMillis = env.settings().getLong(Directives.REPLICASET_DETECTION_MILLIS);
         this.stall = new StreamStall(TimeUnit.MILLISECONDS.toNanos(detectionMillis) / 2);
     }
@@ -202,7 +200,7 @@ public final class UpstreamFollower {
         if (running != null) {
             running.end();
             stream = null;
-            engine.disconnected(running.client());
+            applier.disconnected(running.client());
         }
         connection = null;
         inbox.clear();
@@ -222,7 +220,7 @@ public final class UpstreamFollower {
         Client client = new Client(clients.newId(), open, env.clock().unixMillis());
         client.kind(Client.Kind.UPSTREAM);
         clients.add(client);
-        stream = new UpstreamStream(env, stats, keyspace, pressure, engine, client, sink, membership);
+        stream = new UpstreamStream(env, stats, keyspace, pressure, applier, client, sink, membership);
     }
 
     // ---- Loading the RDB of a full sync
@@ -357,9 +355,9 @@ public final class UpstreamFollower {
     }
 
     private int readSome(byte[] bytes, int at, int to) {
-        if (link.state().isTransfer() && engine.isInScript()) {
+        if (link.state().isTransfer() && applier.isInScript()) {
             // A full sync must not replace the data while a script is running.
-            return hold(Engine.SCRIPT_HOLDS_UPSTREAM);
+            return hold(StreamApplier.SCRIPT_HOLDS_UPSTREAM);
         }
         if (link.state() != LinkState.CONNECTED) {
             stall.clear();
@@ -389,7 +387,7 @@ public final class UpstreamFollower {
 
     /// Why this replica must pause applying its master's writes; empty if it can continue.
     private String holdReason() {
-        String ofEngine = engine.upstreamHoldReason();
+        String ofEngine = applier.holdReason();
         if (!ofEngine.isEmpty()) {
             return ofEngine;
         }

@@ -4,7 +4,7 @@ import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.StreamApplier;
 import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
@@ -40,7 +40,7 @@ final class UpstreamStream implements StreamReader.Applier {
 
     private final Environment env;
     private final NodeStats stats;
-    private final Engine engine;
+    private final StreamApplier applier;
     private final Client client;
     private final ReplicationSink sink;
     private final SetMembership membership;
@@ -81,14 +81,14 @@ final class UpstreamStream implements StreamReader.Applier {
             NodeStats stats,
             Keyspace keyspace,
             MemoryPressure pressure,
-            Engine engine,
+            StreamApplier applier,
             Client client,
             ReplicationSink sink,
             SetMembership membership) {
         this.env = env;
         this.stats = stats;
-        this.engine = engine;
-        this.reader = new StreamReader(pressure.upstreamArguments(), pressure::clearHeapForStream);
+        this.applier = applier;
+        this.reader = new StreamReader(applier.arguments(), pressure::clearHeapForStream);
         this.client = client;
         this.sink = sink;
         this.membership = membership;
@@ -102,7 +102,7 @@ final class UpstreamStream implements StreamReader.Applier {
 
     /// Applies the complete commands in these bytes and buffers the rest.
     void take(byte[] bytes, int from, int to) {
-        engine.beginUpstreamBurst();
+        applier.beginBurst();
         isTaking = true;
         try {
             reader.take(bytes, from, to, this);
@@ -114,7 +114,7 @@ final class UpstreamStream implements StreamReader.Applier {
 
     @Override
     public int prefetchRequests(byte[] buffer, int from, int to) {
-        return engine.prefetcher().prefetch(client, buffer, from, to);
+        return applier.prefetcher().prefetch(client, buffer, from, to);
     }
 
     /// The error that requires closing the link; null if there is none.
@@ -192,7 +192,7 @@ final class UpstreamStream implements StreamReader.Applier {
             }
             discarded.clear();
             long changesBefore = stats.dirty;
-            UnappliedCommand failed = engine.runFromUpstream(client, request, discarded);
+            UnappliedCommand failed = applier.apply(client, request, discarded);
             if (failed != null) {
                 report(failed, stats.dirty == changesBefore ? ApplyError.Kind.REFUSED : ApplyError.Kind.HALF_APPLIED);
             }

@@ -3,7 +3,6 @@ package io.redisreplicaset.datanode.engine.replication;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.ReplicationControl;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.master.ReplicaPeer;
 import io.redisreplicaset.datanode.engine.master.ReplicaRegistry;
 import io.redisreplicaset.datanode.engine.port.Clock;
@@ -11,6 +10,7 @@ import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.engine.port.WritePauseReason;
 import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
+import io.redisreplicaset.datanode.engine.state.PauseGate;
 import io.redisreplicaset.datanode.replication.master.FailoverRequest;
 import io.redisreplicaset.datanode.replication.master.ReplicaSession;
 import java.util.List;
@@ -40,7 +40,7 @@ final class Failover {
 
     private final Clock clock;
     private final NodeLog log;
-    private final Engine engine;
+    private final PauseGate pause;
     private final ReplicationControl replication;
     private final ReplicationLineage lineage;
     private final ReplicaRegistry roster;
@@ -54,14 +54,14 @@ final class Failover {
     Failover(
             Clock clock,
             NodeLog log,
-            Engine engine,
+            PauseGate pause,
             ReplicationControl replication,
             ReplicationLineage lineage,
             ReplicaRegistry roster,
             UpstreamFollower follower) {
         this.clock = clock;
         this.log = log;
-        this.engine = engine;
+        this.pause = pause;
         this.replication = replication;
         this.lineage = lineage;
         this.roster = roster;
@@ -169,7 +169,7 @@ final class Failover {
 
     private void enter(Stage next) {
         stage = next;
-        engine.holdWrites(WritePauseReason.FAILOVER, isUnderWay());
+        pause.holdWrites(WritePauseReason.FAILOVER, isUnderWay());
         follower.handsOver(next instanceof Stage.HandingOver);
     }
 

@@ -3,12 +3,11 @@ package io.redisreplicaset.datanode.engine.replication;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.ReplicationControl;
 import io.redisreplicaset.datanode.command.client.Client;
-import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.UpstreamAddress;
-import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.EngineWiring;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.master.PsyncHandler;
 import io.redisreplicaset.datanode.engine.master.ReplconfHandler;
@@ -35,6 +34,7 @@ import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
 import io.redisreplicaset.datanode.engine.source.SourcePorts;
+import io.redisreplicaset.datanode.engine.state.ClientState;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.engine.state.Diagnostics;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
@@ -68,7 +68,7 @@ public final class Replication
     private final Dataset dataset;
     private final WritePath writePath;
     private final MemoryLimits memoryLimits;
-    private final ClientRegistry clients;
+    private final ClientState clientState;
     private final Ports ports;
     private final ReplicationLineage lineage;
     private final Backlog backlog;
@@ -77,7 +77,7 @@ public final class Replication
     private final PsyncHandler requests;
     private final ReplicaSnapshots snapshots;
     private final ReplicationCron cron;
-    private @Nullable Engine engine;
+    private @Nullable EngineWiring engine;
     private @Nullable Connected connected;
 
     /// During an import, the master's link to the external source, which is its only upstream.
@@ -108,7 +108,7 @@ public final class Replication
         this.dataset = core.dataset();
         this.writePath = core.writePath();
         this.memoryLimits = core.memoryLimits();
-        this.clients = core.clientState().clients();
+        this.clientState = core.clientState();
         this.ports = ports;
         this.lineage = new ReplicationLineage(env, writePath.stream(), writePath.propagation());
         this.backlog = new Backlog(writePath.stream(), ports.segments());
@@ -124,9 +124,9 @@ public final class Replication
     }
 
     /// Creates the components that need the engine. It does not start replicating.
-    public void connect(Engine itsEngine) {
-        engine = itsEngine;
-        snapshots.savesBy(() -> itsEngine.snapshots().saveInBackground(true, false));
+    public void connect(EngineWiring wiring) {
+        engine = wiring;
+        snapshots.savesBy(() -> wiring.snapshots().saveInBackground(true, false));
         UpstreamLoads loads = new UpstreamLoads(
                 env,
                 dataset,
@@ -142,14 +142,13 @@ public final class Replication
                 env,
                 diagnostics.stats(),
                 dataset.keyspace(),
-                writePath.aofBuffer(),
                 memoryLimits.pressure(),
-                clients,
-                itsEngine,
+                clientState.clients(),
+                wiring.applier(),
                 ports.membership(),
                 ports.connector(),
                 intake);
-        Failover failover = new Failover(env.clock(), env.log(), itsEngine, this, lineage, roster, follower);
+        Failover failover = new Failover(env.clock(), env.log(), clientState.pause(), this, lineage, roster, follower);
         CycleProbes cycles = new CycleProbes(diagnostics.identity().runId(), roster, follower);
         connected = new Connected(
                 follower,
@@ -194,7 +193,7 @@ public final class Replication
     /// Returns the components needed to import data by replicating from an external Redis server.
     public SourcePorts forSource(SourcePorts.Network network) {
         return new SourcePorts(
-                Objects.requireNonNull(engine),
+                Objects.requireNonNull(engine).applier(),
                 lineage,
                 this::detachReaders,
                 this::followsSourceBy,
@@ -214,7 +213,7 @@ public final class Replication
         roster.dropAll();
         writePath.replyGate().dropAnnouncements();
         ports.membership().upstreamCommitted(0);
-        Engine present = engine;
+        EngineWiring present = engine;
         if (present != null) {
             present.snapshots().dataIsReplaced();
         }
@@ -304,10 +303,11 @@ public final class Replication
             return;
         }
         lineage.demoted();
-        Engine present = engine;
+        EngineWiring present = engine;
         if (present != null) {
-            present.endWaits("UNBLOCKED force unblock from blocking operation,"
-                    + " instance state changed (master -> replica?)");
+            present.roleChange()
+                    .endWaits("UNBLOCKED force unblock from blocking operation,"
+                            + " instance state changed (master -> replica?)");
         }
     }
 

@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.engine.slots;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ReplicationControl;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
-import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.StreamApplier;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.member.ReplicaSetMember;
 import io.redisreplicaset.datanode.engine.port.Environment;
@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 
 /// The components of a data node that this package works with.
 ///
-/// @param engine available once the event loop runs
+/// @param applier available once the event loop runs
 /// @param mainThread runs a task on the main thread and wakes the event loop
 public record ShardParts(
         Environment env,
@@ -25,7 +25,7 @@ public record ShardParts(
         WritePath writePath,
         MemoryLimits memoryLimits,
         CommandTable commands,
-        Supplier<Engine> engine,
+        Supplier<StreamApplier> applier,
         ReplicaSetMember member,
         ReplicationControl replication,
         SnapshotScheduler snapshots,

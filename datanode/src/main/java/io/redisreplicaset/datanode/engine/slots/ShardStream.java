@@ -35,7 +35,7 @@ final class ShardStream {
     /// False while a script runs, and while the master is paused, fenced, isolated or read-only.
     boolean mayAppend() {
         return parts.dataset().runtimeState().mayAppendUnasked()
-                && !parts.engine().get().isInScript();
+                && !parts.applier().get().isInScript();
     }
 
     void append(SlotRecord record) {

@@ -4,7 +4,7 @@ import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.command.Rewrite;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.NullConnection;
-import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.StreamApplier;
 import io.redisreplicaset.datanode.engine.dispatch.CommandLookup;
 import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
 import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
@@ -28,7 +28,7 @@ final class SlotImport implements WriteObserver {
     private static final long SLICE_NANOS = 2_000_000;
 
     private final ShardParts parts;
-    private final Engine engine;
+    private final StreamApplier applier;
     private final Migration migration;
     private final Client sender;
     private final boolean takesCode;
@@ -47,7 +47,7 @@ final class SlotImport implements WriteObserver {
     /// @param takesCode whether to take the source's functions and scripts. A shard with slots has its own
     SlotImport(ShardParts parts, Migration migration, Client sender, boolean takesCode) {
         this.parts = parts;
-        this.engine = parts.engine().get();
+        this.applier = parts.applier().get();
         this.migration = migration;
         this.sender = sender;
         this.takesCode = takesCode;
@@ -96,7 +96,7 @@ final class SlotImport implements WriteObserver {
     private void applyPiece(ByteBuffer chunk) {
         int from = chunk.position();
         chunk.position(Math.min(chunk.limit(), from + PIECE_BYTES));
-        engine.beginUpstreamBurst();
+        applier.beginBurst();
         try {
             int base = chunk.arrayOffset();
             reader.take(chunk.array(), base + from, base + chunk.position(), new CommandApplier());
@@ -111,7 +111,7 @@ final class SlotImport implements WriteObserver {
     }
 
     private void checkMemory() {
-        if (!engine.evictIfNeeded() || freeBytes() < 0) {
+        if (!applier.evictIfNeeded() || freeBytes() < 0) {
             failForMemory();
         }
     }
@@ -193,7 +193,7 @@ final class SlotImport implements WriteObserver {
 
     private Optional<UnappliedCommand> execute(Request request) {
         discarded.clear();
-        return Optional.ofNullable(engine.runFromUpstream(client, request, discarded));
+        return Optional.ofNullable(applier.apply(client, request, discarded));
     }
 
     private void onUnapplied(UnappliedCommand failed) {
@@ -208,7 +208,7 @@ final class SlotImport implements WriteObserver {
         @Override
         public int prefetchRequests(byte[] buffer, int from, int to) {
             // A batch of strings prefetches its own keys, and is usually followed by another.
-            return wasStringBatch ? from : engine.prefetcher().prefetch(client, buffer, from, to);
+            return wasStringBatch ? from : applier.prefetcher().prefetch(client, buffer, from, to);
         }
 
         @Override

@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.engine.source;
 
-import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.StreamApplier;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.replica.UpstreamConnection;
@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /// @param publishLink makes the replication link to that server available to INFO, ROLE and GETACK; called with empty
 ///     once the link is closed
 public record SourcePorts(
-        Engine engine,
+        StreamApplier applier,
         ReplicationLineage lineage,
         Runnable stopReaders,
         Consumer<Optional<UpstreamFollower>> publishLink,

@@ -62,16 +62,8 @@ final class SourceSession implements SourceControlConnection.Listener {
         this.access = access;
         this.sink = new SourceSink(env.log(), dataset, writePath.stream(), ports, member, access, () -> info);
         this.follower = new UpstreamFollower(
-                env,
-                stats,
-                dataset.keyspace(),
-                writePath.aofBuffer(),
-                pressure,
-                clients,
-                ports.engine(),
-                member.history(),
-                connector,
-                sink);
+                env, stats, dataset.keyspace(), pressure, clients, ports.applier(), member.history(), connector, sink);
+
         this.control = new SourceControlConnection(env.clock(), access, connector, this);
         this.lag = new SourceLag(env.clock().nanos());
         ports.publishLink().accept(Optional.of(follower));

@@ -7,11 +7,12 @@ import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.notify.PubSub;
 import io.redisreplicaset.datanode.command.notify.WatchTable;
 
-/// The connected clients, and the server-wide tables of their subscriptions, watched keys and ACL users.
+/// The connected clients, and the server-wide tables of their subscriptions, watched keys, ACL users and pauses.
 public record ClientState(
         ClientRegistry clients,
         PubSub pubSub,
         KeyspaceEvents events,
         WatchTable watches,
         Invalidations invalidations,
-        AccessControl access) {}
+        AccessControl access,
+        PauseGate pause) {}

@@ -3,9 +3,9 @@ package io.redisreplicaset.datanode.server.member;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.member.ReplicaSetMember;
+import io.redisreplicaset.datanode.engine.port.ClientService;
 import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
@@ -120,22 +120,10 @@ public record Membership(
     /// Connects the failover logic to this node's replication, clients, snapshots and disk.
     ///
     /// @param mainThread runs tasks on the main thread
-    public void connect(Replication replication, Engine engine, Snapshots snapshots, Executor mainThread) {
+    public void connect(Replication replication, ClientService clients, Snapshots snapshots, Executor mainThread) {
         var memory = new ReplicaSetMember.MemberDisk(disk, new DiskThread("meta-disk"), mainThread);
         member.connect(new ReplicaSetMember.Ports(
-                memory, replication.memberReplication(), peers, masterPort, new Clients(engine), snapshots));
-    }
-
-    private record Clients(Engine engine) implements ReplicaSetMember.ClientService {
-        @Override
-        public void dropClients(String error) {
-            engine.dropClients(error);
-        }
-
-        @Override
-        public void handOffToNextMaster() {
-            engine.handOffClients();
-        }
+                memory, replication.memberReplication(), peers, masterPort, clients, snapshots));
     }
 
     /// Joins the replica set, once the data is loaded from disk.

@@ -11,9 +11,10 @@ import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.Connection;
+import io.redisreplicaset.datanode.command.client.Connection.StopReason;
 import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.Sessions;
 import io.redisreplicaset.datanode.resp.RequestParser;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// One client connection: parses requests, has the engine execute them, and writes the replies.
 public final class ClientSession extends ChannelInboundHandlerAdapter implements Connection, MainEventLoop.Unflushed {
 
-    private final Engine engine;
+    private final Sessions sessions;
     private final MainEventLoop mainLoop;
     private final RequestParser parser =
             new RequestParser(SharedBytes.Source.of(this::allocateArgument, this::pausesUpload));
@@ -56,14 +57,14 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     private String localAddress = "?:0";
     private boolean isLoopback;
 
-    public ClientSession(Engine engine, MainEventLoop mainLoop, SessionHandoff handoff) {
-        this.engine = engine;
+    public ClientSession(Sessions sessions, MainEventLoop mainLoop, SessionHandoff handoff) {
+        this.sessions = sessions;
         this.handoff = handoff;
         this.mainLoop = mainLoop;
         this.pending = new QueryBuffer(
-                engine.clients().queryBufferBudget(), mainLoop.queryBufferPool(), parser, this::mayBuffer);
-        this.runner = new RequestRunner(engine, mainLoop, parser, this::isClosing);
-        this.outputGuard = new OutputBufferLimiter(engine);
+                sessions.clients().queryBufferBudget(), mainLoop.queryBufferPool(), parser, this::mayBuffer);
+        this.runner = new RequestRunner(sessions, mainLoop, parser, this::isClosing);
+        this.outputGuard = new OutputBufferLimiter(sessions);
     }
 
     @Override
@@ -74,8 +75,8 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         remoteAddress = addresses.remote();
         localAddress = addresses.local();
         isLoopback = addresses.isLoopback();
-        client = engine.connected(this);
-        if (client != null && !isLoopback && ProtectedMode.refuses(engine)) {
+        client = sessions.connected(this);
+        if (client != null && !isLoopback && ProtectedMode.refuses(sessions)) {
             send(ProtectedMode.REFUSAL, 0, ProtectedMode.REFUSAL.length);
             closeAfterFlush();
         }
@@ -86,8 +87,8 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         ByteBuf bytes = (ByteBuf) message;
         try {
             int count = bytes.readableBytes();
-            engine.stats().netInputBytes += count;
-            engine.stats().readsProcessed++;
+            sessions.stats().netInputBytes += count;
+            sessions.stats().readsProcessed++;
             if (client == null || isClosing || client.isClosing()) {
                 return;
             }
@@ -141,7 +142,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
         if (client != null) {
-            engine.recount(client);
+            sessions.recount(client);
         }
     }
 
@@ -165,21 +166,21 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     }
 
     private @Nullable SharedBytes allocateArgument(int length) {
-        return engine.pressure().allocateArgument(length, parser.offHeapBytes());
+        return sessions.pressure().allocateArgument(length, parser.offHeapBytes());
     }
 
     private boolean pausesUpload(int length) {
-        return client != null && engine.writeThrottle().pausesUpload(client, length);
+        return client != null && sessions.uploads().pauses(client, length);
     }
 
     private boolean mayBuffer(long size, boolean isSmall) {
-        QueryBufferBudget inputBudget = engine.clients().queryBufferBudget();
+        QueryBufferBudget inputBudget = sessions.clients().queryBufferBudget();
         boolean isUnauthenticated = client != null && !client.isAuthenticated();
         if ((isSmall ? inputBudget.hasForSmall(size) : inputBudget.has(size))
                 && (!isUnauthenticated || inputBudget.hasForUnauthenticated(size))) {
             return true;
         }
-        engine.log("Closing client addr=" + remoteAddress + ": no memory to buffer " + size
+        sessions.log("Closing client addr=" + remoteAddress + ": no memory to buffer " + size
                 + " bytes of input; query buffers already use " + inputBudget.takenBytes() + " bytes of the heap");
         close();
         return false;
@@ -190,9 +191,9 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         // This node delays a client's requests while its earlier replies are pending. The backlog is not the client's
         // fault, so allow extra bytes beyond `client-query-buffer-limit`.
         int excusedBytes = itsClient.waitsForReplies() ? MAX_BYTES_AHEAD : 0;
-        if (inputBytes() - excusedBytes > engine.settings().getLong(Directives.CLIENT_QUERY_BUFFER_BYTES)) {
-            engine.stats().queryLimitDisconnections++;
-            engine.log("Closing client that reached max query buffer length: id=" + itsClient.id() + " addr="
+        if (inputBytes() - excusedBytes > sessions.settings().getLong(Directives.CLIENT_QUERY_BUFFER_BYTES)) {
+            sessions.stats().queryLimitDisconnections++;
+            sessions.log("Closing client that reached max query buffer length: id=" + itsClient.id() + " addr="
                     + remoteAddress);
             close();
         } else if (itsClient.isBlocked() && pending.length() > MAX_BYTES_AHEAD) {
@@ -226,7 +227,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         Client itsClient = client;
         if (itsClient != null) {
             client = null;
-            engine.disconnected(itsClient);
+            sessions.disconnected(itsClient);
         }
         isClosing = true;
         pending.clear();
@@ -287,7 +288,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
 
     private void reserveOutputBytes(int length) {
         if (client != null && !isClosing) {
-            engine.outputBudget().reserveOutput(client, length);
+            sessions.outputBudget().reserveOutput(client, length);
         }
     }
 
@@ -296,7 +297,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         try {
             return context().alloc().directBuffer(size, size).writeBytes(bytes, offset, size);
         } catch (OutOfMemoryError full) {
-            engine.log("Closing client addr=" + remoteAddress + ": out of buffer memory for a reply of " + size
+            sessions.log("Closing client addr=" + remoteAddress + ": out of buffer memory for a reply of " + size
                     + " bytes: " + full.getMessage());
             close();
             return Unpooled.EMPTY_BUFFER;
@@ -336,7 +337,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     public void takeOver(byte[] state, ByteBuf unrun) {
         Client itsClient = client;
         if (itsClient != null && !isClosing) {
-            engine.receive(itsClient, state);
+            sessions.receive(itsClient, state);
             pending.append(unrun, unrun.readableBytes());
             resume();
             enforceQueryBufferLimit(itsClient);
@@ -401,14 +402,14 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         isInBatch = false;
         ChannelHandlerContext ctx = context;
         if (ctx != null) {
-            engine.stats().writesProcessed += pendingBytes() > 0 ? 1 : 0;
+            sessions.stats().writesProcessed += pendingBytes() > 0 ? 1 : 0;
             ctx.flush();
         }
         Client itsClient = client;
         if (itsClient == null) {
             return;
         }
-        engine.recount(itsClient);
+        sessions.recount(itsClient);
         if (afterFlush != null) {
             afterFlush.run();
         }
@@ -521,7 +522,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     public boolean withdraw() {
         boolean isOpen = client != null && !isClosing;
         if (isOpen) {
-            engine.stats().connectionsReceived--;
+            sessions.stats().connectionsReceived--;
         }
         channelInactive(context());
         context = null;

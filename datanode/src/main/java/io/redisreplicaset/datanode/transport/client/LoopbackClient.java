@@ -2,7 +2,7 @@ package io.redisreplicaset.datanode.transport.client;
 
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
-import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.Sessions;
 import io.redisreplicaset.datanode.resp.ReplyParser;
 import io.redisreplicaset.datanode.resp.RespValue;
 import io.redisreplicaset.datanode.resp.RespWriter;
@@ -35,14 +35,14 @@ public final class LoopbackClient implements Closeable {
     }
 
     /// Connects to `engine`, whose `loop` must be running on another thread.
-    public static LoopbackClient connect(Engine engine, MainEventLoop loop) throws IOException {
+    public static LoopbackClient connect(Sessions sessions, MainEventLoop loop) throws IOException {
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             listener.setSoTimeout(TIMEOUT_MILLIS);
             SharedReadBuffer readBuffer = new SharedReadBuffer(MainEventLoop.READ_BYTES);
             ChannelFuture dialing = loop.dial(loop::newPlainLink)
                     .option(ChannelOption.RECVBUF_ALLOCATOR, readBuffer)
                     .option(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                    .handler(new ClientSession(engine, loop, new SessionHandoff(engine, Optional.empty())))
+                    .handler(new ClientSession(sessions, loop, new SessionHandoff(sessions, Optional.empty())))
                     .connect(listener.getLocalSocketAddress());
             ChannelFuture _ = dialing.channel().closeFuture().addListener(_ -> readBuffer.release());
             if (!dialing.awaitUninterruptibly(TIMEOUT_MILLIS) || !dialing.isSuccess()) {
@@ -88,7 +88,7 @@ public final class LoopbackClient implements Closeable {
         while (reply == null) {
             int count = socket.getInputStream().read(input);
             if (count < 0) {
-                throw new IOException("the engine closed the connection");
+                throw new IOException("the sessions closed the connection");
             }
             replies.feed(input, 0, count);
             reply = replies.next();

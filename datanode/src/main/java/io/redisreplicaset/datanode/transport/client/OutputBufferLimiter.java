@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.transport.client;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.OutputLimits;
-import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.Sessions;
 import org.jspecify.annotations.Nullable;
 
 /// Enforces `client-output-buffer-limit` by disconnecting the client. A client that has yet to authenticate is
@@ -15,12 +15,12 @@ final class OutputBufferLimiter {
     /// Output below this size is not checked. Redis does not count it either.
     private static final long CHECK_FROM_BYTES = 16 * 1024;
 
-    private final Engine engine;
+    private final Sessions sessions;
     private long aboveSoftSinceNanos;
     private boolean isAboveSoft;
 
-    OutputBufferLimiter(Engine engine) {
-        this.engine = engine;
+    OutputBufferLimiter(Sessions sessions) {
+        this.sessions = sessions;
     }
 
     /// Checks the limits. Called after each write and periodically, because a soft limit can expire without new output.
@@ -30,23 +30,23 @@ final class OutputBufferLimiter {
             isAboveSoft = false;
             return;
         }
-        OutputLimits.Limit limit = client.outputLimit(engine.settings().get(Directives.OUTPUT_LIMITS));
+        OutputLimits.Limit limit = client.outputLimit(sessions.settings().get(Directives.OUTPUT_LIMITS));
         if (hasYetToAuthenticate(client) || isOver(limit, pending)) {
-            engine.log("Client id=" + client.id() + " addr=" + session.remoteAddress()
+            sessions.log("Client id=" + client.id() + " addr=" + session.remoteAddress()
                     + " scheduled to be closed ASAP for overcoming of output buffer limits.");
-            engine.stats().outputLimitDisconnections += session.isClosing() ? 0 : 1;
+            sessions.stats().outputLimitDisconnections += session.isClosing() ? 0 : 1;
             session.abort();
         }
     }
 
     private long checkFromBytes() {
-        return engine.clients().limitsSmallOutput() ? 1 : CHECK_FROM_BYTES;
+        return sessions.clients().limitsSmallOutput() ? 1 : CHECK_FROM_BYTES;
     }
 
     private boolean hasYetToAuthenticate(Client client) {
         return !client.hasEverAuthenticated()
                 && client.isOrdinary()
-                && engine.access().needsLogin();
+                && sessions.access().needsLogin();
     }
 
     private boolean isOver(OutputLimits.Limit limit, long pending) {

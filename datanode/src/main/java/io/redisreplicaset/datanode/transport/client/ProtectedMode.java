@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.transport.client;
 
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.Sessions;
 import io.redisreplicaset.datanode.text.Ascii;
 
 /// Implements `protected-mode`: a server without a password accepts only local connections.
@@ -13,8 +13,8 @@ public final class ProtectedMode {
 
     private ProtectedMode() {}
 
-    public static boolean refuses(Engine engine) {
-        return engine.settings().isOn(Directives.PROTECTED_MODE)
-                && engine.access().defaultNeedsNoPassword();
+    public static boolean refuses(Sessions sessions) {
+        return sessions.settings().isOn(Directives.PROTECTED_MODE)
+                && sessions.access().defaultNeedsNoPassword();
     }
 }

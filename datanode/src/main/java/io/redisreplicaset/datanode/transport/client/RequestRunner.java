@@ -2,7 +2,9 @@ package io.redisreplicaset.datanode.transport.client;
 
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.Sessions;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RequestBatch;
 import io.redisreplicaset.datanode.resp.RequestParser;
@@ -15,6 +17,7 @@ import java.util.function.BooleanSupplier;
 /// Most requests are parsed in a [RequestBatch]. The others go through the connection's [RequestParser].
 final class RequestRunner {
     private final Engine engine;
+    private final Settings settings;
     private final MainEventLoop mainLoop;
     private final RequestParser parser;
     private final BooleanSupplier isClosing;
@@ -22,8 +25,9 @@ final class RequestRunner {
     /// The buffer position of the next request.
     private int at;
 
-    RequestRunner(Engine engine, MainEventLoop mainLoop, RequestParser parser, BooleanSupplier isClosing) {
-        this.engine = engine;
+    RequestRunner(Sessions sessions, MainEventLoop mainLoop, RequestParser parser, BooleanSupplier isClosing) {
+        this.engine = sessions.engine();
+        this.settings = sessions.settings();
         this.mainLoop = mainLoop;
         this.parser = parser;
         this.isClosing = isClosing;
@@ -70,7 +74,7 @@ final class RequestRunner {
     }
 
     private boolean parseAndRun(Client client, byte[] buffer, int to) {
-        parser.limits(engine.settings().getLong(Directives.PROTO_MAX_BULK_BYTES), client.isAuthenticated());
+        parser.limits(settings.getLong(Directives.PROTO_MAX_BULK_BYTES), client.isAuthenticated());
         if (!parser.parse(buffer, at, to)) {
             return false;
         }

@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.redisreplicaset.datanode.command.client.Client;
-import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.Sessions;
 import io.redisreplicaset.datanode.transport.socket.ChannelActions;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -16,7 +16,7 @@ public final class SessionHandoff {
     /// Takes over a connection whose session has ended on this node.
     public interface Proxy {
         /// Forwards a client of this node to the new master.
-        void forward(Engine engine, ChannelHandlerContext ctx, HandoffBuffer buffer);
+        void forward(Sessions sessions, ChannelHandlerContext ctx, HandoffBuffer buffer);
 
         /// Returns a client to the node that forwarded it here.
         void sendBack(ChannelHandlerContext ctx, HandoffBuffer buffer);
@@ -34,19 +34,19 @@ public final class SessionHandoff {
         OTHER_NODE
     }
 
-    private final Engine engine;
+    private final Sessions sessions;
     private final Optional<? extends Proxy> port;
     private Origin origin = Origin.OWN_PORT;
     private byte @Nullable [] arriving;
 
     /// @param port the listener that forwards clients to the current master; empty on a standalone node
-    public SessionHandoff(Engine engine, Optional<? extends Proxy> port) {
-        this.engine = engine;
+    public SessionHandoff(Sessions sessions, Optional<? extends Proxy> port) {
+        this.sessions = sessions;
         this.port = port;
     }
 
-    public static SessionHandoff ofMasterPort(Engine engine, Proxy port) {
-        SessionHandoff handoff = new SessionHandoff(engine, Optional.of(port));
+    public static SessionHandoff ofMasterPort(Sessions sessions, Proxy port) {
+        SessionHandoff handoff = new SessionHandoff(sessions, Optional.of(port));
         handoff.origin = Origin.MASTER_PORT;
         return handoff;
     }
@@ -73,7 +73,7 @@ public final class SessionHandoff {
             // do.
             return;
         }
-        engine.receive(client, state);
+        sessions.receive(client, state);
     }
 
     boolean canHandOff() {
@@ -83,7 +83,7 @@ public final class SessionHandoff {
     /// Detaches the client's connection from its local session, so that the client can continue on the new master.
     /// Releases the buffer `unexecuted`, which holds the requests that have not run yet.
     void handOff(ChannelHandlerContext ctx, byte[] state, ByteBuf unexecuted) {
-        HandoffBuffer buffer = new HandoffBuffer(engine.clients().queryBufferBudget());
+        HandoffBuffer buffer = new HandoffBuffer(sessions.clients().queryBufferBudget());
         if (!buffer.add(unexecuted)
                 || !buffer.addState(Unpooled.wrappedBuffer(state))
                 || !ctx.channel().isActive()) {
@@ -92,7 +92,7 @@ public final class SessionHandoff {
         } else if (origin == Origin.OTHER_NODE) {
             port.orElseThrow().sendBack(ctx, buffer);
         } else {
-            port.orElseThrow().forward(engine, ctx, buffer);
+            port.orElseThrow().forward(sessions, ctx, buffer);
         }
     }
 }

@@ -17,7 +17,7 @@ import io.redisreplicaset.datanode.config.Directive;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.ReplicaSetTlsMode;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.Sessions;
 import io.redisreplicaset.datanode.engine.member.BusyResponder;
 import io.redisreplicaset.datanode.failure.PlainReason;
 import io.redisreplicaset.datanode.transport.IoThreads;
@@ -75,7 +75,7 @@ public final class Listeners {
         }
     }
 
-    private final Engine engine;
+    private final Sessions sessions;
     private final MainEventLoop mainLoop;
     private final Optional<MasterPort> masterPort;
     private final @Nullable IoThreads ioThreads;
@@ -88,17 +88,20 @@ public final class Listeners {
     /// @param responder answers heartbeats and the operator while the main thread is busy; empty on a standalone
     ///     node
     public Listeners(
-            Engine engine, MainEventLoop mainLoop, Optional<MasterPort> masterPort, Optional<BusyResponder> responder) {
-        this.engine = engine;
+            Sessions sessions,
+            MainEventLoop mainLoop,
+            Optional<MasterPort> masterPort,
+            Optional<BusyResponder> responder) {
+        this.sessions = sessions;
         this.mainLoop = mainLoop;
         this.masterPort = masterPort;
         // As in Redis, `io-threads` includes the main thread.
-        int others = (int) engine.settings().getLong(Directives.IO_THREADS) - 1;
+        int others = (int) sessions.settings().getLong(Directives.IO_THREADS) - 1;
         this.ioThreads = others > 0 ? new IoThreads(others, mainLoop.kind()) : null;
         boolean hasStandby = responder.isPresent() && mainLoop.kind().canMoveConnections();
         this.standby = hasStandby ? new StandbyLoop(mainLoop, responder.get(), this::newSession) : null;
         if (responder.isPresent() && !hasStandby) {
-            engine.log("With this transport heartbeats are not answered during a long command, except in a script");
+            sessions.log("With this transport heartbeats are not answered during a long command, except in a script");
         }
     }
 
@@ -111,8 +114,8 @@ public final class Listeners {
         } catch (PortRefused refused) {
             // Log the bind failure in Redis's exact words. Tools such as Redis's test suite look for them, and then
             // retry with another port.
-            engine.log(String.valueOf(refused.getMessage()));
-            engine.log("Failed listening on port " + refused.number + " (TCP), aborting.");
+            sessions.log(String.valueOf(refused.getMessage()));
+            sessions.log("Failed listening on port " + refused.number + " (TCP), aborting.");
             throw refused;
         }
         String path = settings.get(Directives.UNIX_SOCKET);
@@ -135,7 +138,7 @@ public final class Listeners {
         try {
             updateBindings(settings);
         } catch (IOException refused) {
-            engine.log(String.valueOf(refused.getMessage()));
+            sessions.log(String.valueOf(refused.getMessage()));
             throw new ConfigException(refusal);
         }
     }
@@ -251,7 +254,7 @@ public final class Listeners {
     }
 
     private ClientSession newSession() {
-        return new ClientSession(engine, mainLoop, new SessionHandoff(engine, masterPort));
+        return new ClientSession(sessions, mainLoop, new SessionHandoff(sessions, masterPort));
     }
 
     /// Creates the listener for the data port of a node in a replica set. A separate thread accepts connections, so
@@ -281,7 +284,7 @@ public final class Listeners {
     /// Creates the listener for `replicaset-master-port`. Auto-read stays off until it is known whether the client
     /// is served locally or proxied to the master.
     private ServerBootstrap masterBootstrap(MasterPort port, Optional<TlsDetectionHandler.Plain> tls) {
-        return bootstrap(() -> new ProxiedClient(port, engine), tls).childOption(ChannelOption.AUTO_READ, false);
+        return bootstrap(() -> new ProxiedClient(port, sessions), tls).childOption(ChannelOption.AUTO_READ, false);
     }
 
     private ServerBootstrap bootstrap(
@@ -295,7 +298,7 @@ public final class Listeners {
 
     private ServerBootstrap listener() {
         return new ServerBootstrap()
-                .option(ChannelOption.SO_BACKLOG, (int) engine.settings().getLong(Directives.TCP_BACKLOG))
+                .option(ChannelOption.SO_BACKLOG, (int) sessions.settings().getLong(Directives.TCP_BACKLOG))
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(
                         ChannelOption.RECVBUF_ALLOCATOR,
@@ -311,7 +314,7 @@ public final class Listeners {
         return new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {
-                SocketOptions.tune(channel, engine.settings());
+                SocketOptions.tune(channel, sessions.settings());
                 // Keep the connection open when the client shuts down its output, so that the session can answer the
                 // requests already received before closing.
                 channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
@@ -370,7 +373,7 @@ public final class Listeners {
             try {
                 Files.deleteIfExists(path);
             } catch (IOException leftBehind) {
-                engine.log("Could not remove " + path + ": " + PlainReason.of(leftBehind));
+                sessions.log("Could not remove " + path + ": " + PlainReason.of(leftBehind));
             }
         }
     }

@@ -4,7 +4,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.ReplicaSetTlsMode;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.Sessions;
 import io.redisreplicaset.datanode.engine.member.NextMaster;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.port.InfoLines;
@@ -147,8 +147,8 @@ public final class MasterPort
     }
 
     @Override
-    public void forward(Engine engine, ChannelHandlerContext ctx, HandoffBuffer buffer) {
-        ProxiedClient.fromSession(this, engine, ctx, buffer);
+    public void forward(Sessions sessions, ChannelHandlerContext ctx, HandoffBuffer buffer) {
+        ProxiedClient.fromSession(this, sessions, ctx, buffer);
     }
 
     @Override

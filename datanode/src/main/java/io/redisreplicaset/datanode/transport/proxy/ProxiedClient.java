@@ -6,7 +6,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.ReplicaSetTlsMode;
-import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.Sessions;
 import io.redisreplicaset.datanode.membership.MasterRoute;
 import io.redisreplicaset.datanode.transport.client.ClientSession;
 import io.redisreplicaset.datanode.transport.client.HandoffBuffer;
@@ -49,7 +49,7 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
     }
 
     private final MasterPort port;
-    private final Engine engine;
+    private final Sessions sessions;
 
     /// The client's connection state and requests that have not been sent to the master yet. Requests can arrive
     /// even while reading is paused, because Netty reads all remaining input when a client half-closes.
@@ -72,18 +72,19 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
     /// but cannot be moved to the new master in a switchover.
     private boolean usesLegacyProtocol;
 
-    public ProxiedClient(MasterPort port, Engine engine) {
+    public ProxiedClient(MasterPort port, Sessions sessions) {
         this.port = port;
-        this.engine = engine;
+        this.sessions = sessions;
         waitingSinceNanos = port.mainLoop().nanos();
         closePolicy = new MaxAgeClosePolicy(waitingSinceNanos);
-        buffered = new HandoffBuffer(engine.clients().queryBufferBudget());
-        returned = new HandoffBuffer(engine.clients().queryBufferBudget());
+        buffered = new HandoffBuffer(sessions.clients().queryBufferBudget());
+        returned = new HandoffBuffer(sessions.clients().queryBufferBudget());
     }
 
     /// Starts forwarding one of this node's own clients to the new master, after this node has stepped down.
-    static void fromSession(MasterPort port, Engine engine, ChannelHandlerContext ofSession, HandoffBuffer buffered) {
-        ProxiedClient proxiedClient = new ProxiedClient(port, engine);
+    static void fromSession(
+            MasterPort port, Sessions sessions, ChannelHandlerContext ofSession, HandoffBuffer buffered) {
+        ProxiedClient proxiedClient = new ProxiedClient(port, sessions);
         proxiedClient.buffered = buffered;
         proxiedClient.context = IoThreadBridge.replaceSession(ofSession, proxiedClient);
         proxiedClient.readMore(false);
@@ -103,12 +104,12 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
         context = ctx;
-        if (!ConnectionAddresses.of(ctx.channel()).isLoopback() && ProtectedMode.refuses(engine)) {
+        if (!ConnectionAddresses.of(ctx.channel()).isLoopback() && ProtectedMode.refuses(sessions)) {
             // Protected mode rejects this client. Do not forward it to the master: handle it here, so that it gets the
             // usual -DENIED error.
             serveHere();
         } else {
-            port.admit(this, engine.clients().size());
+            port.admit(this, sessions.clients().size());
         }
     }
 
@@ -178,7 +179,8 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
         byte[] itsState = buffered.state();
         ByteBuf unrun = buffered.allChunks();
         leave();
-        ClientSession session = new ClientSession(engine, port.mainLoop(), SessionHandoff.ofMasterPort(engine, port));
+        ClientSession session =
+                new ClientSession(sessions, port.mainLoop(), SessionHandoff.ofMasterPort(sessions, port));
         ChannelHandlerContext ctx = IoThreadBridge.replaceSession(context(), session);
         // Resume reading before running the buffered requests. One of them may pause reading again, and resuming
         // afterwards would undo that.
@@ -233,7 +235,7 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
         port.connectQueue().connecting(-1);
         state = State.PASSING;
         long nowNanos = port.mainLoop().nanos();
-        boolean persists = hasSessionState() || engine.settings().isOn(Directives.REPLICASET_PROXY_PERSISTENT);
+        boolean persists = hasSessionState() || sessions.settings().isOn(Directives.REPLICASET_PROXY_PERSISTENT);
         closePolicy = persists ? new DrainClosePolicy(nowNanos) : new MaxAgeClosePolicy(nowNanos);
         buffered.dropState();
         port.onProxyEstablished(this);

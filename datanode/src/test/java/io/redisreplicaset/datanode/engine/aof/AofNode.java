@@ -78,7 +78,7 @@ final class AofNode implements AofHistory, ProcessExit {
                 node.core.writePath(),
                 node.core.memoryLimits(),
                 new AppendOnlyFile.Ports(
-                        volume, worker, mainThreadTasks::add, disk, scheduler, loads, () -> node.engine, isMember),
+                        volume, worker, mainThreadTasks::add, disk, scheduler, loads, () -> node.applier, isMember),
                 this);
         file.watchConfig(node.config);
         RdbStartupLoader snapshot = new RdbStartupLoader(node.core.env(), node.core.dataset(), loads, disk, this);

@@ -206,7 +206,7 @@ final class AppendOnlyFileTest {
         aof.advanceTime(2100);
 
         assertThat(aof.ask("INCR a")).isEmpty();
-        assertThat(aof.node.engine.upstreamHoldReason()).contains("append-only file");
+        assertThat(aof.node.applier.holdReason()).contains("append-only file");
         assertThat(aof.node.client().send("GET a")).isEqualTo("\"1\"");
         aof.advanceTime(8000);
         assertThat(aof.client.received()).isEqualTo(REFUSED + "the disk is not responding");

@@ -177,7 +177,7 @@ final class BlockedClientsTest {
         other.send("RPUSH q 1");
         assertThat(other.send("LLEN q")).isEqualTo(":1");
         assertThat(first.send("PING")).isEqualTo("+PONG");
-        assertThat(node.engine.info(List.of("commandstats", "errorstats")))
+        assertThat(node.control.info(List.of("commandstats", "errorstats")))
                 .contains("errorstat_UNBLOCKED:count=1")
                 .containsPattern("cmdstat_blpop:calls=2,.*,failed_calls=1");
     }

@@ -87,15 +87,15 @@ final class HeldRequestsTest {
         other.send("CLIENT PAUSE 1000 WRITE");
         client.send("SET a 1");
         node.runIteration();
-        assertThat(node.engine.maySleepNanos()).isPositive();
+        assertThat(node.scheduler.maySleepNanos()).isPositive();
 
         other.send("CLIENT UNPAUSE");
-        assertThat(node.engine.maySleepNanos()).isZero();
+        assertThat(node.scheduler.maySleepNanos()).isZero();
 
         node.runIteration();
-        assertThat(node.engine.maySleepNanos()).isPositive();
+        assertThat(node.scheduler.maySleepNanos()).isPositive();
         client.send("EVAL", "return 1", "0");
-        assertThat(node.engine.maySleepNanos()).isZero();
+        assertThat(node.scheduler.maySleepNanos()).isZero();
     }
 
     @Test
@@ -121,7 +121,7 @@ final class HeldRequestsTest {
         other.disconnect();
         last.disconnect();
         node.runIteration();
-        assertThat(node.engine.maySleepNanos()).isPositive();
+        assertThat(node.scheduler.maySleepNanos()).isPositive();
 
         node.advanceTime(10);
 

@@ -143,13 +143,14 @@ final class HiddenKeysTest {
         }
         ClientUnderTest scanning = shard.waiting("CLUSTER GETKEYSINSLOT 3300 20000");
         shard.waiting("CLUSTER GETKEYSINSLOT 3300 20000").disconnect();
-        assertThat(shard.node.engine.maySleepNanos()).isZero();
+        assertThat(shard.node.scheduler.maySleepNanos()).isZero();
         for (int i = 0; i < 100; i++) {
             shard.node.runIteration();
         }
         assertThat(scanning.received().split(", ", -1)).hasSize(10_000);
         assertThat(shard.ask("EVAL", "return #redis.call('cluster','getkeysinslot',3300,9000)", "0"))
                 .isEqualTo(":9000");
-        assertThat(shard.node.engine.clients().queryBufferBudget().takenBytes()).isZero();
+        assertThat(shard.node.sessions.clients().queryBufferBudget().takenBytes())
+                .isZero();
     }
 }

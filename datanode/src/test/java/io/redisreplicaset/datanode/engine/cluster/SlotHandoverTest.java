@@ -29,12 +29,12 @@ final class SlotHandoverTest {
         assertThat(writer.received() + script.received() + flusher.received()).isEmpty();
 
         shard.cluster.serve(LOWER_HALF, SlotSet.EMPTY, SlotSet.EMPTY);
-        assertThat(shard.node.engine.maySleepNanos()).isZero();
+        assertThat(shard.node.scheduler.maySleepNanos()).isZero();
         shard.node.runIteration();
         assertThat(writer.received()).isEqualTo(":1");
         assertThat(script.received()).isEqualTo("nil");
         assertThat(flusher.received()).isEqualTo("+OK");
-        assertThat(shard.node.engine.maySleepNanos()).isPositive();
+        assertThat(shard.node.scheduler.maySleepNanos()).isPositive();
     }
 
     @Test

@@ -76,11 +76,11 @@ final class SlotRoutingTest {
     void readonly_survives_a_switchover() {
         client.connection.asksForMaster = true;
         client.send("READONLY");
-        shard.node.engine.handOffClients();
+        shard.node.wiring.roleChange().handOffToNextMaster();
 
         EngineUnderTest next = ShardUnderTest.serving().node;
         ClientUnderTest carried = next.client();
-        next.engine.receive(carried.client(), client.connection.carriedState);
+        next.sessions.receive(carried.client(), client.connection.carriedState);
         assertThat(carried.send("CLIENT INFO")).contains(" flags=r ");
     }
 

@@ -35,7 +35,7 @@ final class ScriptsTest {
     private void meanwhile(String... lines) {
         node.clock.nanosPerRead(1_000_000);
         boolean[] isOver = {false};
-        node.engine.onScriptYield(() -> {
+        node.scheduler.onScriptYield(() -> {
             if (!isOver[0]) {
                 isOver[0] = true;
                 for (String line : lines) {
@@ -93,7 +93,7 @@ final class ScriptsTest {
 
     private void deposedMeanwhile() {
         node.clock.nanosPerRead(1_000_000);
-        node.engine.onScriptYield(() -> node.dependencies.isReplica = true);
+        node.scheduler.onScriptYield(() -> node.dependencies.isReplica = true);
         node.takePropagated();
     }
 
@@ -125,8 +125,8 @@ final class ScriptsTest {
         client.send("PEXPIRE over 1");
         node.clock.advanceMillis(2);
         node.clock.nanosPerRead(1_000_000);
-        node.engine.control().activeExpiry(false);
-        node.engine.onScriptYield(() -> node.engine.holdWrites(WritePauseReason.SHUTDOWN, true));
+        node.control.activeExpiry(false);
+        node.scheduler.onScriptYield(() -> node.core.clientState().pause().holdWrites(WritePauseReason.SHUTDOWN, true));
 
         eval("redis.call('SADD','a',2) for i=1,1000000 do end redis.call('SUNIONSTORE','all','a','over')");
 
@@ -298,7 +298,7 @@ final class ScriptsTest {
     private String counts(String script) {
         client.send("CONFIG RESETSTAT");
         eval(script);
-        return node.engine
+        return node.control
                 .info(List.of("commandstats", "errorstats"))
                 .lines()
                 .filter(line -> line.matches("cmdstat_(eval|blpop|incr):.*|errorstat_.*"))
@@ -418,7 +418,7 @@ final class ScriptsTest {
     @Test
     void time_goes_on_in_a_script() {
         node.clock.nanosPerRead(1_000_000);
-        node.engine.onScriptYield(() -> node.clock.advanceMillis(1000));
+        node.scheduler.onScriptYield(() -> node.clock.advanceMillis(1000));
 
         assertThat(eval("local t=redis.call('TIME')[1] for i=1,1000000 do end return redis.call('TIME')[1] ~= t"))
                 .isEqualTo(":1");

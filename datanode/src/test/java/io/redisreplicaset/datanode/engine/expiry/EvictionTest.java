@@ -269,12 +269,12 @@ final class EvictionTest {
         limit("allkeys-random", -300_000);
         node.advanceTime(100);
 
-        for (int turn = 0; turn < 100 && node.engine.maySleepNanos() == 0; turn++) {
+        for (int turn = 0; turn < 100 && node.scheduler.maySleepNanos() == 0; turn++) {
             node.runIteration();
         }
 
         assertThat(node.core.memoryLimits().use().isOverLimit()).isFalse();
-        assertThat(node.engine.maySleepNanos()).isPositive();
+        assertThat(node.scheduler.maySleepNanos()).isPositive();
     }
 
     @Test
@@ -283,12 +283,12 @@ final class EvictionTest {
         fill(0, 3000);
         limit("allkeys-random", -2_000_000);
         node.advanceTime(100);
-        assertThat(node.engine.maySleepNanos()).isPositive();
+        assertThat(node.scheduler.maySleepNanos()).isPositive();
 
         node.takePropagated();
         node.advanceTime(100);
 
-        assertThat(node.engine.maySleepNanos()).isZero();
+        assertThat(node.scheduler.maySleepNanos()).isZero();
     }
 
     @Test

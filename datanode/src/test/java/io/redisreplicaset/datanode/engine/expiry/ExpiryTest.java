@@ -115,7 +115,7 @@ final class ExpiryTest {
         long left = node.stored(0);
 
         assertThat(left).isBetween(MANY / 2L, MANY - 1L);
-        assertThat(node.engine.maySleepNanos()).isLessThan(4_000_000);
+        assertThat(node.scheduler.maySleepNanos()).isLessThan(4_000_000);
         node.advanceTime(4);
         assertThat(node.stored(0)).isLessThan(left);
     }

@@ -54,11 +54,11 @@ final class ImportModeTest {
     void an_importer_is_carried_only_to_a_master_in_import_mode() {
         byte[] state = Ascii.bytes("*2\r\n$13\r\nimport-source\r\n$1\r\n1\r\n");
 
-        node.engine.receive(importer.client(), state);
+        node.sessions.receive(importer.client(), state);
         assertThat(importer.sendPipeline("SET a 1 PXAT 1", "INCR a")).isEqualTo("+OK\n:2");
 
         importer.send("CONFIG SET import-mode no");
-        node.engine.receive(other.client(), state);
+        node.sessions.receive(other.client(), state);
         assertThat(other.received()).startsWith("-READONLY").contains("import-mode is off");
         assertThat(other.isDisconnected()).isTrue();
     }

@@ -16,7 +16,7 @@ final class InfoReportTest {
     private final ClientUnderTest client = node.client();
 
     private String info(String... sections) {
-        return node.engine.info(List.of(sections));
+        return node.control.info(List.of(sections));
     }
 
     private List<String> lines(String section) {
@@ -277,7 +277,7 @@ final class InfoReportTest {
     void reports_the_work_of_the_event_loop() {
         client.sendPipeline("PING", "PING", "PING");
         node.clock.advanceMillis(2);
-        node.engine.outputIsSent();
+        node.scheduler.outputIsSent();
 
         assertThat(lines("stats")).contains("eventloop_cycles:1", "eventloop_duration_sum:2000");
         assertThat(lines("debug")).contains("eventloop_cmd_per_cycle_max:3", "eventloop_duration_max:2000");
@@ -304,7 +304,7 @@ final class InfoReportTest {
     @Test
     void too_many_error_codes_disable_errorstats_until_a_reset() {
         for (int i = 0; i <= 128; i++) {
-            node.engine.stats().failedWith("E" + i);
+            node.sessions.stats().failedWith("E" + i);
         }
         assertThat(lines("errorstats")).containsExactly("# Errorstats", "errorstat_ERRORSTATS_DISABLED:count=1");
 

@@ -18,7 +18,7 @@ final class ClientEvictionTest {
     private ClientUnderTest withInput(int bytes) {
         ClientUnderTest client = node.client();
         client.connection.inputBytes = bytes;
-        node.engine.recount(client.client());
+        node.sessions.recount(client.client());
         return client;
     }
 
@@ -39,7 +39,7 @@ final class ClientEvictionTest {
     void unread_replies_queued_commands_and_channel_names_count() {
         ClientUnderTest reader = node.client();
         reader.connection.pendingBytes = 5 * MB;
-        node.engine.recount(reader.client());
+        node.sessions.recount(reader.client());
         node.runIteration();
         assertThat(reader.isDisconnected()).isTrue();
 
@@ -75,7 +75,7 @@ final class ClientEvictionTest {
         node.runIteration();
         other.send("CONFIG SET maxmemory-clients 0");
         client.connection.inputBytes = 50 * MB;
-        node.engine.recount(client.client());
+        node.sessions.recount(client.client());
         node.runIteration();
         assertThat(client.isDisconnected()).isFalse();
 

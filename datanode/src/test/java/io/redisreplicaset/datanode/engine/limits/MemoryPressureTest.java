@@ -55,7 +55,7 @@ final class MemoryPressureTest {
     private void holdInSnapshot(int bytes) {
         int piece = memory.allocate(bytes);
         memory.beginSnapshot(50L * MIB);
-        node.engine.writeThrottle().snapshotBegan(node.clock.nanos());
+        node.core.memoryLimits().writeThrottle().snapshotBegan(node.clock.nanos());
         memory.free(piece);
     }
 
@@ -120,10 +120,13 @@ final class MemoryPressureTest {
         assertThat(node.core.memoryLimits().pressure().reserve(20 * MIB)).isFalse();
         assertThat(memory.hasSnapshot()).isTrue();
 
-        node.engine.writeThrottle().snapshotAdvanced(0, 0, node.clock.nanos() + SnapshotThrottle.STALLED_NANOS + 1);
+        node.core
+                .memoryLimits()
+                .writeThrottle()
+                .snapshotAdvanced(0, 0, node.clock.nanos() + SnapshotThrottle.STALLED_NANOS + 1);
         assertThat(node.core.memoryLimits().pressure().reserve(20 * MIB)).isFalse();
 
-        node.engine.writeThrottle().ignoreSnapshot();
+        node.core.memoryLimits().writeThrottle().ignoreSnapshot();
         assertThat(node.core.memoryLimits().pressure().reserve(20 * MIB)).isTrue();
         assertThat(memory.hasSnapshot()).isFalse();
     }
@@ -133,13 +136,13 @@ final class MemoryPressureTest {
         holdInSnapshot(10 * MIB);
         large.connection.pendingBytes = 20 * MIB;
         node.advanceTime(1);
-        node.engine.pressure().reclaimForSnapshot();
+        node.sessions.pressure().reclaimForSnapshot();
         assertThat(large.isDisconnected()).isFalse();
 
         liveBytes = 63 * MIB;
         node.advanceTime(1);
         assertThat(large.isDisconnected()).isFalse();
-        node.engine.pressure().reclaimForSnapshot();
+        node.sessions.pressure().reclaimForSnapshot();
         assertThat(large.isDisconnected()).isTrue();
     }
 

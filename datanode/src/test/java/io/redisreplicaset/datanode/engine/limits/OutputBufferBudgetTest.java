@@ -26,10 +26,10 @@ final class OutputBufferBudgetTest {
         assertThat(client.send("INCR n")).isEmpty();
         node.runIteration();
         assertThat(other.send("INCR n")).isEqualTo(":1");
-        assertThat(node.engine.maySleepNanos()).isPositive();
+        assertThat(node.scheduler.maySleepNanos()).isPositive();
 
         client.connection.pendingBytes = 0;
-        assertThat(node.engine.maySleepNanos()).isZero();
+        assertThat(node.scheduler.maySleepNanos()).isZero();
         node.runIteration();
         assertThat(client.received()).isEqualTo(":2");
     }
@@ -79,10 +79,10 @@ final class OutputBufferBudgetTest {
 
     @Test
     void the_client_with_the_largest_buffer_is_evicted_for_a_reply() {
-        node.engine.outputBudget().reserveOutput(other.client(), 10 * MB);
+        node.sessions.outputBudget().reserveOutput(other.client(), 10 * MB);
         other.connection.pendingBytes = 10 * MB;
 
-        node.engine.outputBudget().reserveOutput(client.client(), 3 * MB);
+        node.sessions.outputBudget().reserveOutput(client.client(), 3 * MB);
 
         assertThat(other.isDisconnected()).isTrue();
         assertThat(client.isDisconnected()).isFalse();
@@ -90,8 +90,8 @@ final class OutputBufferBudgetTest {
 
     @Test
     void sent_replies_use_no_budget() {
-        node.engine.outputBudget().reserveOutput(other.client(), 10 * MB);
-        node.engine.outputBudget().reserveOutput(client.client(), 10 * MB);
+        node.sessions.outputBudget().reserveOutput(other.client(), 10 * MB);
+        node.sessions.outputBudget().reserveOutput(client.client(), 10 * MB);
 
         assertThat(other.isDisconnected()).isFalse();
         assertThat(client.isDisconnected()).isFalse();
@@ -99,11 +99,11 @@ final class OutputBufferBudgetTest {
 
     @Test
     void buffers_that_are_not_freed_yet_are_unavailable_for_a_large_reply() {
-        node.engine.outputBudget().reserveOutput(other.client(), 11 * MB);
+        node.sessions.outputBudget().reserveOutput(other.client(), 11 * MB);
         other.connection.pendingBytes = 11 * MB;
         other.connection.freesLater = true;
 
-        node.engine.outputBudget().reserveOutput(client.client(), 3 * MB);
+        node.sessions.outputBudget().reserveOutput(client.client(), 3 * MB);
 
         assertThat(client.isDisconnected()).isTrue();
     }

@@ -228,7 +228,7 @@ final class MemberBusyTest {
     void a_script_that_caused_a_failover_is_refused_whatever_its_arguments() {
         promoteWithPeer();
         long failoverNanos = clock.nanos() + 31_000 * MILLI;
-        node.engine.engine.onScriptYield(() -> {
+        node.engine.scheduler.onScriptYield(() -> {
             if (clock.nanos() > failoverNanos) {
                 node.answerHeartbeatAsMaster("cache-1", PEER, 2);
             }
@@ -274,7 +274,7 @@ final class MemberBusyTest {
         ClientUnderTest operator = operator();
         ClientUnderTest other = node.client();
         List<String> early = new ArrayList<>();
-        node.engine.engine.onScriptYield(() -> {
+        node.engine.scheduler.onScriptYield(() -> {
             if (early.isEmpty()) {
                 early.add(other.send("GET a"));
                 early.add(operator.send("REPLICASET STATUS"));
@@ -292,7 +292,7 @@ final class MemberBusyTest {
     void a_fence_kills_a_script_that_has_not_written() {
         node.promote(1);
         ClientUnderTest operator = operator();
-        node.engine.engine.onScriptYield(() -> {
+        node.engine.scheduler.onScriptYield(() -> {
             if (!operator.client().isBlocked()) {
                 operator.send("REPLICASET FENCE set-1 2 me");
             }
@@ -306,7 +306,7 @@ final class MemberBusyTest {
         node.promote(1);
         ClientUnderTest operator = operator();
         List<String> paused = new ArrayList<>();
-        node.engine.engine.onScriptYield(() -> {
+        node.engine.scheduler.onScriptYield(() -> {
             if (paused.isEmpty()) {
                 paused.add(operator.send("REPLICASET PAUSE set-1 60000"));
             }
@@ -403,7 +403,7 @@ final class MemberBusyTest {
     @Test
     void a_short_script_waits_for_the_lease_like_a_plain_write() {
         sendScriptThatOutlastsTheLease();
-        node.engine.engine.onScriptYield(() -> node.answerHeartbeat("cache-1", PEER, 1));
+        node.engine.scheduler.onScriptYield(() -> node.answerHeartbeat("cache-1", PEER, 1));
 
         runScripts();
 

@@ -96,7 +96,7 @@ final class MemberCommandsTest {
 
         node.coordinatorCommand("FENCE set-1 1 me");
 
-        assertThat(node.engine.engine.upstreamHoldReason()).isEmpty();
+        assertThat(node.engine.applier.holdReason()).isEmpty();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.member;
 
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.port.ClientService;
 import io.redisreplicaset.datanode.engine.snapshot.Saves;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.LoadedHistory;
@@ -99,7 +100,7 @@ final class MemberUnderTest {
         }
     }
 
-    private final class ClientsUnderTest implements ReplicaSetMember.ClientService {
+    private final class ClientsUnderTest implements ClientService {
         @Override
         public void dropClients(String error) {
             dropped.add(error);
@@ -107,7 +108,7 @@ final class MemberUnderTest {
 
         @Override
         public void handOffToNextMaster() {
-            engine.engine.handOffClients();
+            engine.wiring.roleChange().handOffToNextMaster();
         }
     }
 }

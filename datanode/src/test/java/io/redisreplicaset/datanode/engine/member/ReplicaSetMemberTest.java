@@ -80,7 +80,7 @@ final class ReplicaSetMemberTest {
         ClientUnderTest coordinator = node.coordinator();
         List<String> answers = new ArrayList<>();
         node.engine.clock.nanosPerRead(1_000_000);
-        node.engine.engine.onScriptYield(() -> {
+        node.engine.scheduler.onScriptYield(() -> {
             if (answers.isEmpty()) {
                 answers.add(coordinator.send("REPLICASET FOLLOW set-1 2 10.0.0.1 6379"));
                 answers.add(coordinator.send("REPLICASET PROMOTE set-1 2 me 1 " + node.nodeId()));
@@ -105,7 +105,7 @@ final class ReplicaSetMemberTest {
         node.runIteration();
         coordinator.send("REPLICASET PROMOTE set-1 1 me 1 " + node.nodeId());
         node.engine.clock.nanosPerRead(1_000_000);
-        node.engine.engine.onScriptYield(() -> {
+        node.engine.scheduler.onScriptYield(() -> {
             if (!node.engine.dependencies.isReplica) {
                 coordinator.send("REPLICASET FENCE set-1 2 me");
                 node.engine.dependencies.isReplica = true;

@@ -65,7 +65,7 @@ final class ReadBarrierTest {
     void the_reads_of_one_iteration_share_one_ping() {
         List<ClientUnderTest> readers = Stream.generate(node::client).limit(20).toList();
         readers.forEach(reader -> reader.send("GET key"));
-        assertThat(node.engine.maySleepNanos()).isZero();
+        assertThat(node.scheduler.maySleepNanos()).isZero();
         node.runIteration();
         node.runIteration();
         commitAll();

@@ -73,7 +73,7 @@ final class UpstreamFollowerTest {
             attempt.isUnreachable();
             node.advance(pauseMillis - 1);
             assertThat(node.upstreams.last()).isSameAs(attempt);
-            assertThat(node.engine.engine.maySleepNanos()).isLessThanOrEqualTo(1_000_000);
+            assertThat(node.engine.scheduler.maySleepNanos()).isLessThanOrEqualTo(1_000_000);
             node.advance(1);
             assertThat(node.upstreams.last()).isNotSameAs(attempt);
         }

@@ -81,7 +81,7 @@ final class UpstreamStreamTest {
                 node.core.diagnostics().stats(),
                 node.core.dataset().keyspace(),
                 node.core.memoryLimits().pressure(),
-                node.engine,
+                node.applier,
                 upstream,
                 intake,
                 membership);

@@ -172,7 +172,7 @@ final class BackPressureTest {
 
         master.engine.runIteration();
 
-        assertThat(master.engine.engine.maySleepNanos()).isZero();
+        assertThat(master.engine.scheduler.maySleepNanos()).isZero();
     }
 
     @Test

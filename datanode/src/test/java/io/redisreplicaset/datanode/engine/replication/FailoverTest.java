@@ -105,7 +105,7 @@ final class FailoverTest {
 
         node.advance(249);
         assertThat(writer.received()).isEmpty();
-        assertThat(node.engine.engine.maySleepNanos()).isLessThanOrEqualTo(1_000_000);
+        assertThat(node.engine.scheduler.maySleepNanos()).isLessThanOrEqualTo(1_000_000);
         node.advance(1);
 
         assertIsMasterAgain();

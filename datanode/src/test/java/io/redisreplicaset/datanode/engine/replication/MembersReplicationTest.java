@@ -48,7 +48,7 @@ final class MembersReplicationTest {
         follow(second, master);
         second.engine.clock.nanosPerRead(1_000_000);
         FakeUpstream upstream = second.upstreams.last();
-        second.engine.engine.onScriptYield(() -> {
+        second.engine.scheduler.onScriptYield(() -> {
             if (upstream.isRead()) {
                 upstream.arrives("*1\r\n$4\r\nPING\r\n");
             }

@@ -39,10 +39,9 @@ final class SetReplicationTest {
             node.core.env(),
             node.core.diagnostics().stats(),
             node.core.dataset().keyspace(),
-            node.core.writePath().aofBuffer(),
             node.core.memoryLimits().pressure(),
             node.core.clientState().clients(),
-            node.engine,
+            node.applier,
             membership,
             (host, port, listener) -> {
                 throw new IllegalStateException("no network here");

@@ -99,7 +99,7 @@ final class UncommittedMessagesTest {
         ClientUnderTest subscriber = listener(master, "SUBSCRIBE news");
         ClientUnderTest other = master.client();
         List<String> replies = new ArrayList<>();
-        master.engine.engine.onScriptYield(() -> replies.add(other.send("GET k")));
+        master.engine.scheduler.onScriptYield(() -> replies.add(other.send("GET k")));
 
         master.engine.clock.nanosPerRead(1_000_000);
         master.client().send("EVAL", "redis.call('PUBLISH','news','hello') for i=1,1000000 do end", "0");
@@ -273,7 +273,7 @@ final class UncommittedMessagesTest {
 
     private static ClientUnderTest arrives(WiredNode node, byte[] state) {
         ClientUnderTest client = node.client();
-        node.engine.engine.receive(client.client(), state);
+        node.engine.sessions.receive(client.client(), state);
         node.runUntilIdle();
         return client;
     }

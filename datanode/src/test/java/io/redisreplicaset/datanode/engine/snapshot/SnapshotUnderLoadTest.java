@@ -162,25 +162,24 @@ final class SnapshotUnderLoadTest {
     void a_replica_holds_a_large_value_back_unless_a_quorum_has_waited_for_a_second(String durability) {
         node.core.env().settings().set(Directives.REPLICASET_DURABILITY, durability);
         fillAndBegin("SET key", VALUE);
-        assertThat(node.engine.upstreamHoldReason()).isEmpty();
+        assertThat(node.applier.holdReason()).isEmpty();
 
-        assertThat(node.engine.pressure().upstreamArguments().defers(5 * MIB)).isTrue();
+        assertThat(node.applier.arguments().defers(5 * MIB)).isTrue();
         for (int millis = 0; millis <= 1000; millis += BLOCK_MILLIS) {
-            assertThat(node.engine.upstreamHoldReason()).contains("a snapshot");
+            assertThat(node.applier.holdReason()).contains("a snapshot");
             saveBlock();
         }
 
-        assertThat(node.engine.upstreamHoldReason().isEmpty()).isEqualTo(durability.equals("quorum"));
+        assertThat(node.applier.holdReason().isEmpty()).isEqualTo(durability.equals("quorum"));
         assertFinishes();
-        assertThat(node.engine.upstreamHoldReason()).isEmpty();
+        assertThat(node.applier.holdReason()).isEmpty();
     }
 
     @Test
     void a_large_upload_is_not_read_until_it_fits() {
         fillAndBegin("SET key", VALUE);
 
-        assertThat(node.engine.writeThrottle().pausesUpload(writer.client(), MIB))
-                .isTrue();
+        assertThat(node.sessions.uploads().pauses(writer.client(), MIB)).isTrue();
         saveBlock();
         assertThat(writer.connection.isRead()).isFalse();
 
@@ -194,8 +193,7 @@ final class SnapshotUnderLoadTest {
         overwriteKeys(35);
         passTime(2000);
 
-        assertThat(node.engine.writeThrottle().pausesUpload(writer.client(), MIB))
-                .isTrue();
+        assertThat(node.sessions.uploads().pauses(writer.client(), MIB)).isTrue();
         assertThat(node.client().send("SETRANGE large 3000000 x")).startsWith("-OOM");
 
         assertFinishes();

@@ -21,7 +21,7 @@ final class FunctionsTest {
     private void meanwhile(String... lines) {
         node.clock.nanosPerRead(1_000_000);
         boolean[] isOver = {false};
-        node.engine.onScriptYield(() -> {
+        node.scheduler.onScriptYield(() -> {
             if (!isOver[0]) {
                 isOver[0] = true;
                 for (String line : lines) {
@@ -127,12 +127,12 @@ final class FunctionsTest {
     void info_counts_what_there_is() {
         load("", "return 1");
 
-        assertThat(node.engine.info(List.of("memory")))
+        assertThat(node.control.info(List.of("memory")))
                 .contains("number_of_functions:1\r\nnumber_of_libraries:1\r\n")
                 .contains("used_memory_lua:0\r\n")
                 .doesNotContain("used_memory_functions:0\r\n", "used_memory_vm_functions:0\r\n");
         client.send("FUNCTION FLUSH");
-        assertThat(node.engine.info(List.of("memory"))).contains("used_memory_functions:0\r\n");
+        assertThat(node.control.info(List.of("memory"))).contains("used_memory_functions:0\r\n");
     }
 
     private static String library(String name, String... functions) {

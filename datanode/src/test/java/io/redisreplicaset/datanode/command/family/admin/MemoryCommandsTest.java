@@ -17,7 +17,7 @@ final class MemoryCommandsTest {
         client.send("DEBUG POPULATE 1000");
         client.send("SET a 1 EX 100");
 
-        MemoryUsage facts = node.engine.control().memory();
+        MemoryUsage facts = node.control.memory();
 
         assertThat(facts.overhead() + facts.dataset()).isEqualTo(facts.used());
         assertThat(facts.tables()).isBetween(10_000L, 20_000L);
@@ -45,10 +45,10 @@ final class MemoryCommandsTest {
     @Test
     void only_a_string_that_has_grown_has_spare_capacity() {
         client.send("SETRANGE a 100000 x");
-        assertThat(node.engine.control().memory().dataset()).isBetween(100_000L, 110_000L);
+        assertThat(node.control.memory().dataset()).isBetween(100_000L, 110_000L);
 
         client.send("APPEND a " + "x".repeat(950_000));
-        assertThat(node.engine.control().memory().dataset()).isBetween(1_100_000L, 1_120_000L);
+        assertThat(node.control.memory().dataset()).isBetween(1_100_000L, 1_120_000L);
     }
 
     @Test

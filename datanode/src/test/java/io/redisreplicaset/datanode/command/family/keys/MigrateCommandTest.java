@@ -77,12 +77,12 @@ final class MigrateCommandTest {
         client.send("SET k v EX 100");
         client.send("MIGRATE host 6379 k 0 0");
         other.send(change);
-        String left = node.engine.info(List.of("keyspace"));
+        String left = node.control.info(List.of("keyspace"));
         node.takePropagated();
 
         assertThat(taken()).startsWith("-ERR 1 of the keys were changed or deleted here during the transfer");
 
-        assertThat(node.engine.info(List.of("keyspace"))).isEqualTo(left);
+        assertThat(node.control.info(List.of("keyspace"))).isEqualTo(left);
         assertThat(node.takePropagated()).isEmpty();
     }
 

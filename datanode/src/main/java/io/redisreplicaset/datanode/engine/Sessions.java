@@ -1,0 +1,153 @@
+package io.redisreplicaset.datanode.engine;
+
+import io.redisreplicaset.datanode.command.AccessControl;
+import io.redisreplicaset.datanode.command.ServerContext;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
+import io.redisreplicaset.datanode.command.client.Connection;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.clients.ClientHandoff;
+import io.redisreplicaset.datanode.engine.clients.ConnectionLimit;
+import io.redisreplicaset.datanode.engine.clients.WaitingClients;
+import io.redisreplicaset.datanode.engine.dispatch.CommandFailures;
+import io.redisreplicaset.datanode.engine.dispatch.Monitors;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
+import io.redisreplicaset.datanode.engine.limits.OutputBufferBudget;
+import io.redisreplicaset.datanode.engine.limits.PausedUploads;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.engine.propagation.ReplyGate;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The engine as client connections see it: their start and end, and the limits on their buffers. Main thread only.
+public final class Sessions {
+    private final ServerContext node;
+    private final Clock clock;
+    private final ReplyGate replyGate;
+    private final MemoryLimits memoryLimits;
+    private final List<EventLoopTask> tasks;
+    private final Engine engine;
+    private final CommandFailures failures;
+    private final ConnectionLimit limit;
+    private final Monitors monitors;
+    private final WaitingClients waiting;
+    private final ClientHandoff handoff;
+
+    Sessions(
+            ServerContext node,
+            Clock clock,
+            ReplyGate replyGate,
+            MemoryLimits memoryLimits,
+            List<EventLoopTask> tasks,
+            Engine engine,
+            CommandFailures failures,
+            ConnectionLimit limit,
+            Monitors monitors,
+            WaitingClients waiting,
+            ClientHandoff handoff) {
+        this.node = node;
+        this.clock = clock;
+        this.replyGate = replyGate;
+        this.memoryLimits = memoryLimits;
+        this.tasks = tasks;
+        this.engine = engine;
+        this.failures = failures;
+        this.limit = limit;
+        this.monitors = monitors;
+        this.waiting = waiting;
+        this.handoff = handoff;
+    }
+
+    public Engine engine() {
+        return engine;
+    }
+
+    /// Registers an accepted connection.
+    ///
+    /// @return the new client, or null if `maxclients` is reached: the connection then gets an error and is closed
+    public @Nullable Client connected(Connection connection) {
+        node.stats().connectionsReceived++;
+        if (!limit.tryFreeSlot()) {
+            limit.refuse(connection);
+            return null;
+        }
+        Client client = new Client(node.clients().newId(), connection, clock.unixMillis());
+        node.access().assignDefaultUser(client);
+        client.pushes().deliversThrough(replyGate::deliver, failures::closeForOutputLimit);
+        client.pushes().announcesThrough(replyGate::announce);
+        limit.connecting(client);
+        node.clients().add(client);
+        tasks.forEach(part -> part.onClientConnected(client));
+        return client;
+    }
+
+    /// Frees a client's subscriptions, watched keys and other state after its connection has closed.
+    public void disconnected(Client client) {
+        node.clients().remove(client);
+        memoryLimits.use().recount(client, true);
+        limit.onDisconnect(client);
+        node.pubSubOf(client).unsubscribeAll(client);
+        node.watches().unwatchAll(client);
+        node.invalidations().stop(client);
+        replyGate.forget(client);
+        waiting.remove(client);
+        if (client.isMonitor()) {
+            monitors.recount();
+        }
+        tasks.forEach(part -> part.onClientDisconnected(client));
+        client.unblock();
+        client.endRetry();
+        client.transaction(null);
+    }
+
+    void close(Client client) {
+        client.connection().close();
+        disconnected(client);
+    }
+
+    /// Updates the client's memory accounting after a read or write changed its buffers.
+    public void recount(Client client) {
+        memoryLimits.use().recount(client, false);
+    }
+
+    /// Takes over a client from the old master during a planned change of master. `state` is the client's
+    /// serialized session; see [ClientHandoff#receive].
+    public void receive(Client client, byte[] state) {
+        handoff.receive(client, state);
+    }
+
+    public OutputBufferBudget outputBudget() {
+        return memoryLimits.outputBudget();
+    }
+
+    public MemoryPressure pressure() {
+        return memoryLimits.pressure();
+    }
+
+    public PausedUploads uploads() {
+        return memoryLimits.uploads();
+    }
+
+    public void log(String line) {
+        node.control().log(line);
+    }
+
+    public Settings settings() {
+        return node.settings();
+    }
+
+    public ClientRegistry clients() {
+        return node.clients();
+    }
+
+    public NodeStats stats() {
+        return node.stats();
+    }
+
+    public AccessControl access() {
+        return node.access();
+    }
+}

@@ -1,0 +1,50 @@
+package io.redisreplicaset.datanode.engine.limits;
+
+import io.redisreplicaset.datanode.memory.Memory;
+import java.util.OptionalLong;
+
+/// Delays the replication stream on a replica while its snapshot needs the memory that further writes would take.
+public final class UpstreamThrottle {
+    /// How long a replica delays writes that wait for its acknowledgement, before it puts its snapshot at risk.
+    private static final long MAX_QUORUM_DELAY_NANOS = 1_000_000_000;
+
+    private final WriteThrottle throttle;
+    private final Memory memory;
+    private int argumentBytes;
+    private OptionalLong heldSinceNanos = OptionalLong.empty();
+    private boolean isExempt;
+
+    public UpstreamThrottle(WriteThrottle throttle, Memory memory) {
+        this.throttle = throttle;
+        this.memory = memory;
+        throttle.onSnapshotBegan(this::reset);
+    }
+
+    private void reset() {
+        argumentBytes = 0;
+        heldSinceNanos = OptionalLong.empty();
+        isExempt = false;
+    }
+
+    /// Whether a large replicated argument must wait. If so, [#holds] is true until it fits.
+    public boolean pausesArgument(int length) {
+        argumentBytes = !isExempt && throttle.argumentWaitsForSnapshot(length) ? length : 0;
+        return argumentBytes > 0;
+    }
+
+    /// @param isAwaited whether the master's clients wait for this replica. The first attempt at a snapshot then holds
+    ///     the stream only briefly
+    public boolean holds(boolean isAwaited, long nowNanos) {
+        if (isExempt) {
+            return false;
+        }
+        if (!throttle.argumentWaitsForSnapshot(argumentBytes)) {
+            reset();
+            return false;
+        }
+        long sinceNanos = heldSinceNanos.orElse(nowNanos);
+        heldSinceNanos = OptionalLong.of(sinceNanos);
+        isExempt = isAwaited && !memory.isSnapshotRetry() && nowNanos - sinceNanos > MAX_QUORUM_DELAY_NANOS;
+        return !isExempt;
+    }
+}
