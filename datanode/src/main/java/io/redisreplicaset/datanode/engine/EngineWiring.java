@@ -116,7 +116,7 @@ public final class EngineWiring {
                 limits,
                 clientState.access(),
                 core.cluster(),
-                eviction::evictIfNeeded);
+                eviction::evictBeforeCommand);
         CommandTimeLimit timeLimit = new CommandTimeLimit(env, diagnostics.busy(), isMember);
         Monitors monitors = new Monitors(clients);
         Dispatcher dispatcher = new Dispatcher(

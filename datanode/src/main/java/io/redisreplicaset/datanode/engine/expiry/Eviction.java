@@ -51,6 +51,9 @@ public final class Eviction {
     private EvictionPolicy policy = EvictionPolicy.NOEVICTION;
     private boolean isBehind;
 
+    /// The used memory after the last round of eviction.
+    private long reachedBytes;
+
     /// @param deletionsSuspended true while keys must not be deleted: the node is replicating, or writes are paused
     public Eviction(
             Environment env,
@@ -100,10 +103,22 @@ public final class Eviction {
     ///
     /// @return false if memory is over the limit and no key is evictable
     public boolean evictIfNeeded() {
+        return evictDownTo(0);
+    }
+
+    /// Like [#evictIfNeeded], but leaves an earlier excess to the event loop. A whole time budget for each command
+    /// would let one pipeline block the main thread for seconds.
+    public boolean evictBeforeCommand() {
+        return evictDownTo(isBehind ? reachedBytes : 0);
+    }
+
+    /// @param enoughBytes the used memory at which to stop, even above `maxmemory`
+    private boolean evictDownTo(long enoughBytes) {
         boolean hasMemory = true;
         isBehind = false;
         if (use.isOverLimit()) {
-            hasMemory = deletionsSuspended.getAsBoolean() || (!settings.isOn(Directives.IMPORT_MODE) && evict());
+            hasMemory =
+                    deletionsSuspended.getAsBoolean() || (!settings.isOn(Directives.IMPORT_MODE) && evict(enoughBytes));
             use.full(!hasMemory);
             stats.excess(use.isOverLimit(), clock.nanos());
         } else if (stats.isInExcess()) {
@@ -123,7 +138,7 @@ public final class Eviction {
                 && !isLoading.getAsBoolean();
     }
 
-    private boolean evict() {
+    private boolean evict(long enoughBytes) {
         EvictionPolicy present = EvictionPolicy.of(settings.get(Directives.MAX_MEMORY_POLICY));
         if (present != policy) {
             policy = present;
@@ -137,7 +152,8 @@ public final class Eviction {
             for (int i = 0; i < KEYS_PER_BATCH && found && shouldContinue(); i++) {
                 found = freeSomething(samples);
             }
-        } while (found && shouldContinue() && clock.nanos() - deadline < 0);
+            reachedBytes = use.usedBytes();
+        } while (found && shouldContinue() && reachedBytes > enoughBytes && clock.nanos() - deadline < 0);
         isBehind = found && shouldContinue();
         latency.took(LatencyMonitor.EVICTION, clock.nanos() - began, clock.unixMillis());
         return found;

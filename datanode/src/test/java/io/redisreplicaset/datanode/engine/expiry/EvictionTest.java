@@ -402,4 +402,17 @@ final class EvictionTest {
 
         assertThat(memory.ranOutOfBudget()).isTrue();
     }
+
+    @Test
+    void a_pipeline_leaves_a_large_excess_to_the_event_loop() {
+        fill(0, 6000);
+        node.clock.nanosPerRead(25_000); // about 320 keys per time budget
+        limit("allkeys-random", -5_500_000);
+        long before = node.stored(0);
+
+        client.sendPipeline("PING ".repeat(20).split(" "));
+
+        assertThat(before - node.stored(0)).isBetween(20L, 1500L);
+        assertThat(node.core.memoryLimits().use().isOverLimit()).isTrue();
+    }
 }
