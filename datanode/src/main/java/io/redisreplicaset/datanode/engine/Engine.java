@@ -123,14 +123,7 @@ public final class Engine implements ParkedClients.Service {
 
     private void passReplies(Client client) {
         node.stats().netOutputBytes += replies.totalBytes();
-        writePath
-                .replyGate()
-                .pass(
-                        client,
-                        replies,
-                        dispatcher.touchedData(),
-                        writePath.readBarrier().register(dispatcher.touchedData()),
-                        dispatcher.burstNanos());
+        writePath.passReplies(client, replies, dispatcher.touchedData(), dispatcher.burstNanos());
         replies.clear();
     }
 

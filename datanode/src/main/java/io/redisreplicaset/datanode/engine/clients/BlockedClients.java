@@ -152,14 +152,7 @@ public final class BlockedClients {
         client.pushes().stopped();
         client.interacted(dispatcher.nowMillis());
         stats.netOutputBytes += reply.length();
-        writePath
-                .replyGate()
-                .pass(
-                        client,
-                        reply,
-                        revealsData,
-                        writePath.readBarrier().register(revealsData),
-                        dispatcher.burstNanos());
+        writePath.passReplies(client, reply, revealsData, dispatcher.burstNanos());
         reply.clear(); // frees the buffer if the reply was large
         if (client.isClosing()) {
             writePath.replyGate().closeAfterReplies(client);

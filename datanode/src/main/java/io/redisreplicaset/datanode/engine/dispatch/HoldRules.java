@@ -63,11 +63,10 @@ public final class HoldRules {
         if (scriptYield.holds(client, spec)) {
             return HoldReason.BUSY_SCRIPT;
         }
-        return scriptYield.refuses(spec) ? null : forDiskOrReplicas(client, flags, request, nowNanos);
+        return scriptYield.refuses(spec) ? null : forNodeState(client, flags, request, nowNanos);
     }
 
-    private @Nullable HoldReason forDiskOrReplicas(
-            Client client, EffectiveFlags flags, Request request, long nowNanos) {
+    private @Nullable HoldReason forNodeState(Client client, EffectiveFlags flags, Request request, long nowNanos) {
         if (admission.waitsThroughLoad(client) && admission.needsEndOfLoad(flags)) {
             return HoldReason.LOADING;
         }

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 /// Delays writes while ongoing work will free the memory that they need: eviction, defragmentation, or a snapshot
 /// ([SnapshotThrottle]). Reads continue. Without such work, a write either fits or is rejected.
 public final class WriteThrottle {
-
     /// A large element is briefly in memory this often: as received, three times on the heap, and as stored.
     private static final int ELEMENT_COPIES = 5;
 
