@@ -45,6 +45,7 @@ final class ArchitectureTest {
             row("config", "text"),
             row("resp", "buffer", "text"),
             row("linux"),
+            row("heap"),
             row("slots"),
             row("memory", "buffer", "linux"),
             row("structure", "memory", "text"),
@@ -83,6 +84,7 @@ final class ArchitectureTest {
                     "command",
                     "config",
                     "failure",
+                    "heap",
                     "keyspace",
                     "linux",
                     "login",
@@ -123,6 +125,7 @@ final class ArchitectureTest {
                     "command",
                     "config",
                     "failure",
+                    "heap",
                     "keyspace",
                     "linux",
                     "login",
@@ -364,6 +367,14 @@ final class ArchitectureTest {
                 .belongToAnyOf(Files.class, FileChannel.class, File.class)
                 .because("all clients wait while the main thread waits for a disk")
                 .check(OURS);
+    }
+
+    @Test
+    void only_the_java_heap_class_forces_a_gc() {
+        assertThat(OURS.stream().flatMap(type -> type.getAccessesFromSelf().stream()))
+                .filteredOn(access -> access.getName().equals("gc"))
+                .extracting(access -> access.getOriginOwner().getSimpleName())
+                .containsOnly("JavaHeap");
     }
 
     @Test

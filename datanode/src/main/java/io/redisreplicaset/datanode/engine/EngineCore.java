@@ -15,7 +15,6 @@ import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.limits.FreeHeap;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
@@ -43,6 +42,7 @@ import io.redisreplicaset.datanode.engine.state.Functions;
 import io.redisreplicaset.datanode.engine.state.NodeIdentity;
 import io.redisreplicaset.datanode.engine.state.PauseGate;
 import io.redisreplicaset.datanode.engine.state.RuntimeStateReplicator;
+import io.redisreplicaset.datanode.heap.JavaHeap;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
@@ -63,7 +63,6 @@ public final class EngineCore {
     private final MemoryLimits memoryLimits;
     private final ClientState clientState;
     private final ClusterState cluster;
-    private final FreeHeap freeHeap = new FreeHeap(Runtime.getRuntime());
 
     /// @param random a cryptographically secure random generator, for node ids and replication ids
     /// @param memory allocates the memory that holds keys and values
@@ -92,7 +91,7 @@ public final class EngineCore {
         int shard = (int) settings.getLong(Directives.REPLICASET_SHARD);
         cluster = new ClusterState(shard, keyspace, clientState.invalidations(), clock::nanos);
         writePath = newWritePath(env, allocator, clients, state);
-        memoryLimits = newMemoryLimits(env, keyspace, writePath, clients, freeHeap);
+        memoryLimits = newMemoryLimits(env, keyspace, writePath, clients);
         dataset = new Dataset(
                 keyspace,
                 new Functions(clock, log, memoryLimits.use(), memoryLimits.pressure()),
@@ -134,10 +133,10 @@ public final class EngineCore {
     }
 
     private static MemoryLimits newMemoryLimits(
-            Environment env, Keyspace keyspace, WritePath writePath, ClientRegistry clients, FreeHeap freeHeap) {
+            Environment env, Keyspace keyspace, WritePath writePath, ClientRegistry clients) {
         MemoryUse use = new MemoryUse(env.settings(), keyspace.memory(), writePath.stream(), clients);
         WriteThrottle throttle = new WriteThrottle(use, keyspace);
-        MemoryPressure pressure = new MemoryPressure(use, keyspace, throttle, freeHeap, env.clock());
+        MemoryPressure pressure = new MemoryPressure(use, keyspace, throttle, JavaHeap.OF_PROCESS, env.clock());
         OutputBufferBudget outputBudget = new OutputBufferBudget(
                 clients,
                 writePath.replyGate(),
@@ -155,8 +154,7 @@ public final class EngineCore {
     }
 
     private boolean hasHeapForRequests(long bytes) {
-        return freeHeap.hasForRequests(bytes, env.clock().nanos())
-                && memoryLimits.pressure().reserve(bytes);
+        return memoryLimits.pressure().reserveHeapForRequests(bytes);
     }
 
     public Environment env() {

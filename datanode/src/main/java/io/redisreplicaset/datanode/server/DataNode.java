@@ -32,6 +32,7 @@ import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
 import io.redisreplicaset.datanode.engine.snapshot.Snapshots;
+import io.redisreplicaset.datanode.heap.JavaHeap;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.persistence.disk.DiskThread;
 import io.redisreplicaset.datanode.persistence.disk.SegmentFiles;
@@ -256,7 +257,7 @@ final class DataNode {
                 new JvmMemory(core.dataset().keyspace().memory(), core.env().clock());
         core.memoryLimits().use().process(jvm);
         parts.add(jvm);
-        parts.add(new GcTrigger(Runtime.getRuntime(), core.env().clock()));
+        parts.add(new GcTrigger(JavaHeap.OF_PROCESS));
         return parts;
     }
 

@@ -108,6 +108,22 @@ final class SmallPodIT {
     }
 
     @Test
+    void a_function_that_fills_the_heap_does_not_fail_the_next_function() throws IOException {
+        String library = """
+                #!lua name=library
+                redis.register_function('greedy', function() local t for i = 1, 1e9 do t = {t} end end)
+                redis.register_function('modest', function() return #string.rep('x', 1000000) end)
+                """;
+        try (NodeProcess node = node("node");
+                Wire client = new Wire(node.port())) {
+            assertThat(client.callText("FUNCTION", "LOAD", library)).isEqualTo("library");
+            assertThat(client.callText("FCALL", "greedy", "0")).contains("not enough memory");
+
+            assertThat(client.callText("FCALL", "modest", "0")).isEqualTo("1000000");
+        }
+    }
+
+    @Test
     void long_lines_of_unauthenticated_clients_do_not_stay_on_the_heap() throws IOException {
         List<Wire> unauthenticated = new ArrayList<>();
         try (NodeProcess node = node("node");

@@ -6,7 +6,6 @@ import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.engine.info.MemoryInfoSection;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
-import io.redisreplicaset.datanode.engine.limits.ScriptHeap;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.port.InfoSource;
@@ -47,7 +46,6 @@ public final class Scripts implements ScriptControl, InfoSource {
     private final ScriptWatch watch;
     private final ScriptQuarantine quarantine = new ScriptQuarantine();
     private final ProcessControl process;
-    private final ScriptHeap heap;
     private final ScriptCache cache;
     private final DoubleSupplier uptimeSeconds;
     private @Nullable ScriptEngine engine;
@@ -75,7 +73,6 @@ public final class Scripts implements ScriptControl, InfoSource {
         this.dispatcher = dispatcher;
         this.process = process;
         this.watch = watch;
-        this.heap = new ScriptHeap(Runtime.getRuntime(), env.clock());
         this.cache = new ScriptCache(
                 Runtime.getRuntime().maxMemory() / CACHE_HEAP_DIVISOR, () -> diagnostics.stats().evictedScripts++);
         long startNanos = env.clock().nanos();
@@ -86,7 +83,7 @@ public final class Scripts implements ScriptControl, InfoSource {
     /// Creates the Lua engine and runs the [WarmUp] script in it. Returns that script's reply.
     public byte[] warmUp() {
         byte[] reply = WarmUp.run(engine());
-        heap.scriptIsOver();
+        memoryLimits.pressure().scriptIsOver();
         return reply;
     }
 
@@ -154,7 +151,7 @@ public final class Scripts implements ScriptControl, InfoSource {
             in.reply().error(failure.text());
         } finally {
             running = null;
-            heap.scriptIsOver();
+            memoryLimits.pressure().scriptIsOver();
             long excessiveNanos = watch.end(run);
             long requestNanos = watch.excessiveRequestNanos();
             if (excessiveNanos == 0 && requestNanos > 0 && quarantine.isRepeatedSuspect(code, requestNanos, nowNanos)) {
@@ -298,7 +295,7 @@ public final class Scripts implements ScriptControl, InfoSource {
     private final class Watch implements Meter.Watch {
         @Override
         public long allowance(long wanted) {
-            return memoryLimits.pressure().grantToScript(wanted, heap.grant(wanted));
+            return memoryLimits.pressure().grantToScript(wanted);
         }
 
         @Override

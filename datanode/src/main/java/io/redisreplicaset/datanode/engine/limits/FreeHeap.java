@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine.limits;
 
-import java.util.function.LongSupplier;
+import io.redisreplicaset.datanode.heap.GcBackoff;
+import io.redisreplicaset.datanode.heap.JavaHeap;
 
 /// Checks whether a large allocation currently fits in the Java heap.
 ///
@@ -11,56 +12,27 @@ public final class FreeHeap {
     /// Allocations up to this size are not checked: they fit in the reserved part of the heap.
     public static final int LARGE_BYTES = 1 << 20;
 
-    /// 1/6 of the heap is reserved for small objects. It includes the young generation, where no large array fits.
-    private static final int RESERVE_DIVISOR = 6;
+    private final JavaHeap heap;
+    private final GcBackoff smallRequests;
 
-    private static final long PAUSE_NANOS = 1_000_000_000;
-
-    private final long reservedBytes;
-    private final LongSupplier free;
-    private final Runnable collector;
-    private boolean hasCollectedInVain;
-    private long collectedNanos;
-
-    public FreeHeap(Runtime runtime) {
-        this(
-                runtime.maxMemory(),
-                () -> runtime.maxMemory() - runtime.totalMemory() + runtime.freeMemory(),
-                runtime::gc);
+    FreeHeap(JavaHeap heap) {
+        this.heap = heap;
+        this.smallRequests = new GcBackoff(heap);
     }
 
-    /// @param free supplies the free heap bytes, counting uncollected garbage as used
-    FreeHeap(long allBytes, LongSupplier free, Runnable collector) {
-        this.reservedBytes = allBytes / RESERVE_DIVISOR;
-        this.free = free;
-        this.collector = collector;
-    }
-
-    /// Whether `bytes` fit in the heap. Runs a GC before returning false, as the JVM would before failing.
+    /// Whether `bytes` fit in the heap, after a GC if needed.
     boolean has(long bytes) {
-        if (bytes <= LARGE_BYTES || isFree(bytes)) {
-            return true;
-        }
-        collector.run();
-        return isFree(bytes);
+        return bytes <= LARGE_BYTES || heap.ensureFree(bytes + heap.reservedBytes());
     }
 
-    /// Whether the heap has space for `bytes` of client requests. Small requests are checked too, since they add
-    /// up. If a GC frees too little, small requests trigger no further GC for one second, because thousands of them
-    /// may follow.
-    public boolean hasForRequests(long bytes, long nowNanos) {
-        if (bytes > LARGE_BYTES) {
-            return has(bytes);
-        }
-        if (!isFree(bytes) && (!hasCollectedInVain || nowNanos - collectedNanos >= PAUSE_NANOS)) {
-            collector.run();
-            collectedNanos = nowNanos;
-            hasCollectedInVain = !isFree(bytes);
-        }
-        return isFree(bytes);
+    /// Like [#has], but regardless of the pause budget, because clients are disconnected if this returns false.
+    boolean hasForStream(long bytes) {
+        heap.expectGarbage();
+        return has(bytes);
     }
 
-    private boolean isFree(long bytes) {
-        return free.getAsLong() - reservedBytes >= bytes;
+    /// Whether the heap has space for `bytes` of client requests. Small requests are checked too, since they add up.
+    boolean hasForRequests(long bytes) {
+        return bytes > LARGE_BYTES ? has(bytes) : smallRequests.ensureFree(bytes + heap.reservedBytes());
     }
 }

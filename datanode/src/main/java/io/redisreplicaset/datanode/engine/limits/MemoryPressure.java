@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.engine.limits;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.client.Connection;
 import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.heap.JavaHeap;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
@@ -58,6 +59,7 @@ public final class MemoryPressure implements Memory.Guard {
     private final Memory memory;
     private final WriteThrottle throttle;
     private final FreeHeap heap;
+    private final ScriptHeap scriptHeap;
     private final Clock clock;
     private Clients clients = (_, _) -> false;
     private BooleanSupplier dropLaggingReplica = () -> false;
@@ -66,14 +68,15 @@ public final class MemoryPressure implements Memory.Guard {
     private long nextDefragNanos;
     private long nextForcedNanos;
 
-    public MemoryPressure(MemoryUse use, Keyspace keyspace, WriteThrottle throttle, FreeHeap heap, Clock clock) {
+    public MemoryPressure(MemoryUse use, Keyspace keyspace, WriteThrottle throttle, JavaHeap heap, Clock clock) {
         this.clock = clock;
         this.nextForcedNanos = clock.nanos();
         this.use = use;
         this.keyspace = keyspace;
         this.memory = keyspace.memory();
         this.throttle = throttle;
-        this.heap = heap;
+        this.heap = new FreeHeap(heap);
+        this.scriptHeap = new ScriptHeap(heap);
         this.nextMeasureNanos = clock.nanos();
         this.nextDefragNanos = clock.nanos();
     }
@@ -161,6 +164,10 @@ public final class MemoryPressure implements Memory.Guard {
         return heap.has(bytes) && reserve(bytes);
     }
 
+    public boolean reserveHeapForRequests(long bytes) {
+        return heap.hasForRequests(bytes) && reserve(bytes);
+    }
+
     /// How much of `wantedBytes` a command may allocate on the heap without another check. Memory that could be
     /// freed by a GC or by aborting the running snapshot counts as available.
     long obtainableBytes(long wantedBytes) {
@@ -169,13 +176,19 @@ public final class MemoryPressure implements Memory.Guard {
         return Math.min(wantedBytes, Math.max(obtainable, use.budget().marginBytes()));
     }
 
-    /// Returns how much memory a script may allocate before it must ask again: at least `wantedBytes` and at most
-    /// `offeredBytes`. Returns 0 if `wantedBytes` are not available.
-    public long grantToScript(long wantedBytes, long offeredBytes) {
+    /// Returns how much memory a script may allocate before it must ask again: at least `wantedBytes`, or 0 if
+    /// they are not available.
+    public long grantToScript(long wantedBytes) {
+        long offeredBytes = scriptHeap.grant(wantedBytes);
         use.measure();
         return offeredBytes >= wantedBytes && reserve(wantedBytes)
                 ? Math.clamp(use.freeBytes() / 4, wantedBytes, offeredBytes)
                 : 0;
+    }
+
+    /// Must be called when a script, a function or the loading of a library has ended.
+    public void scriptIsOver() {
+        scriptHeap.scriptIsOver();
     }
 
     /// Allocates off-heap memory for a large request argument.
@@ -230,7 +243,7 @@ public final class MemoryPressure implements Memory.Guard {
     /// Frees heap for a replicated command, disconnecting clients if needed. Must be called between commands.
     public void clearHeapForStream(long bytes) {
         boolean hasClosed = true;
-        while (hasClosed && !heap.has(bytes)) {
+        while (hasClosed && !heap.hasForStream(bytes)) {
             hasClosed = clients.closeLargest(bytes, SMALL_CLIENT_BYTES);
         }
         boolean _ = isPlentiful(bytes) || obtainForStream(bytes);

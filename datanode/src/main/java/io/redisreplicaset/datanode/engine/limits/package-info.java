@@ -3,7 +3,7 @@
 /// | file | responsibility |
 /// |---|---|
 /// | [MemoryLimits], [PropagationBudget] | the memory limits, as one group; the heap for one request's writes |
-/// | [ScriptHeap] | the heap limit of Lua scripts |
+/// | `ScriptHeap` | the heap limit of Lua scripts |
 /// | [OutputBufferBudget] | the total output buffer budget; throttles or disconnects clients |
 /// | [MemoryUse] | memory accounting |
 /// | [MemoryBudget], [BufferLimits] | limits derived from the memory limit; caps on each kind of buffer |

@@ -3,7 +3,6 @@ package io.redisreplicaset.datanode.engine.state;
 import io.redisreplicaset.datanode.command.FunctionControl;
 import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
-import io.redisreplicaset.datanode.engine.limits.ScriptHeap;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.persistence.rdb.KeyWriter;
@@ -31,7 +30,6 @@ public final class Functions implements FunctionControl {
     private final NodeLog log;
     private final MemoryUse memoryUse;
     private final MemoryPressure pressure;
-    private final ScriptHeap heap;
     private FunctionLibraries libraries = blank();
     private @Nullable FunctionEngine engine;
     private Runnable whileRunning = () -> {};
@@ -41,7 +39,6 @@ public final class Functions implements FunctionControl {
     public Functions(Clock clock, NodeLog log, MemoryUse memoryUse, MemoryPressure pressure) {
         this.pressure = pressure;
         this.clock = clock;
-        this.heap = new ScriptHeap(Runtime.getRuntime(), clock);
         this.log = log;
         this.memoryUse = memoryUse;
     }
@@ -73,7 +70,7 @@ public final class Functions implements FunctionControl {
     private final class Watch implements Meter.Watch {
         @Override
         public long allowance(long wanted) {
-            return pressure.grantToScript(wanted, heap.grant(wanted));
+            return pressure.grantToScript(wanted);
         }
 
         @Override
@@ -109,7 +106,7 @@ public final class Functions implements FunctionControl {
         try {
             return engine().load(source, libraries, replaces);
         } finally {
-            isLoading = false;
+            endLoading();
         }
     }
 
@@ -123,13 +120,18 @@ public final class Functions implements FunctionControl {
             });
             return restored;
         } finally {
-            isLoading = false;
+            endLoading();
         }
     }
 
     private void beginLoading(long maxNanos) {
         isLoading = true;
         loadingEndsNanos = clock.nanos() + maxNanos;
+    }
+
+    private void endLoading() {
+        isLoading = false;
+        pressure.scriptIsOver();
     }
 
     // ---- Writing and reading function libraries in RDB files
@@ -150,7 +152,7 @@ public final class Functions implements FunctionControl {
         } catch (ScriptFailure refused) {
             throw new RdbFormatException(offset, "a loadable function library", refused.text());
         } finally {
-            isLoading = false;
+            endLoading();
         }
     }
 }

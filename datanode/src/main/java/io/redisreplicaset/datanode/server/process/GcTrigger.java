@@ -1,8 +1,7 @@
 package io.redisreplicaset.datanode.server.process;
 
-import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
-import java.util.function.LongSupplier;
+import io.redisreplicaset.datanode.heap.JavaHeap;
 
 /// Triggers a JVM garbage collection to free the heap that large requests and replies have used. Otherwise the JVM
 /// would grow the heap to `-Xmx` (by default 1/4 of RAM) and never return it to the OS.
@@ -31,10 +30,7 @@ public final class GcTrigger implements EventLoopTask {
     /// The JVM shrinks the heap only if it is more than this many times larger than the live objects.
     private static final int FREE_FACTOR = 4;
 
-    private final LongSupplier used;
-    private final LongSupplier committed;
-    private final Runnable collector;
-    private final LongSupplier nanos;
+    private final JavaHeap heap;
     private final long smallBytes;
     private long stableNanos = STABLE_NANOS;
     private long liveBytes;
@@ -42,24 +38,18 @@ public final class GcTrigger implements EventLoopTask {
     private long stableSinceNanos;
     private int shrinkCollections;
 
-    public GcTrigger(Runtime runtime, Clock clock) {
-        this(() -> runtime.totalMemory() - runtime.freeMemory(), runtime::totalMemory, runtime::gc, clock::nanos);
-    }
-
-    /// @param used used heap bytes, including garbage
-    /// @param committed committed heap bytes
-    GcTrigger(LongSupplier used, LongSupplier committed, Runnable collector, LongSupplier nanos) {
-        this.used = used;
-        this.committed = committed;
-        this.collector = collector;
-        this.nanos = nanos;
+    public GcTrigger(JavaHeap heap) {
+        this.heap = heap;
         // The heap's size at startup is `-Xms`. The JVM never shrinks it below that, so do not try.
-        this.smallBytes = Math.max(SMALL_BYTES, committed.getAsLong());
+        this.smallBytes = Math.max(SMALL_BYTES, heap.committedBytes());
     }
 
     @Override
     public void tick(long nowNanos) {
-        long usedBytes = used.getAsLong();
+        if (!heap.hasPauseBudget()) {
+            return;
+        }
+        long usedBytes = heap.usedBytes();
         if (Math.abs(usedBytes - stableBytes) > GROWTH_BYTES) {
             stableBytes = usedBytes;
             stableSinceNanos = nowNanos;
@@ -76,14 +66,12 @@ public final class GcTrigger implements EventLoopTask {
     /// Whether a GC might shrink the heap. One GC is always tried, because it reveals how much of the heap is in
     /// use. If that is a large part, as with many clients, no more are tried.
     private boolean mayShrink() {
-        return committed.getAsLong() > Math.max(smallBytes, shrinkCollections == 0 ? 0 : liveBytes * FREE_FACTOR);
+        return heap.committedBytes() > Math.max(smallBytes, shrinkCollections == 0 ? 0 : liveBytes * FREE_FACTOR);
     }
 
     private void collect(long nowNanos) {
-        long began = nanos.getAsLong();
-        collector.run();
-        stableNanos = Math.max(STABLE_NANOS, (nanos.getAsLong() - began) * GC_INTERVAL_FACTOR);
-        liveBytes = used.getAsLong();
+        stableNanos = Math.max(STABLE_NANOS, heap.collect() * GC_INTERVAL_FACTOR);
+        liveBytes = heap.usedBytes();
         stableBytes = liveBytes;
         stableSinceNanos = nowNanos;
     }

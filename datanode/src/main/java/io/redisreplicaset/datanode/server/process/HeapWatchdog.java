@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.server.process;
 
+import io.redisreplicaset.datanode.heap.JavaHeap;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -12,23 +13,21 @@ final class HeapWatchdog {
     /// The interval between heap size checks. The heap's resident memory can grow by about 10 MiB in this time.
     private static final long CHECK_NANOS = 10_000_000;
 
-    private final Runtime runtime;
-    private final long maxHeapBytes;
+    private final JavaHeap heap;
     private volatile long allowedBytes;
     private @Nullable Thread thread;
 
-    HeapWatchdog(Runtime runtime) {
-        this.runtime = runtime;
-        this.maxHeapBytes = runtime.maxMemory();
-        this.allowedBytes = maxHeapBytes;
+    HeapWatchdog(JavaHeap heap) {
+        this.heap = heap;
+        this.allowedBytes = heap.maxBytes();
     }
 
     /// Tells the watchdog thread to force a GC once the heap has grown by more than `bytes` from its current size.
     /// Main thread only.
     void allowGrowth(long bytes) {
-        boolean wasIdle = allowedBytes >= maxHeapBytes;
-        allowedBytes = runtime.totalMemory() + bytes;
-        if (wasIdle && allowedBytes < maxHeapBytes) {
+        boolean wasIdle = allowedBytes >= heap.maxBytes();
+        allowedBytes = heap.committedBytes() + bytes;
+        if (wasIdle && allowedBytes < heap.maxBytes()) {
             if (thread == null) {
                 thread = Thread.ofPlatform().daemon().name("heap-watchdog").start(this::watch);
             }
@@ -39,13 +38,13 @@ final class HeapWatchdog {
     private void watch() {
         long liveBytes = 0;
         while (!Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(allowedBytes >= maxHeapBytes ? Long.MAX_VALUE : CHECK_NANOS);
-            long committed = runtime.totalMemory();
+            LockSupport.parkNanos(allowedBytes >= heap.maxBytes() ? Long.MAX_VALUE : CHECK_NANOS);
+            long committed = heap.committedBytes();
             liveBytes = Math.min(liveBytes, committed);
             // Skip the GC unless the heap has grown by more than 1/8 since the last one.
             if (committed > allowedBytes && committed > liveBytes + liveBytes / 8) {
-                runtime.gc();
-                liveBytes = runtime.totalMemory();
+                heap.collect();
+                liveBytes = heap.committedBytes();
             }
         }
     }

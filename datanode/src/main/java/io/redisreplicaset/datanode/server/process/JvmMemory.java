@@ -4,6 +4,7 @@ import io.netty.buffer.PooledByteBufAllocator;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.port.ProcessMemory;
+import io.redisreplicaset.datanode.heap.JavaHeap;
 import io.redisreplicaset.datanode.linux.CFunction;
 import io.redisreplicaset.datanode.linux.KernelMemory;
 import io.redisreplicaset.datanode.memory.Memory;
@@ -27,9 +28,9 @@ public final class JvmMemory implements ProcessMemory, EventLoopTask {
     /// `-XX:TrimNativeHeapInterval`, so this value must be longer.
     private static final long TRIMMED_NANOS = 6_000_000_000L;
 
-    private final Runtime runtime = Runtime.getRuntime();
-    private final long initialHeapBytes = runtime.totalMemory();
-    private final HeapWatchdog watchdog = new HeapWatchdog(runtime);
+    private final JavaHeap heap = JavaHeap.OF_PROCESS;
+    private final long initialHeapBytes = heap.committedBytes();
+    private final HeapWatchdog watchdog = new HeapWatchdog(heap);
     private final Memory store;
     private final Clock clock;
 
@@ -58,7 +59,7 @@ public final class JvmMemory implements ProcessMemory, EventLoopTask {
             bufferBytes = pooled;
             bufferPeakNanos = clock.nanos();
         }
-        usedBytes = runtime.totalMemory() + bufferBytes + otherBytes;
+        usedBytes = heap.committedBytes() + bufferBytes + otherBytes;
         shrunkBytes = Math.min(shrunkBytes, usedBytes);
         return usedBytes;
     }
@@ -77,8 +78,8 @@ public final class JvmMemory implements ProcessMemory, EventLoopTask {
         if (!isForced && reclaimableBytes() < MIN_GROWTH_BYTES && clock.nanos() - shrunkNanos < SHRINK_PAUSE_NANOS) {
             return;
         }
-        if (runtime.totalMemory() > initialHeapBytes) {
-            runtime.gc();
+        if (heap.committedBytes() > initialHeapBytes) {
+            heap.collect();
         }
         // Trim Netty's per-thread buffer cache: a single cached buffer keeps its whole pool chunk allocated.
         PooledByteBufAllocator.DEFAULT.trimCurrentThreadCache();
@@ -103,7 +104,7 @@ public final class JvmMemory implements ProcessMemory, EventLoopTask {
     }
 
     private void readKernelStats() {
-        long known = store.residentBytes() + store.residentBytes() / 100 + runtime.totalMemory() + bufferBytes;
+        long known = store.residentBytes() + store.residentBytes() / 100 + heap.committedBytes() + bufferBytes;
         otherBytes =
                 Math.max(0, KernelMemory.anonymousBytes() - known - EXPECTED_NATIVE_BYTES) + KernelMemory.socketBytes();
     }

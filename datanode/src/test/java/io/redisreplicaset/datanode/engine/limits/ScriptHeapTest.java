@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.heap.JavaHeap;
 import org.junit.jupiter.api.Test;
 
 /// Tests when a script's allocation triggers a garbage collection, which pauses all clients.
@@ -12,7 +13,8 @@ final class ScriptHeapTest {
     private long garbage;
     private long nanos;
     private int collections;
-    private final ScriptHeap heap = new ScriptHeap(1200, () -> free, this::collect, () -> nanos);
+    private final ScriptHeap heap =
+            new ScriptHeap(new JavaHeap(1200, () -> 1200 - free, () -> 1200, this::collect, () -> nanos));
 
     private void collect() {
         collections++;

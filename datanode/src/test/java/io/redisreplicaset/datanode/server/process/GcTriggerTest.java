@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.server.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.heap.JavaHeap;
 import org.junit.jupiter.api.Test;
 
 final class GcTriggerTest {
@@ -12,8 +13,12 @@ final class GcTriggerTest {
     private int collections;
     private long pauseMillis = 5;
     private long pausedNanos;
-    private final GcTrigger garbage =
-            new GcTrigger(() -> (liveMib + garbageMib) << 20, () -> takenMib << 20, this::collect, () -> pausedNanos);
+    private final GcTrigger garbage = new GcTrigger(new JavaHeap(
+            Long.MAX_VALUE,
+            () -> (liveMib + garbageMib) << 20,
+            () -> takenMib << 20,
+            this::collect,
+            () -> seconds * 1_000_000_000 + pausedNanos));
 
     private void collect() {
         garbageMib = 0;
