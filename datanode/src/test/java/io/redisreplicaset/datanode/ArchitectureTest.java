@@ -115,6 +115,7 @@ final class ArchitectureTest {
                     "source",
                     "text",
                     "tls"),
+            row("warmup", "command", "config", "engine", "resp", "script", "slots", "transport"),
             row("check", "command", "failure", "persistence", "replication", "resp", "script", "source", "text", "tls"),
             row(
                     "server",
@@ -137,7 +138,8 @@ final class ArchitectureTest {
                     "script",
                     "sentinel",
                     "text",
-                    "tls")));
+                    "tls",
+                    "warmup")));
 
     /// The allowed imports between the subpackages of `engine`, whose `package-info.java` shows the layers.
     private static final Map<String, Set<String>> ENGINE_MAY_IMPORT = new TreeMap<>(Map.ofEntries(

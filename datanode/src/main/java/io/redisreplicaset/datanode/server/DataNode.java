@@ -69,6 +69,8 @@ import io.redisreplicaset.datanode.transport.link.MigrateConnectionPool;
 import io.redisreplicaset.datanode.transport.link.SourceNetwork;
 import io.redisreplicaset.datanode.transport.listener.Listeners;
 import io.redisreplicaset.datanode.transport.tls.TlsPolicy;
+import io.redisreplicaset.datanode.warmup.WarmUpRun;
+import io.redisreplicaset.datanode.warmup.WarmUpScheduler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -266,7 +268,7 @@ final class DataNode {
                 replication::isReplica,
                 core.memoryLimits().use()::freeBytes,
                 WarmUpScheduler::suitsThisJvm,
-                cores -> WarmUpRun.start(loop.kind(), core.cluster().isEnabled(), WarmUpRun.ROUNDS, cores));
+                cores -> WarmUpRun.start(() -> ScratchNode.start(loop.kind(), core.cluster().isEnabled()), WarmUpRun.ROUNDS, cores));
         return new WarmUpScheduler(settings, log, ports, loop.nanos());
     }
 

@@ -32,6 +32,7 @@ import io.redisreplicaset.datanode.transport.MainEventLoop;
 import io.redisreplicaset.datanode.transport.link.ReplicaFeed;
 import io.redisreplicaset.datanode.transport.link.ShardChannel;
 import io.redisreplicaset.datanode.transport.link.UpstreamConnector;
+import io.redisreplicaset.datanode.warmup.HandoverRehearsal;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 
@@ -139,7 +140,7 @@ record DataServices(
         ShardLink.Connector connector = ShardChannel.connector(loop, password);
         ShardMember shard = new ShardMember(parts, core.cluster(), password, connector);
         member.connect(shard);
-        Thread.ofPlatform().daemon().name("slot-rehearsal").start(ShardMember::rehearseHandover);
+        HandoverRehearsal.start();
         PubSub pubSub = core.clientState().pubSub();
         return new Sharding(shard, Broadcast.start(parts, core.cluster(), pubSub, connector));
     }

@@ -27,6 +27,7 @@ import io.redisreplicaset.datanode.transport.TransportKind;
 import io.redisreplicaset.datanode.transport.client.LoopbackClient;
 import io.redisreplicaset.datanode.transport.link.MigrateConnectionPool;
 import io.redisreplicaset.datanode.transport.tls.TlsPolicy;
+import io.redisreplicaset.datanode.warmup.ScratchMaster;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
@@ -38,8 +39,7 @@ import java.util.concurrent.CompletableFuture;
 ///
 /// It is built from the real components rather than stubs, because the JIT compiler specializes code for the
 /// classes that it has seen.
-
-final class ScratchNode implements AutoCloseable {
+final class ScratchNode implements ScratchMaster {
     /// Address space for the data. The warm-up writes to only a part of it.
     private static final long CAPACITY_BYTES = 16L << 20;
 
@@ -123,7 +123,8 @@ final class ScratchNode implements AutoCloseable {
         }
     }
 
-    LoopbackClient connect() throws IOException {
+    @Override
+    public LoopbackClient connect() throws IOException {
         return LoopbackClient.connect(engine.sessions(), loop);
     }
 

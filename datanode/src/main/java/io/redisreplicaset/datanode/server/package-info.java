@@ -18,8 +18,7 @@
 /// | [DataNodeMain], `CommandLine` | entry point; argument parsing |
 /// | `DataNode` | creates and connects all components |
 /// | `DataServices` | creates the snapshot and replication components |
-/// | `WarmUpScheduler`, `WarmUpRun` | when the JIT warm-up runs; its thread and CPU limit |
-/// | `WarmUpWorkload`, `ScratchNode` | the warm-up's requests; the throwaway master that serves them |
+/// | `ScratchNode` | creates the throwaway master of the JIT warm-up |
 /// | `NodeServerState` | server state for the checks before a command |
 /// | `NodeHistory` | connects the AOF to replication and membership |
 /// | `TlsService` | configures TLS at startup, on CONFIG SET, and when its files change |

@@ -22,7 +22,6 @@
 /// | [SlotCommand], [SlotMessage] | input from the operator; from another shard's master |
 /// | [ShardData], [ShardDisks] | what the state machine reads of the keyspace; of the voters' disks |
 /// | [SlotEffect], [SlotReport] | what the caller must execute; the reply to the operator |
-/// | [HandoverRehearsal] | runs a migration on scratch state at startup, to shorten the first real one |
 ///
 /// | value | meaning |
 /// |---|---|

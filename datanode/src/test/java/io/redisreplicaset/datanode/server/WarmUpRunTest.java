@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.EngineWiring;
 import io.redisreplicaset.datanode.transport.TransportKind;
+import io.redisreplicaset.datanode.warmup.WarmUpRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +26,8 @@ final class WarmUpRunTest {
         WiredNode real = WiredNode.standalone(directory);
         String before = real.engine.control.info(SECTIONS);
 
-        Future<?> run = WarmUpRun.start(TransportKind.choose(transport), isClusterMode, 100, UNLIMITED_CORES);
+        TransportKind kind = TransportKind.choose(transport);
+        Future<?> run = WarmUpRun.start(() -> ScratchNode.start(kind, isClusterMode), 100, UNLIMITED_CORES);
 
         assertThat(run).succeedsWithin(Duration.ofMinutes(1));
         assertThat(real.engine.control.info(SECTIONS)).isEqualTo(before);

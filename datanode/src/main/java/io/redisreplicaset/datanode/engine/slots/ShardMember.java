@@ -15,7 +15,6 @@ import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 import io.redisreplicaset.datanode.membership.NodeMembership;
 import io.redisreplicaset.datanode.resp.MapWriter;
-import io.redisreplicaset.datanode.slots.HandoverRehearsal;
 import io.redisreplicaset.datanode.slots.RoutingMap;
 import io.redisreplicaset.datanode.slots.SlotCommand;
 import io.redisreplicaset.datanode.slots.SlotMaster;
@@ -57,11 +56,6 @@ public final class ShardMember implements ShardControl, EventLoopTask, InfoSourc
         this.log = new MigrationLog(parts.env());
         this.saves = new SlotSaves(parts);
         store.connect(this::updateClientView, this::isOrWasMaster);
-    }
-
-    /// Runs a [HandoverRehearsal]. Any thread may call it.
-    public static void rehearseHandover() {
-        var _ = HandoverRehearsal.run();
     }
 
     // ---- Following the node's role

@@ -1,7 +1,8 @@
-package io.redisreplicaset.datanode.slots;
+package io.redisreplicaset.datanode.warmup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.slots.SlotSet;
 import org.junit.jupiter.api.Test;
 
 /// The rehearsal links only the steps that it reaches.

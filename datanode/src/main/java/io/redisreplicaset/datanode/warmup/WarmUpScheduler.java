@@ -1,4 +1,4 @@
-package io.redisreplicaset.datanode.server;
+package io.redisreplicaset.datanode.warmup;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.redisreplicaset.datanode.config.Directives;
@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.DoubleFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+
 /// Decides when the JIT warm-up starts and stops, according to `jit-warm-up`.
 ///
 /// A replica runs no scripts and serves no writes. Without a warm-up, the JVM would compile that code right after a
@@ -23,8 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// ```
 ///   pending <--> running --> done, failed
 /// ```
-
-final class WarmUpScheduler implements EventLoopTask, InfoSource {
+public final class WarmUpScheduler implements EventLoopTask, InfoSource {
     /// With `auto`, a data node must have been an eligible replica for this long. Short-lived processes thus never
     /// pay for a warm-up, and it does not compete with a rolling update.
     static final long AUTO_DELAY_NANOS = TimeUnit.MINUTES.toNanos(5);
@@ -48,7 +48,7 @@ final class WarmUpScheduler implements EventLoopTask, InfoSource {
     /// @param freeBytes the unused part of the memory budget
     /// @param suitsJvm see [#suitsThisJvm]
     /// @param starter starts a warm-up that may use the given number of cores
-    record Ports(
+    public record Ports(
             BooleanSupplier isReplica,
             LongSupplier freeBytes,
             BooleanSupplier suitsJvm,
@@ -62,7 +62,7 @@ final class WarmUpScheduler implements EventLoopTask, InfoSource {
     private int starts;
     private long waitingSinceNanos;
 
-    WarmUpScheduler(Settings settings, NodeLog log, Ports ports, long nowNanos) {
+    public WarmUpScheduler(Settings settings, NodeLog log, Ports ports, long nowNanos) {
         this.settings = settings;
         this.log = log;
         this.ports = ports;
@@ -71,7 +71,7 @@ final class WarmUpScheduler implements EventLoopTask, InfoSource {
 
     /// Whether the JVM has the optimizing compiler and more than one CPU. Under a CPU limit of one core or less,
     /// the compiler's bursts would get the main thread throttled.
-    static boolean suitsThisJvm() {
+    public static boolean suitsThisJvm() {
         String highestTier = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
                 .getVMOption("TieredStopAtLevel")
                 .getValue();

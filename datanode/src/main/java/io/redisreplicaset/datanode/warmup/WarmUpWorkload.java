@@ -1,4 +1,4 @@
-package io.redisreplicaset.datanode.server;
+package io.redisreplicaset.datanode.warmup;
 
 import io.redisreplicaset.datanode.resp.RespValue;
 import io.redisreplicaset.datanode.script.ScriptEngine;
@@ -12,8 +12,8 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-/// The requests of the JIT warm-up: a job queue in Lua, a blocked worker, and the common commands of a cache.
 
+/// The requests of the JIT warm-up: a job queue in Lua, a blocked worker, and the common commands of a cache.
 final class WarmUpWorkload {
     /// The keys are reused after this many rounds, which bounds the data. It is prime, so that each pipeline
     /// meets every key.
@@ -49,7 +49,7 @@ final class WarmUpWorkload {
 
     /// Runs the rounds from `first` up to but excluding `end`. It opens new connections, as all clients do after a
     /// failover.
-    void run(ScratchNode node, int first, int end) throws IOException {
+    void run(ScratchMaster node, int first, int end) throws IOException {
         try (LoopbackClient client = node.connect();
                 LoopbackClient worker = node.connect()) {
             greet(client);

@@ -1,5 +1,16 @@
-package io.redisreplicaset.datanode.slots;
+package io.redisreplicaset.datanode.warmup;
 
+import io.redisreplicaset.datanode.slots.Migration;
+import io.redisreplicaset.datanode.slots.ShardData;
+import io.redisreplicaset.datanode.slots.ShardDisks;
+import io.redisreplicaset.datanode.slots.SlotCommand;
+import io.redisreplicaset.datanode.slots.SlotEffect;
+import io.redisreplicaset.datanode.slots.SlotHoldings;
+import io.redisreplicaset.datanode.slots.SlotMaster;
+import io.redisreplicaset.datanode.slots.SlotMessage;
+import io.redisreplicaset.datanode.slots.SlotRecord;
+import io.redisreplicaset.datanode.slots.SlotReport;
+import io.redisreplicaset.datanode.slots.SlotSet;
 import java.util.List;
 
 /// Migrates slots between two throwaway state machines, so that a real handover finds its code linked.
@@ -11,8 +22,13 @@ public final class HandoverRehearsal {
 
     private HandoverRehearsal() {}
 
-    /// Returns the final records of the source and the target. It shares no state, so any thread may call it.
-    public static List<SlotRecord> run() {
+    /// Runs the rehearsal on a new thread.
+    public static void start() {
+        Thread.ofPlatform().daemon().name("slot-rehearsal").start(HandoverRehearsal::run);
+    }
+
+    /// Returns the final records of the source and the target.
+    static List<SlotRecord> run() {
         HandoverRehearsal rehearsal = new HandoverRehearsal();
         SlotMaster source = rehearsal.masters.getFirst();
         rehearsal.execute(source, source.execute(new SlotCommand.Move(Migration.parse("1.0.1.1:1:1.1:100-199")), 0));

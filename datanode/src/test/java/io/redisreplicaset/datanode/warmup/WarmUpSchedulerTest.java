@@ -1,8 +1,8 @@
-package io.redisreplicaset.datanode.server;
+package io.redisreplicaset.datanode.warmup;
 
-import static io.redisreplicaset.datanode.server.WarmUpScheduler.AUTO_DELAY_NANOS;
-import static io.redisreplicaset.datanode.server.WarmUpScheduler.MAX_STARTS;
-import static io.redisreplicaset.datanode.server.WarmUpScheduler.MIN_FREE_BYTES;
+import static io.redisreplicaset.datanode.warmup.WarmUpScheduler.AUTO_DELAY_NANOS;
+import static io.redisreplicaset.datanode.warmup.WarmUpScheduler.MAX_STARTS;
+import static io.redisreplicaset.datanode.warmup.WarmUpScheduler.MIN_FREE_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.config.Directives;

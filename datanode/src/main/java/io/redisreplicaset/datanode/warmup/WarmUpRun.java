@@ -1,19 +1,18 @@
-package io.redisreplicaset.datanode.server;
+package io.redisreplicaset.datanode.warmup;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.redisreplicaset.datanode.transport.TransportKind;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
-/// Sends a fixed amount of [WarmUpWorkload] to a [ScratchNode], in slices with pauses that limit the CPU use.
-
-final class WarmUpRun {
+/// Sends a fixed amount of [WarmUpWorkload] to a [ScratchMaster], in slices with pauses that limit the CPU use.
+public final class WarmUpRun {
     /// The optimizing compiler takes up a method after 8,192 calls (see `jvm.options`), or more while it is busy.
-    static final int ROUNDS = 10_000;
+    public static final int ROUNDS = 10_000;
 
     private static final int ROUNDS_PER_SLICE = 50;
 
@@ -25,11 +24,11 @@ final class WarmUpRun {
     /// Starts a warm-up on a new thread. Cancelling the result ends it after the current slice.
     ///
     /// @param cores the target for the CPU use of the whole process, which includes the JIT compilers
-    static Future<?> start(TransportKind transport, boolean isClusterMode, int rounds, double cores) {
+    public static Future<?> start(Supplier<ScratchMaster> master, int rounds, double cores) {
         CompletableFuture<Boolean> result = new CompletableFuture<>();
         Runnable task = () -> {
             try {
-                run(transport, isClusterMode, rounds, cores, result::isCancelled);
+                run(master, rounds, cores, result::isCancelled);
                 result.complete(true);
             } catch (IOException | RuntimeException | Error failed) {
                 result.completeExceptionally(failed);
@@ -43,14 +42,13 @@ final class WarmUpRun {
         return result;
     }
 
-    private static void run(
-            TransportKind transport, boolean isClusterMode, int rounds, double cores, BooleanSupplier isCancelled)
+    private static void run(Supplier<ScratchMaster> master, int rounds, double cores, BooleanSupplier isCancelled)
             throws IOException {
         OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         long startCpuNanos = system.getProcessCpuTime();
         long startNanos = System.nanoTime();
         WarmUpWorkload workload = new WarmUpWorkload();
-        try (ScratchNode node = ScratchNode.start(transport, isClusterMode)) {
+        try (ScratchMaster node = master.get()) {
             for (int round = 0; round < rounds && !isCancelled.getAsBoolean(); round += ROUNDS_PER_SLICE) {
                 workload.run(node, round, round + ROUNDS_PER_SLICE);
                 LockSupport.parkNanos(
@@ -60,7 +58,7 @@ final class WarmUpRun {
     }
 
     /// The pause that brings the average CPU use down to `cores`.
-    static long pauseNanos(long cpuNanos, long elapsedNanos, double cores) {
+    public static long pauseNanos(long cpuNanos, long elapsedNanos, double cores) {
         return Math.clamp((long) (cpuNanos / cores) - elapsedNanos, 0, MAX_PAUSE_NANOS);
     }
 }
