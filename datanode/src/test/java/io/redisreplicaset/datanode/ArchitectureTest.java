@@ -115,7 +115,7 @@ final class ArchitectureTest {
                     "source",
                     "text",
                     "tls"),
-            row("warmup", "command", "config", "engine", "resp", "script", "slots", "transport"),
+            row("warmup", "command", "config", "engine", "resp", "script", "slots", "text", "transport"),
             row("check", "command", "failure", "persistence", "replication", "resp", "script", "source", "text", "tls"),
             row(
                     "server",

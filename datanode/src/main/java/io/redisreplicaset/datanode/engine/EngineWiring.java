@@ -224,7 +224,7 @@ public final class EngineWiring {
         return roleChange;
     }
 
-    public Scripts scripts() {
+    private Scripts scripts() {
         return scripts;
     }
 

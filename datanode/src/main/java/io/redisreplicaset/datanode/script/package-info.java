@@ -18,7 +18,6 @@
 /// | [Script], `ScriptFlag`, `Shebang` | a compiled script, its flags and its shebang line |
 /// | [ScriptCache] | the script cache for EVALSHA |
 /// | [ScriptSources] | the script sources shared by all replica set members |
-/// | [WarmUp] | loads the interpreter's classes when a data node starts |
 /// | [FunctionEngine], `Registration` | loads libraries and calls functions; `redis.register_function` |
 /// | [FunctionLibraries], [FunctionLibrary], `LibraryShebang` | the library registry; one library; its shebang |
 /// | [LibraryFunction], [ScriptCode] | a function; the interface shared by functions and scripts |

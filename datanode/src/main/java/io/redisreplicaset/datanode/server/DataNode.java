@@ -69,6 +69,7 @@ import io.redisreplicaset.datanode.transport.link.MigrateConnectionPool;
 import io.redisreplicaset.datanode.transport.link.SourceNetwork;
 import io.redisreplicaset.datanode.transport.listener.Listeners;
 import io.redisreplicaset.datanode.transport.tls.TlsPolicy;
+import io.redisreplicaset.datanode.warmup.ScriptRehearsal;
 import io.redisreplicaset.datanode.warmup.WarmUpRun;
 import io.redisreplicaset.datanode.warmup.WarmUpScheduler;
 import java.io.IOException;
@@ -268,7 +269,8 @@ final class DataNode {
                 replication::isReplica,
                 core.memoryLimits().use()::freeBytes,
                 WarmUpScheduler::suitsThisJvm,
-                cores -> WarmUpRun.start(() -> ScratchNode.start(loop.kind(), core.cluster().isEnabled()), WarmUpRun.ROUNDS, cores));
+                cores -> WarmUpRun.start(
+                        () -> ScratchNode.start(loop.kind(), core.cluster().isEnabled()), WarmUpRun.ROUNDS, cores));
         return new WarmUpScheduler(settings, log, ports, loop.nanos());
     }
 
@@ -377,7 +379,7 @@ final class DataNode {
 
         boolean isMaster = settings.get(Directives.REPLICA_OF).isNone() && membership.isEmpty();
         if (sentinel.isEmpty()) {
-            byte[] _ = engine.scripts().warmUp();
+            byte[] _ = ScriptRehearsal.run();
             loading.begin(isMaster, new AfterLoad(replication.restoring()));
         } else {
             systemd.ready(settings, log);

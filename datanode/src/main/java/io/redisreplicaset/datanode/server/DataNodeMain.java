@@ -3,19 +3,15 @@ package io.redisreplicaset.datanode.server;
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
 import io.redisreplicaset.datanode.check.CheckCommand;
-import io.redisreplicaset.datanode.command.family.AllCommands;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.resp.ServerVersion;
 import io.redisreplicaset.datanode.server.files.PasswordFile;
 import io.redisreplicaset.datanode.server.process.Daemon;
-import io.redisreplicaset.datanode.server.process.LogWriter;
 import io.redisreplicaset.datanode.server.process.StackTraceText;
 import io.redisreplicaset.datanode.server.process.Systemd;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -50,15 +46,6 @@ public final class DataNodeMain {
         Thread mainThread = new Thread(null, () -> Runtime.getRuntime().halt(run(words)), "main-loop", STACK_BYTES);
         mainThread.setUncaughtExceptionHandler((_, fault) -> haltOnError(fault));
         mainThread.start();
-        warmUp();
-    }
-
-    /// Warms up classes whose first use takes tens of milliseconds, while the main thread is still starting Netty.
-    private static void warmUp() {
-        int _ = new SecureRandom().nextInt();
-        long _ = Memory.limitOfSystem();
-        var _ = AllCommands.known();
-        String _ = LogWriter.now();
     }
 
     /// Halts after the main thread has died. By default the JVM would exit with code 0, or keep running without serving

@@ -1,6 +1,8 @@
 package io.redisreplicaset.datanode.warmup;
 
+import io.redisreplicaset.datanode.command.cluster.ClusterErrors;
 import io.redisreplicaset.datanode.slots.Migration;
+import io.redisreplicaset.datanode.slots.RoutingMap;
 import io.redisreplicaset.datanode.slots.ShardData;
 import io.redisreplicaset.datanode.slots.ShardDisks;
 import io.redisreplicaset.datanode.slots.SlotCommand;
@@ -8,10 +10,12 @@ import io.redisreplicaset.datanode.slots.SlotEffect;
 import io.redisreplicaset.datanode.slots.SlotHoldings;
 import io.redisreplicaset.datanode.slots.SlotMaster;
 import io.redisreplicaset.datanode.slots.SlotMessage;
+import io.redisreplicaset.datanode.slots.SlotOwners;
 import io.redisreplicaset.datanode.slots.SlotRecord;
 import io.redisreplicaset.datanode.slots.SlotReport;
 import io.redisreplicaset.datanode.slots.SlotSet;
 import java.util.List;
+import java.util.Optional;
 
 /// Migrates slots between two throwaway state machines, so that a real handover finds its code linked.
 ///
@@ -32,7 +36,15 @@ public final class HandoverRehearsal {
         HandoverRehearsal rehearsal = new HandoverRehearsal();
         SlotMaster source = rehearsal.masters.getFirst();
         rehearsal.execute(source, source.execute(new SlotCommand.Move(Migration.parse("1.0.1.1:1:1.1:100-199")), 0));
+        redirect(source.record().owners());
         return rehearsal.masters.stream().map(SlotMaster::record).toList();
+    }
+
+    /// Builds the reply to the writes that were held.
+    private static void redirect(SlotOwners owners) {
+        RoutingMap.Shard target = new RoutingMap.Shard(1, "target", "target", 1, "", 1, Optional.empty(), List.of());
+        RoutingMap map = new RoutingMap("rehearsal", List.of(), List.of(target), SlotOwners.UNASSIGNED);
+        var _ = ClusterErrors.moved(100, owners.claimAt(100).shard(), Optional.of(map));
     }
 
     private static SlotMaster newMaster(int shard) {

@@ -2,8 +2,8 @@ package io.redisreplicaset.datanode.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.engine.EngineWiring;
 import io.redisreplicaset.datanode.transport.TransportKind;
+import io.redisreplicaset.datanode.warmup.ScriptRehearsal;
 import io.redisreplicaset.datanode.warmup.WarmUpRun;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,16 +38,8 @@ final class WarmUpRunTest {
     }
 
     @Test
-    void the_startup_script_creates_the_lua_engine_and_leaves_no_other_trace(@TempDir Path directory) {
-        EngineWiring engine = WiredNode.standalone(directory).engine.wiring;
-        String before = engine.control().info(SECTIONS);
-
-        assertThat(engine.scripts().warmUp()).asString().isEqualTo("*2\r\n$6\r\nkey:1v\r\n:1\r\n");
-
-        assertThat(engine.control().info(SECTIONS)).isEqualTo(before);
-        assertThat(engine.control().info(List.of("memory")))
-                .contains("number_of_cached_scripts:0")
-                .doesNotContain("used_memory_lua:0");
+    void the_startup_script_runs_to_its_end() {
+        assertThat(ScriptRehearsal.run()).asString().isEqualTo("*2\r\n$6\r\nkey:1v\r\n:1\r\n");
     }
 
     @Test

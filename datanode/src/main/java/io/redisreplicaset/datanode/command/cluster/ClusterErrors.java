@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.command.cluster;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.slots.RoutingMap;
 import java.util.List;
+import java.util.Optional;
 
 /// The errors by which a cluster client learns that it sent a request to the wrong node, or at the wrong time.
 public final class ClusterErrors {
@@ -12,8 +13,11 @@ public final class ClusterErrors {
 
     private ClusterErrors() {}
 
-    static ErrorReply moved(int slot, RoutingMap.Shard owner) {
-        return new ErrorReply("MOVED " + slot + " " + owner.host() + ":" + owner.port());
+    /// -MOVED to the shard `owner`, or -CLUSTERDOWN if its address is unknown.
+    public static ErrorReply moved(int slot, int owner, Optional<RoutingMap> map) {
+        return map.flatMap(known -> known.shard(owner))
+                .map(target -> new ErrorReply("MOVED " + slot + " " + target.host() + ":" + target.port()))
+                .orElseGet(ClusterErrors::unknownOwner);
     }
 
     static ErrorReply unknownOwner() {

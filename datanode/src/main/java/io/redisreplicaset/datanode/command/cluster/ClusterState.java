@@ -85,19 +85,8 @@ public final class ClusterState {
     }
 
     public void map(RoutingMap pushed) {
-        boolean hadOwners = map.filter(known -> known.owners().isAssigned()).isPresent();
         map = Optional.of(pushed);
         refresh();
-        if (!hadOwners) {
-            rehearseSlotLoss();
-        }
-    }
-
-    /// Has the JVM link the code that redirects clients now, instead of while the first handover holds writes.
-    private void rehearseSlotLoss() {
-        ErrorReply _ = redirect(0, true);
-        // No slot is lost, but this runs the search for the clients of lost slots once.
-        mustRecheckClients = true;
     }
 
     /// Applies a slot record, and the restrictions of a handover. A replica must call this before it applies the
@@ -170,9 +159,7 @@ public final class ClusterState {
         if (owner == shard && !isReplica) {
             return isUp ? ClusterErrors.tryAgain() : ClusterErrors.down();
         }
-        return map.flatMap(known -> known.shard(owner))
-                .map(target -> ClusterErrors.moved(slot, target))
-                .orElseGet(ClusterErrors::unknownOwner);
+        return ClusterErrors.moved(slot, owner, map);
     }
 
     /// Whether this is the only shard, which also serves clients that know nothing of cluster mode.

@@ -29,9 +29,11 @@ public final class LostSlotClients {
             for (Client client : List.copyOf(node.clients().all())) {
                 failWatches(client);
                 redirectBlocked(client);
-                List.copyOf(client.subscriptions().shardChannels()).stream()
-                        .filter(this::isLost)
-                        .forEach(channel -> unsubscribe(client, channel));
+                for (KeyBytes channel : List.copyOf(client.subscriptions().shardChannels())) {
+                    if (isLost(channel)) {
+                        unsubscribe(client, channel);
+                    }
+                }
             }
         }
     }
@@ -43,8 +45,11 @@ public final class LostSlotClients {
     }
 
     private void failWatches(Client client) {
-        if (client.watched().keys().stream().anyMatch(watch -> !cluster.serves(HashSlot.of(watch.key.bytes())))) {
-            client.watched().touch();
+        for (var watch : client.watched().keys()) {
+            if (!cluster.serves(HashSlot.of(watch.key.bytes()))) {
+                client.watched().touch();
+                return;
+            }
         }
     }
 

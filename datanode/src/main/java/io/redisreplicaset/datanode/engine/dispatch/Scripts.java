@@ -22,7 +22,6 @@ import io.redisreplicaset.datanode.script.ScriptCode;
 import io.redisreplicaset.datanode.script.ScriptEngine;
 import io.redisreplicaset.datanode.script.ScriptFailure;
 import io.redisreplicaset.datanode.script.ScriptFlag;
-import io.redisreplicaset.datanode.script.WarmUp;
 import io.redisreplicaset.datanode.script.lua.Meter;
 import java.util.List;
 import java.util.function.DoubleSupplier;
@@ -78,13 +77,6 @@ public final class Scripts implements ScriptControl, InfoSource {
         long startNanos = env.clock().nanos();
         this.uptimeSeconds = () -> (env.clock().nanos() - startNanos) / 1e9;
         functions.whileRunning(this::working);
-    }
-
-    /// Creates the Lua engine and runs the [WarmUp] script in it. Returns that script's reply.
-    public byte[] warmUp() {
-        byte[] reply = WarmUp.run(engine());
-        memoryLimits.pressure().scriptIsOver();
-        return reply;
     }
 
     /// The Lua engine for EVAL. Created lazily, because a Sentinel needs none.

@@ -1,13 +1,17 @@
-package io.redisreplicaset.datanode.script;
+package io.redisreplicaset.datanode.warmup;
 
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.script.ScriptEngine;
+import io.redisreplicaset.datanode.script.ScriptHost;
+import io.redisreplicaset.datanode.script.lua.Meter;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.List;
 
-/// Loads and links the Lua interpreter's classes by running one script against a stub server. Without this, the
-/// first script after a start or a promotion would stall the main thread for that work.
-public final class WarmUp {
+/// Runs one script in a throwaway Lua engine. Without this, the first script after a start or a promotion would
+/// stall the main thread three times as long, even with the AOT cache.
+public final class ScriptRehearsal {
+    private static final int MAX_REPLY_BYTES = 1 << 20;
     private static final String SCRIPT = """
             local function pair(name, ...) return {name = name, values = {...}} end
             local packed = cmsgpack.pack(pair(KEYS[1], tonumber(ARGV[1]) + 0.5))
@@ -21,11 +25,12 @@ public final class WarmUp {
             return {table.concat(parts, ',') .. string.sub(redis.call('lindex', unpack(KEYS), 1), 1, 1), #parts}
             """;
 
-    private WarmUp() {}
+    private ScriptRehearsal() {}
 
     /// Runs a sample Lua script against a stub server, and returns its RESP reply.
-    public static byte[] run(ScriptEngine engine) {
+    public static byte[] run() {
         NoServer server = new NoServer();
+        ScriptEngine engine = new ScriptEngine(server, (_, _) -> {}, MAX_REPLY_BYTES);
         RespWriter reply = new RespWriter();
         engine.run(
                 engine.read(Ascii.bytes(SCRIPT)),
@@ -37,7 +42,15 @@ public final class WarmUp {
     }
 
     /// Answers every command with a constant, so no data or statistics change.
-    private static final class NoServer implements ScriptHost {
+    private static final class NoServer implements ScriptHost, Meter.Watch {
+        @Override
+        public void working() {}
+
+        @Override
+        public long allowance(long wanted) {
+            return Long.MAX_VALUE;
+        }
+
         @Override
         public void call(Request request, RespWriter reply) {
             reply.bulk("value");
