@@ -38,6 +38,7 @@
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <micrometer.version>1.17.2</micrometer.version>
+    <hash4j.version>0.31.0</hash4j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
     <jspecify.version>1.0.1</jspecify.version>

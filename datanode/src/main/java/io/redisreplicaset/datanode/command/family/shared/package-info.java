@@ -9,7 +9,6 @@
 /// | [ResultPropagation] | propagates a stored sorted set instead of its command |
 /// | [KeyDeletion] | propagates DEL or UNLINK instead of a command |
 /// | [IdempotencyChanges] | applies and propagates a stream's IDMP state |
-/// | [Xxh3], [Xxh128] | the hash functions of DIGEST and of IDMPAUTO |
 @NullMarked
 package io.redisreplicaset.datanode.command.family.shared;
 

@@ -1,7 +1,8 @@
 package io.redisreplicaset.datanode.command.family.streams;
 
+import com.dynatrace.hash4j.hashing.HashValue128;
+import com.dynatrace.hash4j.hashing.Hashing;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.family.shared.Xxh128;
 import io.redisreplicaset.datanode.resp.Request;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -55,20 +56,25 @@ record IdempotencyOption(int at, boolean isAutomatic) {
     /// Hashes the fields and values, regardless of their order. The result must equal that of Redis 8.8, so that
     /// the IDs in its snapshots still match after a migration.
     private static byte[] contentHash(Request request, int fieldsAt) {
-        Xxh128 sum = new Xxh128(0, 0);
-        Xxh128 xor = sum;
+        long sumLow = 0;
+        long sumHigh = 0;
+        long xorLow = 0;
+        long xorHigh = 0;
         for (int field = fieldsAt; field < request.count(); field += 2) {
-            Xxh128 pair = Xxh128.of(littleEndian(request.length(field) + Long.BYTES + request.length(field + 1))
+            byte[] pair = littleEndian(request.length(field) + Long.BYTES + request.length(field + 1))
                     .put(request.view(field))
                     .putLong(request.length(field))
                     .put(request.view(field + 1))
-                    .array());
-            sum = new Xxh128(sum.low() + pair.low(), sum.high() + pair.high());
-            xor = new Xxh128(xor.low() ^ pair.low(), xor.high() ^ pair.high());
+                    .array();
+            HashValue128 hash = Hashing.xxh3_128().hashBytesTo128Bits(pair);
+            sumLow += hash.getLeastSignificantBits();
+            sumHigh += hash.getMostSignificantBits();
+            xorLow ^= hash.getLeastSignificantBits();
+            xorHigh ^= hash.getMostSignificantBits();
         }
         return littleEndian(2 * Long.BYTES)
-                .putLong(sum.low() ^ Long.rotateLeft(xor.high(), 1))
-                .putLong(sum.high() ^ Long.rotateLeft(xor.low(), 1))
+                .putLong(sumLow ^ Long.rotateLeft(xorHigh, 1))
+                .putLong(sumHigh ^ Long.rotateLeft(xorLow, 1))
                 .array();
     }
 

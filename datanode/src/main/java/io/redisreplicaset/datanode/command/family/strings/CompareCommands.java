@@ -9,7 +9,6 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.family.shared.KeyDeletion;
-import io.redisreplicaset.datanode.command.family.shared.Xxh3;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
@@ -81,7 +80,7 @@ final class CompareCommands {
         if (value == null) {
             in.reply().nil();
         } else {
-            in.reply().bulk(Xxh3.hex(value));
+            in.reply().bulk(StringDigest.hex(value));
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.redisreplicaset.datanode.command.family.strings;
 
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.family.shared.Xxh3;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.keyspace.StoredString;
 import io.redisreplicaset.datanode.resp.Request;
@@ -50,6 +49,6 @@ enum ValueCondition {
         if (in.request().length(index) != DIGEST_LENGTH) {
             throw new ErrorReply("ERR must be exactly " + DIGEST_LENGTH + " hexadecimal characters");
         }
-        return Xxh3.hex(value).equalsIgnoreCase(in.text(index));
+        return StringDigest.hex(value).equalsIgnoreCase(in.text(index));
     }
 }

@@ -8,6 +8,7 @@
 /// | `LcsCommand`, `LongestCommonSubsequence` | LCS; its algorithm |
 /// | `ValueCondition` | IFEQ, IFNE, IFDEQ and IFDNE |
 /// | `CompareCommands` | DELEX, DELIFEQ and DIGEST |
+/// | `StringDigest` | the hash of DIGEST, IFDEQ and IFDNE |
 /// | `SetOptions` | the options of SET and MSETEX |
 /// | `MsetexCommand` | MSETEX |
 /// | `IncrexCommand`, `IncrexOptions`, `CounterType` | INCREX; its options; its integer and float arithmetic |
