@@ -31,7 +31,6 @@ import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.FailoverTimeline;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.model.StorageKind;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
@@ -242,29 +241,8 @@ final class LocalSet implements SetRuntime {
 
     @Override
     public SetIntent intent() {
-        SetIntent intent =
-                IntentReader.intent(resource(), PodRevision.of(set.getSpec(), options.nodeProgram() + restart));
-        // Local data directories survive restarts, regardless of `spec.persistence`.
-        StorageKind disks = intent.isCache() ? StorageKind.FOLDERS : StorageKind.VOLUMES;
-        return new SetIntent(
-                intent.setName(),
-                intent.replicas(),
-                intent.durability(),
-                intent.writeQuorum(),
-                intent.topology(),
-                intent.detectionTimeout(),
-                intent.busyTimeout(),
-                disks,
-                intent.failoverEnabled(),
-                intent.revision(),
-                intent.switchoverTo(),
-                intent.allowDataLoss(),
-                intent.hasOwnConfig(),
-                intent.maintenance(),
-                intent.isRestored(),
-                intent.isShard(),
-                intent.followsSource(),
-                Optional.empty());
+        return IntentReader.intent(resource(), PodRevision.of(set.getSpec(), options.nodeProgram() + restart))
+                .local();
     }
 
     @Override

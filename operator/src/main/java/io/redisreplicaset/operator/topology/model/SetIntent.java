@@ -49,28 +49,20 @@ public record SetIntent(
     }
 
     public SetIntent with(MaintenanceIntent other) {
-        return new SetIntent(
-                setName,
-                replicas,
-                durability,
-                writeQuorum,
-                topology,
-                detectionTimeout,
-                busyTimeout,
-                disks,
-                failoverEnabled,
-                revision,
-                switchoverTo,
-                allowDataLoss,
-                hasOwnConfig,
-                other,
-                isRestored,
-                isShard,
-                followsSource,
-                namespace);
+        return with(disks, other, isRestored, namespace);
     }
 
     public SetIntent restored(boolean fromBackup) {
+        return with(disks, maintenance, fromBackup, namespace);
+    }
+
+    /// Returns the intent for local processes, whose data directories survive restarts regardless of the spec.
+    public SetIntent local() {
+        return with(isCache() ? StorageKind.FOLDERS : StorageKind.VOLUMES, maintenance, isRestored, Optional.empty());
+    }
+
+    private SetIntent with(
+            StorageKind disks, MaintenanceIntent maintenance, boolean isRestored, Optional<String> namespace) {
         return new SetIntent(
                 setName,
                 replicas,
@@ -86,7 +78,7 @@ public record SetIntent(
                 allowDataLoss,
                 hasOwnConfig,
                 maintenance,
-                fromBackup,
+                isRestored,
                 isShard,
                 followsSource,
                 namespace);

@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.api.Durability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// A replica set's persistent failover state, stored in the resource's status or a local file. It is only replaced as a
@@ -99,161 +100,103 @@ public record SetRecord(
     }
 
     public SetRecord withVersion(String newVersion) {
-        return new SetRecord(
-                newVersion,
-                epoch,
-                targetedEpoch,
-                rootEpoch,
-                config,
-                unfinished,
-                master,
-                attempt,
-                failovers,
-                lastFailover,
-                updatingTo,
-                lastDataLoss,
-                durability);
+        return with(next -> next.version = newVersion);
     }
 
     public SetRecord withAttempt(Optional<Attempt> newAttempt) {
         long reserved = newAttempt.map(Attempt::epoch).orElse(0L);
-        return new SetRecord(
-                version,
-                Math.max(epoch, reserved),
-                targetedEpoch,
-                rootEpoch,
-                config,
-                unfinished,
-                master,
-                newAttempt,
-                failovers,
-                lastFailover,
-                updatingTo,
-                lastDataLoss,
-                durability);
+        return with(next -> {
+            next.epoch = Math.max(epoch, reserved);
+            next.attempt = newAttempt;
+        });
     }
 
     public SetRecord withVoters(VoterGroup newConfig, Optional<VoterGroup> newUnfinished) {
-        return new SetRecord(
-                version,
-                epoch,
-                targetedEpoch,
-                rootEpoch,
-                newConfig,
-                newUnfinished,
-                master,
-                attempt,
-                failovers,
-                lastFailover,
-                updatingTo,
-                lastDataLoss,
-                durability);
+        return with(next -> {
+            next.config = newConfig;
+            next.unfinished = newUnfinished;
+        });
     }
 
     /// Returns a copy that records which node was chosen as the next master. The caller must store the copy before
     /// promoting that node.
     public SetRecord withTarget(Attempt promoting, long newRootEpoch) {
-        return new SetRecord(
-                version,
-                epoch,
-                promoting.epoch(),
-                newRootEpoch,
-                config,
-                unfinished,
-                master,
-                Optional.of(promoting),
-                failovers,
-                lastFailover,
-                updatingTo,
-                lastDataLoss,
-                durability);
+        return with(next -> {
+            next.targetedEpoch = promoting.epoch();
+            next.rootEpoch = newRootEpoch;
+            next.attempt = Optional.of(promoting);
+        });
     }
 
     public SetRecord withMaster(MasterRecord newMaster, long newRootEpoch) {
-        return new SetRecord(
-                version,
-                Math.max(epoch, newMaster.epoch()),
-                Math.max(targetedEpoch, newMaster.epoch()),
-                newRootEpoch,
-                config,
-                unfinished,
-                Optional.of(newMaster),
-                Optional.empty(),
-                failovers,
-                lastFailover,
-                updatingTo,
-                lastDataLoss,
-                durability);
+        return with(next -> {
+            next.epoch = Math.max(epoch, newMaster.epoch());
+            next.targetedEpoch = Math.max(targetedEpoch, newMaster.epoch());
+            next.rootEpoch = newRootEpoch;
+            next.master = Optional.of(newMaster);
+            next.attempt = Optional.empty();
+        });
     }
 
     public SetRecord withLastFailover(LastFailover last) {
-        return new SetRecord(
-                version,
-                epoch,
-                targetedEpoch,
-                rootEpoch,
-                config,
-                unfinished,
-                master,
-                attempt,
-                failovers + 1,
-                Optional.of(last),
-                updatingTo,
-                lastDataLoss,
-                durability);
+        return with(next -> {
+            next.failovers = failovers + 1;
+            next.lastFailover = Optional.of(last);
+        });
     }
 
     public SetRecord withUpdatingTo(Optional<String> revision) {
-        return new SetRecord(
-                version,
-                epoch,
-                targetedEpoch,
-                rootEpoch,
-                config,
-                unfinished,
-                master,
-                attempt,
-                failovers,
-                lastFailover,
-                revision,
-                lastDataLoss,
-                durability);
+        return with(next -> next.updatingTo = revision);
     }
 
     public SetRecord withLastDataLoss(DataLoss loss) {
-        return new SetRecord(
-                version,
-                epoch,
-                targetedEpoch,
-                rootEpoch,
-                config,
-                unfinished,
-                master,
-                attempt,
-                failovers,
-                lastFailover,
-                updatingTo,
-                Optional.of(loss),
-                durability);
+        return with(next -> next.lastDataLoss = Optional.of(loss));
     }
 
     /// Returns a copy of this record with the given durability mode.
     ///
     /// @param mode the durability mode reported by a master; empty keeps the recorded one
     public SetRecord withDurability(Optional<Durability> mode) {
-        return new SetRecord(
-                version,
-                epoch,
-                targetedEpoch,
-                rootEpoch,
-                config,
-                unfinished,
-                master,
-                attempt,
-                failovers,
-                lastFailover,
-                updatingTo,
-                lastDataLoss,
-                mode.or(() -> durability));
+        return with(next -> next.durability = mode.or(() -> durability));
+    }
+
+    private SetRecord with(Consumer<Builder> change) {
+        Builder next = new Builder();
+        change.accept(next);
+        return next.build();
+    }
+
+    /// A mutable copy. It is private, so that only the methods above can change the epochs.
+    private final class Builder {
+        String version = version();
+        long epoch = epoch();
+        long targetedEpoch = targetedEpoch();
+        long rootEpoch = rootEpoch();
+        VoterGroup config = config();
+        Optional<VoterGroup> unfinished = unfinished();
+        Optional<MasterRecord> master = master();
+        Optional<Attempt> attempt = attempt();
+        int failovers = failovers();
+        Optional<LastFailover> lastFailover = lastFailover();
+        Optional<String> updatingTo = updatingTo();
+        Optional<DataLoss> lastDataLoss = lastDataLoss();
+        Optional<Durability> durability = durability();
+
+        SetRecord build() {
+            return new SetRecord(
+                    version,
+                    epoch,
+                    targetedEpoch,
+                    rootEpoch,
+                    config,
+                    unfinished,
+                    master,
+                    attempt,
+                    failovers,
+                    lastFailover,
+                    updatingTo,
+                    lastDataLoss,
+                    durability);
+        }
     }
 }
