@@ -30,7 +30,7 @@ final class ArchitectureTest {
             Map.entry("topology", Set.of("api")),
             Map.entry("failover", Set.of("api", "topology")),
             Map.entry("desired", Set.of("api")),
-            Map.entry("resource", Set.of("api", "topology", "failover", "desired", "source")),
+            Map.entry("resource", Set.of("api", "topology", "failover", "failure", "desired", "source")),
             Map.entry("profile", Set.of("api", "topology")),
             Map.entry("placement", Set.of("api", "topology")),
             Map.entry("source", Set.of("api", "topology")),

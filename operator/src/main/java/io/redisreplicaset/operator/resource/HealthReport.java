@@ -7,6 +7,7 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.desired.SteadyState;
+import io.redisreplicaset.operator.failure.Obstacle;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

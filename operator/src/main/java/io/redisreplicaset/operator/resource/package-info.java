@@ -12,7 +12,7 @@
 /// | [ConditionReport] | the status conditions |
 /// | [MemoryReport] | the conditions and Events for a full set and a capped `maxmemory` |
 /// | [NodeReadiness] | the readiness of one data node, as a table cell |
-/// | [Obstacle], [HealthReport] | a failed action with its remedy; the conditions that summarize the status |
+/// | [HealthReport] | the conditions that summarize the status |
 /// | `MaintenanceIntentReader` | the part of an intent about fan-out, updates, fenced nodes and hibernation |
 /// | [VolumePlan] | which PVC to expand next, and whether all have free space |
 /// | `NodeReplication` | the last full sync and the backlog of one data node |

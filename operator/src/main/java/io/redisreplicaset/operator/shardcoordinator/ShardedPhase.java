@@ -4,7 +4,7 @@ import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.desired.ShardRollout;
-import io.redisreplicaset.operator.resource.Obstacle;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.sharding.ShardingStep;
 import io.redisreplicaset.operator.sharding.SlotRanges;
 import java.util.List;

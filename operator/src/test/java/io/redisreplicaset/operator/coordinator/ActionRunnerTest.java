@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.NodeRole;
-import io.redisreplicaset.operator.resource.Obstacle;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.resource.ViewFixture;
 import io.redisreplicaset.operator.topology.model.Action;
 import java.time.Duration;

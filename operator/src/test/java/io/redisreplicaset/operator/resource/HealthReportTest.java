@@ -7,6 +7,7 @@ import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.failure.Obstacle;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.reconcile.kube;
 
-import io.redisreplicaset.operator.resource.Obstacle;
+import io.redisreplicaset.operator.failure.Obstacle;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -2,7 +2,7 @@ package io.redisreplicaset.operator.reconcile.kube;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.operator.resource.Obstacle;
+import io.redisreplicaset.operator.failure.Obstacle;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

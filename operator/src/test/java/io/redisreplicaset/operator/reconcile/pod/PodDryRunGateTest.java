@@ -2,8 +2,8 @@ package io.redisreplicaset.operator.reconcile.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.kube.Obstacles;
-import io.redisreplicaset.operator.resource.Obstacle;
 import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.RolloutGates.Hold;
 import java.time.Instant;

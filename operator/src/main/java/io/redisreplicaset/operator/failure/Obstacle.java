@@ -1,4 +1,4 @@
-package io.redisreplicaset.operator.resource;
+package io.redisreplicaset.operator.failure;
 
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
