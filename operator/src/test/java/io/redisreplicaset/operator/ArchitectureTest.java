@@ -29,7 +29,7 @@ final class ArchitectureTest {
             Map.entry("api", Set.of()),
             Map.entry("topology", Set.of("api")),
             Map.entry("failover", Set.of("api", "topology")),
-            Map.entry("desired", Set.of("api")),
+            Map.entry("desired", Set.of("api", "failure")),
             Map.entry("resource", Set.of("api", "topology", "failover", "failure", "desired", "source")),
             Map.entry("profile", Set.of("api", "topology")),
             Map.entry("placement", Set.of("api", "topology")),

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.coordinator;
 
-import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import java.time.Duration;
@@ -36,7 +36,7 @@ final class ActionRunner {
     /// The latest failure of an action.
     ///
     /// @param times how often in a row the action has failed
-    private record Failure(String cause, int times) {}
+    private record Failure(Obstacle cause, int times) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(ActionRunner.class);
 
@@ -96,20 +96,20 @@ final class ActionRunner {
         return inFlight.values().stream().noneMatch(clock.instant()::isBefore);
     }
 
-    /// Returns an error message for each action in `wanted` that has failed or is hanging. Failures of actions that
+    /// Returns an obstacle for each action in `wanted` that has failed or is hanging. Failures of actions that
     /// are no longer wanted are forgotten.
-    synchronized List<String> failuresOf(List<Action> wanted) {
+    synchronized List<Obstacle> failuresOf(List<Action> wanted) {
         failures.keySet().retainAll(wanted);
-        List<String> messages = new ArrayList<>();
+        List<Obstacle> obstacles = new ArrayList<>();
         for (Action action : wanted) {
             Failure failure = failures.get(action);
             if (failure != null) {
-                messages.add(describe(action) + ": " + failure.cause());
+                obstacles.add(failure.cause().during(describe(action)));
             } else if (!inFlight.getOrDefault(action, Instant.MAX).isAfter(clock.instant())) {
-                messages.add(describe(action) + ": no answer from " + recipient(action));
+                obstacles.add(unanswered(action));
             }
         }
-        return messages;
+        return obstacles;
     }
 
     /// Returns when to check the actions again: the next time that one may be repeated, or has run long enough to
@@ -135,7 +135,7 @@ final class ActionRunner {
                 LOG.debug("{}: {} took {} ms", runtime.logName(), describe(action), millis);
             }
         } catch (RuntimeException failed) {
-            cooldown = failed(action, PlainReason.of(failed));
+            cooldown = failed(action, Obstacle.of(failed));
         } finally {
             synchronized (this) {
                 inFlight.remove(action);
@@ -156,11 +156,11 @@ final class ActionRunner {
     /// Logs the failure unless it repeats the previous one.
     ///
     /// @return the backoff
-    private synchronized Duration failed(Action action, String cause) {
-        Failure before = failures.getOrDefault(action, new Failure("", 0));
+    private synchronized Duration failed(Action action, Obstacle cause) {
+        Failure before = failures.getOrDefault(action, new Failure(cause, 0));
         failures.put(action, new Failure(cause, before.times() + 1));
-        if (!cause.equals(before.cause())) {
-            LOG.warn("{} {} failed: {}", runtime.logName(), describe(action), cause);
+        if (before.times() == 0 || !cause.equals(before.cause())) {
+            LOG.warn("{} {} failed: {}", runtime.logName(), describe(action), cause.failure());
         }
         boolean backsOff = action instanceof Action.CreateNode || action instanceof Action.DeleteNode;
         return Deadlines.doubled(Deadlines.COMMAND_RETRY, backsOff ? before.times() : 0, MAX_BACKOFF);
@@ -215,12 +215,14 @@ final class ActionRunner {
         return Duration.ZERO;
     }
 
-    private static String recipient(Action action) {
+    private static Obstacle unanswered(Action action) {
         boolean isApiRequest = action instanceof Action.CreateNode
                 || action instanceof Action.DeleteNode
                 || action instanceof Action.Label
                 || action instanceof Action.RouteClients;
-        return isApiRequest ? "the API server" : "the data node";
+        return isApiRequest
+                ? Obstacle.unanswered(describe(action))
+                : Obstacle.other(describe(action) + ": no answer from the data node");
     }
 
     private static String describe(Action action) {

@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.coordinator;
 
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.RespReply;
@@ -50,6 +51,7 @@ public final class RuntimeConfigSync {
 
     private Instant retryAt = Instant.MIN;
     private String lastEmitted = "";
+    private List<Obstacle> obstacles = List.of();
     private Idle idleState = new Idle(Idle.PENDING, "The data nodes have not been polled yet", Optional.empty());
 
     private record Confirmed(String runId, long serial) {}
@@ -67,7 +69,9 @@ public final class RuntimeConfigSync {
         if (view.record().attempt().isEmpty()) {
             try {
                 idleState = applyChanges(view);
+                obstacles = List.of();
             } catch (RuntimeException failed) {
+                obstacles = List.of(Obstacle.of(failed));
                 idleState = new Idle(
                         Reason.RECONCILE_FAILED.word(),
                         PlainReason.of(failed),
@@ -83,10 +87,19 @@ public final class RuntimeConfigSync {
         return idleState.until().filter(latest::isAfter).orElse(latest);
     }
 
+    /// Returns why the last [#reconcile] could not read or store the configuration, if so.
+    public List<Obstacle> obstacles() {
+        return obstacles;
+    }
+
     private void emitOnce() {
         for (Reason reason : List.of(Reason.CONFIG_REJECTED, Reason.RESTART_REQUIRED, Reason.RECONCILE_FAILED)) {
             if (reason.word().equals(idleState.reason()) && !idleState.message().equals(lastEmitted)) {
-                runtime.emit(Action.emit(reason, idleState.message()));
+                runtime.emit(Action.emit(
+                        reason,
+                        obstacles.isEmpty()
+                                ? idleState.message()
+                                : obstacles.getFirst().message()));
             }
         }
         if (!idleState.reason().equals(Idle.PENDING)) {

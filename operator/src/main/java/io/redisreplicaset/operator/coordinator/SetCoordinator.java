@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.coordinator;
 import io.redisreplicaset.operator.failover.CoordinatorState;
 import io.redisreplicaset.operator.failover.FailoverMachine;
 import io.redisreplicaset.operator.failover.FailoverStep;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
@@ -69,7 +70,7 @@ public final class SetCoordinator implements AutoCloseable {
     private final Map<String, LastSeen> lastSeen = new HashMap<>();
     private @Nullable SetIntent lastIntent;
     private volatile @Nullable ClusterView lastView;
-    private List<String> reportedFailures = List.of();
+    private List<Obstacle> reportedFailures = List.of();
     private boolean hasObserved;
     private boolean ranUrgentSteps;
     private volatile boolean isReconciling;

@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.coordinator;
 
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.failover.FailoverStep;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.FailoverTimeline;
@@ -94,9 +95,9 @@ public interface SetRuntime {
     /// loop.
     default void advanceChanges(ClusterView view) {}
 
-    /// Receives an error message for each pending action, such as creating a pod, that has failed or is hanging.
+    /// Receives an obstacle for each pending action, such as creating a pod, that has failed or is hanging.
     /// Called before each [#report].
-    default void actionsFailed(List<String> failures) {}
+    default void actionsFailed(List<Obstacle> failures) {}
 
     /// The name of the set in log lines; in a cluster it includes the namespace.
     default String logName() {

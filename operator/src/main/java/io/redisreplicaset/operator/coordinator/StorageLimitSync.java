@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.coordinator;
 
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.RespReply;
@@ -23,7 +24,7 @@ public final class StorageLimitSync {
     private static final int REPORTED_FAILURES = 3;
 
     private final SetRuntime runtime;
-    private List<String> errors = List.of();
+    private List<Obstacle> errors = List.of();
     private int failures;
     private Instant retryAt = Instant.MIN;
 
@@ -35,7 +36,7 @@ public final class StorageLimitSync {
     ///
     /// @param limits bytes by data node name
     /// @return the errors that persist
-    public List<String> reconcile(ClusterView view, Map<String, Long> limits) {
+    public List<Obstacle> reconcile(ClusterView view, Map<String, Long> limits) {
         if (view.record().attempt().isPresent()) {
             failures = 0;
         } else if (!view.now().isBefore(retryAt)) {
@@ -43,7 +44,7 @@ public final class StorageLimitSync {
                     .flatMap(node -> Optional.ofNullable(limits.get(node.name()))
                             .filter(bytes -> needs(view, node, bytes))
                             .flatMap(bytes -> send(node, bytes))
-                            .map(why -> "setting dir-max-size on " + node.name() + ": " + why)
+                            .map(why -> Obstacle.other("setting dir-max-size on " + node.name() + ": " + why))
                             .stream())
                     .toList();
             failures = errors.isEmpty() ? 0 : failures + 1;

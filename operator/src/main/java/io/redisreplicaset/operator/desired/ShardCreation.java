@@ -8,6 +8,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.ShardSpec;
 import io.redisreplicaset.operator.api.ShardedSetRules;
+import io.redisreplicaset.operator.failure.Obstacle;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -17,46 +18,47 @@ import java.util.stream.IntStream;
 public record ShardCreation(RedisShardedSet parent, int index) {
 
     /// Returns why the existing replica set with the shard's name cannot become the shard.
-    public Optional<String> obstacle(RedisReplicaSet present) {
+    public Optional<Obstacle> obstacle(RedisReplicaSet present) {
         String subject = "RedisReplicaSet " + ShardSets.name(parent, index);
         ShardSpec shard = present.getSpec().shard();
         if (present.hasOwnerReferenceFor(parent)) {
             return Optional.empty();
         }
         if (present.isMarkedForDeletion()) {
-            return Optional.of(subject + " is being deleted");
+            return Optional.of(Obstacle.other(subject + " is being deleted"));
         }
         boolean isCandidate = shard == null
                 ? ShardSets.isAdopted(parent, index) && !hasStarted()
                 : shard.equals(new ShardSpec(parent.getMetadata().getName(), index));
         if (!isCandidate || Ownership.hasController(present)) {
-            return Optional.of(subject + " already exists and is not owned by this set");
+            return Optional.of(Obstacle.nameConflict(present));
         }
-        return shard == null ? adoptionObstacle(present, subject) : Optional.empty();
+        return shard == null ? adoptionObstacle(present, subject).map(Obstacle::other) : Optional.empty();
     }
 
     /// Returns why a new replica set cannot start on these PVCs, which an earlier one of its name has left.
-    public Optional<String> obstacle(List<PersistentVolumeClaim> retained) {
+    public Optional<Obstacle> obstacle(List<PersistentVolumeClaim> retained) {
         String name = ShardSets.name(parent, index);
         if (ShardSets.isAdopted(parent, index)) {
             return hasStarted() || !retained.isEmpty()
                     ? Optional.empty()
-                    : Optional.of("spec.adopt: wanted a RedisReplicaSet in this namespace, got " + name);
+                    : Optional.of(
+                            Obstacle.other("spec.adopt: wanted a RedisReplicaSet in this namespace, got " + name));
         }
         String owner = parent.getMetadata().getName();
         return retained.stream()
                 .map(PersistentVolumeClaim::getMetadata)
                 .filter(pvc -> !owner.equals(pvc.getLabels().get(Labels.SHARDED_SET)))
                 .findFirst()
-                .map(pvc -> "PVC " + pvc.getName() + " holds the data of an unsharded set " + name
-                        + ". Delete that set's PVCs, or give this set another name");
+                .map(pvc -> Obstacle.other("PVC " + pvc.getName() + " holds the data of an unsharded set " + name
+                        + ". Delete that set's PVCs, or give this set another name"));
     }
 
     /// Returns an obstacle if an earlier sharded set of this name had another first shard. A new one would take
     /// over its slots without their keys.
     ///
     /// @param labelled the replica sets and PVCs that have the sharded set's label
-    public Optional<String> earlierFirstShard(List<? extends HasMetadata> labelled) {
+    public Optional<Obstacle> earlierFirstShard(List<? extends HasMetadata> labelled) {
         List<String> names = IntStream.range(0, Bounds.MAX_SHARDS)
                 .mapToObj(each -> ShardSets.name(parent, each))
                 .toList();
@@ -65,22 +67,24 @@ public record ShardCreation(RedisShardedSet parent, int index) {
                 .map(object -> object.getLabels().getOrDefault(Labels.SET, object.getName()))
                 .filter(set -> !names.contains(set))
                 .findFirst()
-                .map(set -> set + " was a shard of an earlier set of this name. Create this set with the same"
-                        + " spec.adopt as that one, or delete " + set + " and its PVCs");
+                .map(set -> Obstacle.other(
+                        set + " was a shard of an earlier set of this name. Create this set with the same"
+                                + " spec.adopt as that one, or delete " + set + " and its PVCs"));
     }
 
     /// Returns an obstacle if an earlier sharded set of this name was deleted during its restore. A new one would
     /// skip the restore, and serve a part of the backup.
     ///
     /// @param labelled the PVCs that have the label of the sharded set, which has no shard yet
-    public Optional<String> unfinishedRestore(List<PersistentVolumeClaim> labelled) {
+    public Optional<Obstacle> unfinishedRestore(List<PersistentVolumeClaim> labelled) {
         return labelled.stream()
                 .filter(pvc -> NodeVolumes.isRestoring(pvc) && !hasStarted())
                 .findFirst()
-                .map(pvc -> "PVC " + pvc.getMetadata().getName() + " is left from a restore that may not have finished."
-                        + " Remove the annotation " + NodeVolumes.UNFINISHED_RESTORE
-                        + " from the PVCs of all shards to serve their data."
-                        + " Or delete those PVCs to restore again, which loses any later writes");
+                .map(pvc -> Obstacle.other(
+                        "PVC " + pvc.getMetadata().getName() + " is left from a restore that may not have finished."
+                                + " Remove the annotation " + NodeVolumes.UNFINISHED_RESTORE
+                                + " from the PVCs of all shards to serve their data."
+                                + " Or delete those PVCs to restore again, which loses any later writes"));
     }
 
     private Optional<String> adoptionObstacle(RedisReplicaSet present, String subject) {

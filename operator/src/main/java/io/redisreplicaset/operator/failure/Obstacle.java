@@ -1,20 +1,20 @@
 package io.redisreplicaset.operator.failure;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// An operator action that fails or hangs, classified by cause. Pure.
 ///
-/// The cause is parsed from the message, because the API server returns 403 or 422 for most causes.
+/// Code that finds a problem itself states the cause. Only the errors of Kubernetes and the network are classified by
+/// their text, because the API server returns 403 or 422 for most causes.
 ///
 /// @param failure the action and its error, such as `creating node cache-0: exceeded quota`
 public record Obstacle(Cause cause, String failure) {
     /// The maximum length of the error text. An Event or condition holds 1,024 characters, and the rest is needed
     /// for advice on how to fix the error.
     static final int MAX_FAILURE_CHARS = 600;
-
-    /// The error text reported for an API request that hangs.
-    public static final String NO_ANSWER = "no answer from the API server";
 
     /// The known causes of a failed operation, each with advice for the user. The first whose pattern occurs in the
     /// error message applies.
@@ -52,33 +52,36 @@ public record Obstacle(Cause cause, String failure) {
         API_UNAVAILABLE(
                 "ApiUnavailable",
                 false,
-                NO_ANSWER + "|Connection (refused|timed out|closed|reset)|request timed out",
+                "Connection (refused|timed out|closed|reset)|request timed out",
                 "Check the API server and its admission webhooks"),
-        NAME_CONFLICT(
-                "NameConflict", false, "is not owned by this set", "Delete that object, or give the set another name"),
-        SECRET_INVALID("SecretInvalid", false, "^Secret \\S+( has no key|\\]: )", "Create or correct the Secret"),
+        NAME_CONFLICT("NameConflict", "Delete that object, or give the set another name"),
+        SECRET_INVALID("SecretInvalid", "Create or correct the Secret"),
         VOLUME_UNAVAILABLE(
                 "VolumeUnavailable",
                 false,
                 "FailedAttachVolume|FailedMount|FailedMapVolume|ProvisioningFailed|FailedBinding",
                 "Check the volume, its StorageClass and its CSI driver"),
-        POD_STUCK("PodStuck", false, "^Pod \\S+ (does not start|is not deleted)", "See kubectl describe pod"),
+        POD_STUCK("PodStuck", "See kubectl describe pod"),
         OBJECT_INVALID(
                 "ObjectInvalid",
                 true,
                 " is invalid: |strict decoding error",
                 "Correct the field of the spec that this comes from"),
-        OTHER("ActionFailed", false, "", "The operator keeps retrying");
+        OTHER("ActionFailed", "The operator keeps retrying");
 
         private final String reason;
         private final boolean isRefusal;
-        private final Pattern pattern;
+        private final @Nullable Pattern pattern;
         private final String remedy;
 
-        Cause(String reason, boolean isRefusal, String pattern, String remedy) {
+        Cause(String reason, String remedy) {
+            this(reason, false, null, remedy);
+        }
+
+        Cause(String reason, boolean isRefusal, @Nullable String pattern, String remedy) {
             this.reason = reason;
             this.isRefusal = isRefusal;
-            this.pattern = Pattern.compile(pattern);
+            this.pattern = pattern == null ? null : Pattern.compile(pattern);
             this.remedy = remedy;
         }
 
@@ -93,14 +96,56 @@ public record Obstacle(Cause cause, String failure) {
         }
     }
 
+    public Obstacle {
+        String line = failure.strip().replaceAll("\\s+", " ");
+        failure = line.length() > MAX_FAILURE_CHARS ? line.substring(0, MAX_FAILURE_CHARS) + "…" : line;
+    }
+
+    public static Obstacle of(Exception failure) {
+        return failure instanceof ObstacleException known ? known.obstacle() : of(PlainReason.of(failure));
+    }
+
+    /// Classifies a text that quotes an error of Kubernetes.
     public static Obstacle of(String failure) {
+        return of(failure, Cause.OTHER);
+    }
+
+    /// @param fallback applies unless the text matches a cause that is declared before it
+    public static Obstacle of(String failure, Cause fallback) {
         Cause cause = Stream.of(Cause.values())
-                .filter(each -> each.pattern.matcher(failure).find())
+                .filter(each -> each == fallback
+                        || (each.pattern != null
+                                && each.pattern.matcher(failure).find()))
                 .findFirst()
                 .orElseThrow();
-        String line = failure.strip().replaceAll("\\s+", " ");
+        return new Obstacle(cause, failure);
+    }
+
+    /// A failure that has none of the known causes, whatever its text.
+    public static Obstacle other(String failure) {
+        return new Obstacle(Cause.OTHER, failure);
+    }
+
+    /// An API request that hangs.
+    public static Obstacle unanswered(String action) {
+        return new Obstacle(Cause.API_UNAVAILABLE, action + ": no answer from the API server");
+    }
+
+    public static Obstacle nameConflict(HasMetadata object) {
         return new Obstacle(
-                cause, line.length() > MAX_FAILURE_CHARS ? line.substring(0, MAX_FAILURE_CHARS) + "…" : line);
+                Cause.NAME_CONFLICT,
+                object.getKind() + " " + object.getMetadata().getName()
+                        + " already exists and is not owned by this set");
+    }
+
+    public static Obstacle missingPassword(String secret, String key) {
+        return new Obstacle(
+                Cause.SECRET_INVALID, "Secret " + secret + " has no key " + key + ": add the password under that key");
+    }
+
+    /// Returns this obstacle with the action that it stopped as a prefix.
+    public Obstacle during(String action) {
+        return new Obstacle(cause, action + ": " + failure);
     }
 
     /// The failure and its remedy.

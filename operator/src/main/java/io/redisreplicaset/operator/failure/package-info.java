@@ -3,7 +3,7 @@
 /// Every socket, file or DNS error in a log line, Event or condition goes through [PlainReason], because an exception
 /// class name or a bare errno does not help the reader.
 ///
-/// An [Obstacle] is a failed action with its cause and remedy.
+/// An [Obstacle] is a failed action with its cause and remedy. An [ObstacleException] carries one to the status.
 @NullMarked
 package io.redisreplicaset.operator.failure;
 

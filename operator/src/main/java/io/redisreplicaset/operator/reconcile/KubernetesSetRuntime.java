@@ -25,7 +25,6 @@ import io.redisreplicaset.operator.desired.PodRevision;
 import io.redisreplicaset.operator.desired.SetIdentity;
 import io.redisreplicaset.operator.failover.FailoverStep;
 import io.redisreplicaset.operator.failure.Obstacle;
-import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.page.SetJournal;
 import io.redisreplicaset.operator.reconcile.annotation.AnnotationCommands;
 import io.redisreplicaset.operator.reconcile.annotation.SourceReconciler;
@@ -450,10 +449,8 @@ final class KubernetesSetRuntime implements SetRuntime {
         if (store.isGone()) {
             return;
         }
-        String message = event.reason() == Reason.RECONCILE_FAILED
-                ? Obstacle.of(event.message()).message()
-                : event.message();
-        cluster.events().emit(reference, event.reason(), message, event.node());
+
+        cluster.events().emit(reference, event.reason(), event.message(), event.node());
         commands.onEvent(event.reason());
         journal.add(event, cluster.wallClock().instant());
     }
@@ -478,6 +475,8 @@ final class KubernetesSetRuntime implements SetRuntime {
         tls.reconcile(desiredSet, view);
         secrets.offerTls(tls.authoritiesForClients(desiredSet));
         configured = profiles.reconcile(view, desiredSet.getMetadata().getGeneration());
+        obstacles.source("updating certificates").recordWithoutEvent(tls.obstacles());
+        obstacles.source("storing the configuration").recordWithoutEvent(profiles.obstacles());
         obstacles
                 .source("limiting the data directories")
                 .record(storageLimits.reconcile(view, volumes.directoryLimits(desiredSet)));
@@ -490,7 +489,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     }
 
     @Override
-    public void actionsFailed(List<String> failures) {
+    public void actionsFailed(List<Obstacle> failures) {
         obstacles.source("carrying out actions").record(failures);
     }
 
@@ -511,7 +510,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     /// the API server did not answer, no status update is attempted.
     void reconcileFailed(RuntimeException failure) {
         Obstacles.Source reconcile = obstacles.source(RECONCILING);
-        List<String> why = List.of(PlainReason.of(failure));
+        List<Obstacle> why = List.of(Obstacle.of(failure));
         if (failure instanceof KubernetesClientException unanswered && unanswered.getCode() <= 0) {
             reconcile.record(why);
             return;

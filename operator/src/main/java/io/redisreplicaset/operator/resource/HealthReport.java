@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Adds the operator's failing operations to a status, just before it is written. Also summarizes all conditions in
@@ -47,12 +46,7 @@ public final class HealthReport {
     private HealthReport(RedisReplicaSetStatus status, List<Obstacle> failures, Instant now) {
         this.status = status;
         this.now = now;
-        Stream<Obstacle> ofSecrets = Stream.of(
-                        failing(ConditionType.CONFIG_APPLIED, Reason.RECONCILE_FAILED),
-                        failing(ConditionType.TLS_READY, Reason.CERTIFICATE_REJECTED))
-                .flatMap(Optional::stream)
-                .map(finding -> Obstacle.of(finding.message()));
-        this.obstacles = Stream.concat(failures.stream(), ofSecrets)
+        this.obstacles = failures.stream()
                 .filter(_ -> status.phase() != Phase.PAUSED)
                 .distinct()
                 .sorted(Comparator.comparing(Obstacle::cause))

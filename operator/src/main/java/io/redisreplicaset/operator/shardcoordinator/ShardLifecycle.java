@@ -5,7 +5,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.desired.ShardRollout;
 import io.redisreplicaset.operator.desired.ShardSets;
-import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.sharding.ShardingAction;
 import io.redisreplicaset.operator.sharding.ShardingStep;
 import io.redisreplicaset.operator.sharding.SlotRanges;
@@ -26,7 +26,7 @@ final class ShardLifecycle {
     static final Duration RETRY = Duration.ofSeconds(5);
     static final Duration MAX_FINISH_WAIT = Duration.ofMinutes(1);
 
-    private record Failure(String message, Instant retryAt) {}
+    private record Failure(Obstacle obstacle, Instant retryAt) {}
 
     private final ShardedSetRuntime runtime;
     private final Runnable wake;
@@ -44,8 +44,8 @@ final class ShardLifecycle {
         this.wake = wake;
     }
 
-    /// Makes the writes that are due, and returns a message for each one that is failing.
-    List<String> reconcile(ShardedSetSnapshot set, ShardingStep step) {
+    /// Makes the writes that are due, and returns an obstacle for each one that is failing.
+    List<Obstacle> reconcile(ShardedSetSnapshot set, ShardingStep step) {
         Instant ofNewDrain = set.view().now().plus(set.drainPeriod());
         drainedAt = set.shards().stream()
                 .filter(set::isDraining)
@@ -53,7 +53,7 @@ final class ShardLifecycle {
         Map<String, Runnable> writes = writes(set, step);
         failures.keySet().retainAll(writes.keySet());
         writes.forEach((what, write) -> attempt(what, write, set.view().now()));
-        return failures.values().stream().map(Failure::message).toList();
+        return failures.values().stream().map(Failure::obstacle).toList();
     }
 
     /// Returns when the next retry or deletion is due, or `latest` if that is sooner.
@@ -136,10 +136,10 @@ final class ShardLifecycle {
             failures.remove(what);
             wake.run();
         } catch (RuntimeException failed) {
-            String message = "cannot " + what + ": " + PlainReason.of(failed);
-            failures.put(what, new Failure(message, now.plus(RETRY)));
-            if (last == null || !last.message.equals(message)) {
-                runtime.emit(Action.emit(Reason.RECONCILE_FAILED, message));
+            Obstacle obstacle = Obstacle.of(failed).during("cannot " + what);
+            failures.put(what, new Failure(obstacle, now.plus(RETRY)));
+            if (last == null || !last.obstacle.equals(obstacle)) {
+                runtime.emit(Action.emit(Reason.RECONCILE_FAILED, obstacle.message()));
             }
         }
     }

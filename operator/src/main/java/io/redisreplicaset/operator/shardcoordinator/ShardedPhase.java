@@ -30,7 +30,7 @@ record ShardedPhase(Phase phase, String reason, boolean needsUser, boolean isSte
     ///
     /// @param failures the operator's requests that are failing
     /// @param isMapCurrent whether every reachable data node has the latest routing map
-    static ShardedPhase of(ShardedSetSnapshot set, ShardingStep step, List<String> failures, boolean isMapCurrent) {
+    static ShardedPhase of(ShardedSetSnapshot set, ShardingStep step, List<Obstacle> failures, boolean isMapCurrent) {
         ShardedPhase found = suspended(set)
                 .or(() -> ofShard(set.shards().stream().filter(shard -> isStuck(shard.phase()))))
                 .or(() -> creating(set, step, isMapCurrent))
@@ -44,12 +44,11 @@ record ShardedPhase(Phase phase, String reason, boolean needsUser, boolean isSte
         String more = failures.size() > 1 ? " (and " + (failures.size() - 1) + " more)" : "";
         Phase retrying = found.phase == Phase.RUNNING ? Phase.DEGRADED : found.phase;
         return failures.stream()
-                .map(Obstacle::of)
                 .filter(obstacle -> obstacle.cause().isRefusal() || obstacle.cause() == Obstacle.Cause.NAME_CONFLICT)
                 .findFirst()
                 .map(refusal -> blocked(refusal.message() + more))
                 .orElseGet(() -> new ShardedPhase(
-                        retrying, failures.getFirst() + more + "; " + found.reason, found.needsUser, false));
+                        retrying, failures.getFirst().message() + more + "; " + found.reason, found.needsUser, false));
     }
 
     private static boolean isStuck(Phase phase) {

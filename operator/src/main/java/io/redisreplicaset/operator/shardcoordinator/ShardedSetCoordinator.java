@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.clusterimport.ImportPlan;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.sharding.ShardLoss;
 import io.redisreplicaset.operator.sharding.ShardingAction;
@@ -163,7 +164,7 @@ public final class ShardedSetCoordinator implements AutoCloseable {
         Instant next = links.schedulePolls(pollInterval(set, step), now);
         links.send(map, commands);
 
-        List<String> failures = new ArrayList<>(lifecycle.reconcile(set, step));
+        List<Obstacle> failures = new ArrayList<>(lifecycle.reconcile(set, step));
         failures.addAll(links.failures());
         failures.addAll(runtime.failures());
         ShardedPhase phase =

@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.sharding.ShardingIntent;
 import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.topology.model.Action;
@@ -31,7 +32,7 @@ public interface ShardedSetRuntime {
     }
 
     /// The platform's own operations that are failing, for the status.
-    default List<String> failures() {
+    default List<Obstacle> failures() {
         return List.of();
     }
 

@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.api.ShardStatus;
 import io.redisreplicaset.operator.clusterimport.ImportPlan;
 import io.redisreplicaset.operator.desired.Labels;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.resource.ConditionReport;
 import io.redisreplicaset.operator.sharding.ShardLoss;
 import io.redisreplicaset.operator.sharding.ShardReport;
@@ -24,13 +25,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Computes the status of a sharded set. It holds no counter that changes at rest. Pure.
 ///
 /// @param failures the operator's requests that are failing
 record ShardedStatusReport(
-        ShardedSetSnapshot set, ShardedPhase summary, List<String> failures, Optional<ImportPlan> importing) {
+        ShardedSetSnapshot set, ShardedPhase summary, List<Obstacle> failures, Optional<ImportPlan> importing) {
     private static final Set<Phase> SUSPENDED = Set.of(Phase.PAUSED, Phase.HIBERNATED);
     private static final int COMPLETE = 100;
 
@@ -157,7 +159,7 @@ record ShardedStatusReport(
                                 ConditionType.OBSTRUCTED,
                                 true,
                                 Reason.RECONCILE_FAILED.word(),
-                                String.join("; ", failures)),
+                                failures.stream().map(Obstacle::message).collect(Collectors.joining("; "))),
                 ofPhase(ConditionType.RECONCILING, isReconciling),
                 stalled);
     }

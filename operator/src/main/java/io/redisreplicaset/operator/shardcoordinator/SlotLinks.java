@@ -1,12 +1,14 @@
 package io.redisreplicaset.operator.shardcoordinator;
 
 import io.redisreplicaset.operator.coordinator.SetRuntime;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.topology.model.Address;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,12 +114,12 @@ final class SlotLinks implements AutoCloseable {
     }
 
     /// One message for each data node whose last exchange failed.
-    synchronized List<String> failures() {
-        List<String> failures = new ArrayList<>();
+    synchronized List<Obstacle> failures() {
+        List<Obstacle> failures = new ArrayList<>();
         links.forEach((key, link) -> link.reply()
                 .failure()
-                .ifPresent(why -> failures.add("a slot command to " + key.node + " failed: " + why)));
-        Collections.sort(failures);
+                .ifPresent(why -> failures.add(Obstacle.other("a slot command to " + key.node + " failed: " + why))));
+        failures.sort(Comparator.comparing(Obstacle::failure));
         return failures;
     }
 

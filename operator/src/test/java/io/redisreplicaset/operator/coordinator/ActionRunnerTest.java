@@ -47,7 +47,8 @@ final class ActionRunnerTest {
         fails = true;
         run(LABEL_ONE);
         run(LABEL_TWO);
-        assertThat(actions.failuresOf(List.of(LABEL_ONE))).containsExactly("labelling node cache-1 as master: no");
+        assertThat(actions.failuresOf(List.of(LABEL_ONE)))
+                .containsExactly(Obstacle.other("labelling node cache-1 as master: no"));
 
         fails = false;
         clock.advance(Duration.ofSeconds(1));
@@ -67,7 +68,7 @@ final class ActionRunnerTest {
 
         assertThat(actions.isIdle()).isTrue();
         assertThat(actions.failuresOf(List.of(LABEL_ONE)))
-                .map(failure -> Obstacle.of(failure).cause())
+                .map(Obstacle::cause)
                 .containsExactly(Obstacle.Cause.API_UNAVAILABLE);
         end(1);
     }
@@ -80,7 +81,8 @@ final class ActionRunnerTest {
         stuck.begin(fence);
         clock.advance(ActionRunner.SLOW);
 
-        assertThat(stuck.failuresOf(List.of(fence))).containsExactly(fence + ": no answer from the data node");
+        assertThat(stuck.failuresOf(List.of(fence)))
+                .containsExactly(Obstacle.other(fence + ": no answer from the data node"));
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.redisreplicaset.operator.api.SpecRules;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.api.TlsMode;
 import io.redisreplicaset.operator.api.TlsStatus;
+import io.redisreplicaset.operator.failure.Obstacle;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -122,8 +123,8 @@ final class ShardSetsTest {
         RedisReplicaSet unrelated = SpecYaml.set("orders-s1", VOLUMES);
         ShardCreation creation = new ShardCreation(ORIGINAL, 1);
 
-        assertThat(creation.obstacle(unrelated).orElseThrow()).contains("is not owned by this set");
-        assertThat(creation.obstacle(pvcs(unrelated)).orElseThrow()).contains("data-orders-s1-0");
+        assertThat(creation.obstacle(unrelated).orElseThrow().failure()).contains("is not owned by this set");
+        assertThat(creation.obstacle(pvcs(unrelated)).orElseThrow().failure()).contains("data-orders-s1-0");
     }
 
     @Test
@@ -143,8 +144,8 @@ final class ShardSetsTest {
         RedisReplicaSet adopted = ShardSets.set(parent, 0);
         ShardCreation creation = new ShardCreation(parent, 0);
 
-        assertThat(creation.obstacle(List.of()).orElseThrow()).startsWith("spec.adopt");
-        assertThat(creation.obstacle(cache).orElseThrow()).contains("only while it is Running");
+        assertThat(creation.obstacle(List.of()).orElseThrow().failure()).startsWith("spec.adopt");
+        assertThat(creation.obstacle(cache).orElseThrow().failure()).contains("only while it is Running");
         assertThat(SpecRules.problems(adopted, cache.getSpec())).isEmpty();
         assertThat(SpecRules.problems(cache.withSpec(adopted.getSpec(), 2), cache.getSpec()))
                 .extracting(Problem::field)
@@ -214,7 +215,11 @@ final class ShardSetsTest {
 
         for (RedisShardedSet again : List.of(restored, ORIGINAL)) {
             ShardCreation creation = new ShardCreation(again, 0);
-            assertThat(creation.unfinishedRestore(left)).get().asString().startsWith("PVC data-orders-s1-0 is left");
+            assertThat(creation.unfinishedRestore(left))
+                    .map(Obstacle::failure)
+                    .get()
+                    .asString()
+                    .startsWith("PVC data-orders-s1-0 is left");
             assertThat(creation.unfinishedRestore(pvcs(shard(ORIGINAL, 1, Phase.RUNNING))))
                     .isEmpty();
         }

@@ -8,11 +8,13 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.failure.Obstacle;
+import io.redisreplicaset.operator.failure.ObstacleException;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 final class HealthReportTest {
     private static final Obstacle QUOTA = Obstacle.of("creating node cache-2: exceeded quota: team");
@@ -31,11 +33,7 @@ final class HealthReportTest {
             AdmissionDenied    | pods "a" is forbidden: violates PodSecurity "restricted:latest": runAsNonRoot != true
             Forbidden          | pods is forbidden: User "operator" cannot create resource "pods" in API group ""
             WebhookFailing     | Internal error occurred: failed calling webhook "a": Connection refused
-            NameConflict       | Service cache already exists and is not owned by this set
-            SecretInvalid      | Secret own has no key password: add the password under that key
-            SecretInvalid      | Secret own[password]: too long
             VolumeUnavailable  | Pod cache-1 does not start: FailedAttachVolume: Multi-Attach error
-            PodStuck           | Pod cache-1 does not start: FailedCreatePodSandBox: no addresses
             ObjectInvalid      | Service "cache" is invalid: spec.ports[0].nodePort: Invalid value
             ObjectInvalid      | strict decoding error: unknown field "spec.containers[1].comand"
             ActionFailed       | something else
@@ -89,6 +87,15 @@ final class HealthReportTest {
                         .condition(refused)
                         .build())))
                 .containsExactly("Stalled SpecRejected");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_stated_cause_does_not_depend_on_the_wording(Obstacle.Cause cause) {
+        Exception thrown = new ObstacleException(new Obstacle(cause, "exceeded quota"));
+
+        assertThat(Obstacle.of(thrown).during("creating a pod"))
+                .isEqualTo(new Obstacle(cause, "creating a pod: exceeded quota"));
     }
 
     private static RedisReplicaSetStatus describe(RedisReplicaSetStatus status, Obstacle... obstacles) {

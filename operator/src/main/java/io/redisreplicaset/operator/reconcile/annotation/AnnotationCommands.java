@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.desired.SteadyState;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
@@ -32,7 +33,7 @@ public final class AnnotationCommands {
     private final KubernetesClient client;
     private final SetEvents events;
     private final OperatorMetrics metrics;
-    private final Map<String, String> refusedRemovals = new TreeMap<>();
+    private final Map<String, Obstacle> refusedRemovals = new TreeMap<>();
     private volatile SwitchoverCommand switchover = SwitchoverCommand.NONE;
 
     public AnnotationCommands(KubernetesClient client, SetEvents events, OperatorMetrics metrics) {
@@ -58,9 +59,9 @@ public final class AnnotationCommands {
     /// Removes invalid switchover and allow-data-loss annotations, and emits an Event for each. They would have no
     /// effect anyway. Thread-safe.
     ///
-    /// @return an error message for each removal that the API server rejected
-    public List<String> removeInvalid(RedisReplicaSet set) {
-        List<String> refusals = new ArrayList<>();
+    /// @return an obstacle for each removal that the API server rejected
+    public List<Obstacle> removeInvalid(RedisReplicaSet set) {
+        List<Obstacle> refusals = new ArrayList<>();
         for (Problem problem : IntentReader.problems(set)) {
             boolean isSwitchover = problem.field().contains(IntentReader.SWITCHOVER_TO);
             events.emit(
@@ -117,8 +118,8 @@ public final class AnnotationCommands {
     }
 
     /// Returns and clears the API server errors that [#remove] has collected since the last call.
-    public List<String> takeRefusals() {
-        List<String> refusals = List.copyOf(refusedRemovals.values());
+    public List<Obstacle> takeRefusals() {
+        List<Obstacle> refusals = List.copyOf(refusedRemovals.values());
         refusedRemovals.clear();
         return refusals;
     }
@@ -126,7 +127,7 @@ public final class AnnotationCommands {
     /// Removes an annotation, provided that its value has not changed since the set was read.
     ///
     /// @return the error message if the API server rejects the removal
-    private Optional<String> tryToRemove(RedisReplicaSet set, String annotation) {
+    private Optional<Obstacle> tryToRemove(RedisReplicaSet set, String annotation) {
         Optional<String> value = annotation(set, annotation);
         if (value.isEmpty()) {
             return Optional.empty();
@@ -151,7 +152,8 @@ public final class AnnotationCommands {
             if (!ApiErrors.isLasting(refused)) {
                 throw refused;
             }
-            return Optional.of("Annotation " + annotation + " cannot be removed: " + ApiErrors.messageOf(refused));
+            return Optional.of(
+                    Obstacle.of("Annotation " + annotation + " cannot be removed: " + ApiErrors.messageOf(refused)));
         }
     }
 }

@@ -30,7 +30,6 @@ import io.redisreplicaset.operator.desired.BackupJobs;
 import io.redisreplicaset.operator.desired.BackupNames;
 import io.redisreplicaset.operator.desired.ShardSets;
 import io.redisreplicaset.operator.failure.Obstacle;
-import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.StatusWriter;
 import io.redisreplicaset.operator.reconcile.kube.Warnings;
@@ -250,7 +249,7 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
     @Override
     public ErrorStatusUpdateControl<RedisReplicaSetBackup> updateErrorStatus(
             RedisReplicaSetBackup backup, Context<RedisReplicaSetBackup> context, Exception failure) {
-        String message = Obstacle.of(PlainReason.of(failure)).message();
+        String message = Obstacle.of(failure).message();
         events.emit(SetReference.of(backup), Reason.RECONCILE_FAILED, message);
         if (backup.getStatus().phase() == BackupPhase.RUNNING
                 && !message.equals(backup.getStatus().message())) {

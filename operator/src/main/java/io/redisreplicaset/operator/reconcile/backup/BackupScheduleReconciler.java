@@ -17,7 +17,7 @@ import io.redisreplicaset.operator.backup.BackupHealth;
 import io.redisreplicaset.operator.backup.RestorePlan;
 import io.redisreplicaset.operator.backup.Retention;
 import io.redisreplicaset.operator.backup.Schedule;
-import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.StatusWriter;
 import io.redisreplicaset.operator.telemetry.SetReference;
@@ -50,7 +50,7 @@ public final class BackupScheduleReconciler<S extends HasMetadata & BackupSubjec
     /// Creates due backups and expires old ones. API errors are reported to `outcome` and never fail the reconcile.
     ///
     /// @return the shorter of `wait` and the time until the next scheduled backup
-    public Duration reconcile(S set, Duration wait, Consumer<List<String>> outcome) {
+    public Duration reconcile(S set, Duration wait, Consumer<List<Obstacle>> outcome) {
         BackupPolicy policy = set.backupPolicy();
         if (policy == null) {
             outcome.accept(List.of());
@@ -65,7 +65,7 @@ public final class BackupScheduleReconciler<S extends HasMetadata & BackupSubjec
             unneeded(set, Retention.surplus(set, backups)).ifPresent(backup -> expire(backup, now));
             outcome.accept(List.of());
         } catch (KubernetesClientException refused) {
-            outcome.accept(List.of("Backups: " + PlainReason.of(refused)));
+            outcome.accept(List.of(Obstacle.of(refused).during("Backups")));
         }
         return schedule(policy)
                 .flatMap(times -> times.after(now))

@@ -1,6 +1,8 @@
 package io.redisreplicaset.operator.reconcile.kube;
 
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.failure.Obstacle;
+import io.redisreplicaset.operator.failure.ObstacleException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -30,7 +32,7 @@ public final class BackgroundApiWrite {
     private @Nullable RedisReplicaSet endedFor;
     private boolean isRunning;
     private boolean wakesAtEnd;
-    private List<String> refusals = List.of();
+    private List<Obstacle> refusals = List.of();
     private Instant retryAt = Instant.MIN;
 
     /// @param outcome tracks each write, to report errors and hangs
@@ -44,8 +46,8 @@ public final class BackgroundApiWrite {
     /// Starts the work unless it is running or in backoff. Waits briefly for a first attempt, and not at all for a
     /// retry.
     ///
-    /// @param work returns an error message for each rejected write; an exception counts as one message
-    public void run(RedisReplicaSet set, Supplier<List<String>> work) throws InterruptedException {
+    /// @param work returns an obstacle for each rejected write; an exception counts as one
+    public void run(RedisReplicaSet set, Supplier<List<Obstacle>> work) throws InterruptedException {
         Thread thread;
         synchronized (this) {
             boolean isRetry = !refusals.isEmpty() && triedFor != null && !ReconcilePredicate.isChange(set, triedFor);
@@ -72,8 +74,8 @@ public final class BackgroundApiWrite {
 
     /// Runs the writes on the calling thread, and lets exceptions propagate. For a new replica set, which has no
     /// master yet and so no failover that could be delayed.
-    public void runNow(RedisReplicaSet set, Supplier<List<String>> work) {
-        List<String> refused = work.get();
+    public void runNow(RedisReplicaSet set, Supplier<List<Obstacle>> work) {
+        List<Obstacle> refused = work.get();
         synchronized (this) {
             triedFor = set;
             end(refused);
@@ -93,12 +95,15 @@ public final class BackgroundApiWrite {
         }
     }
 
-    private void execute(Supplier<List<String>> work) {
-        List<String> refused = List.of();
+    private void execute(Supplier<List<Obstacle>> work) {
+        List<Obstacle> refused = List.of();
         try {
             refused = work.get();
         } catch (RuntimeException failed) {
-            refused = List.of(ApiErrors.messageOf(failed));
+            refused = List.of(
+                    failed instanceof ObstacleException
+                            ? Obstacle.of(failed)
+                            : Obstacle.of(ApiErrors.messageOf(failed)));
         } finally {
             if (end(refused)) {
                 wake.run();
@@ -110,7 +115,7 @@ public final class BackgroundApiWrite {
     ///
     /// @return whether another reconcile is needed: the last one did not wait for this result, or the errors to
     ///     show in the status have changed
-    private synchronized boolean end(List<String> refused) {
+    private synchronized boolean end(List<Obstacle> refused) {
         Instant now = clock.instant();
         boolean hasChanged = outcome.record(refused);
         refusals = refused;

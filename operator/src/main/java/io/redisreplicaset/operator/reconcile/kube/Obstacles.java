@@ -51,8 +51,8 @@ public final class Obstacles {
 
         /// Records the errors of the run that just finished, replacing the previous ones, and requests a
         /// reconcile if they differ.
-        public void end(List<String> messages) {
-            if (record(messages)) {
+        public void end(List<Obstacle> latest) {
+            if (record(latest)) {
                 wake.run();
             }
         }
@@ -61,9 +61,14 @@ public final class Obstacles {
         /// because the caller is about to write the status itself.
         ///
         /// @return whether the errors differ from the previous ones
-        public boolean record(List<String> messages) {
-            List<Obstacle> latest = messages.stream().map(Obstacle::of).toList();
+        public boolean record(List<Obstacle> latest) {
+
             latest.forEach(obstacle -> emit.accept(obstacle.message()));
+            return recordWithoutEvent(latest);
+        }
+
+        /// Like [#record], for an operation that emits its own Events.
+        public boolean recordWithoutEvent(List<Obstacle> latest) {
             synchronized (Obstacles.this) {
                 boolean hasChanged = !latest.equals(obstacles(clock.instant()));
                 failures = latest;
@@ -75,7 +80,7 @@ public final class Obstacles {
         /// Returns the operation's last errors, or a "no answer" entry if it hangs. A retry that hangs keeps
         /// reporting the previous errors, which are more informative.
         private List<Obstacle> obstacles(Instant now) {
-            return hangs(now) ? List.of(Obstacle.of(work + ": " + Obstacle.NO_ANSWER)) : failures;
+            return hangs(now) ? List.of(Obstacle.unanswered(work)) : failures;
         }
 
         private boolean hangs(Instant now) {

@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redisreplicaset.operator.desired.Ownership;
+import io.redisreplicaset.operator.failure.Obstacle;
+import io.redisreplicaset.operator.failure.ObstacleException;
 
 /// Checks, before a write, that a replica set owns the Kubernetes object or may adopt it.
 public final class OwnerChecks {
@@ -26,8 +28,7 @@ public final class OwnerChecks {
                 .map(OwnerReference::getUid)
                 .anyMatch(setUid::equals);
         if (!isOurs) {
-            throw new IllegalStateException(object.getKind() + " "
-                    + object.getMetadata().getName() + " already exists and is not owned by this set");
+            throw new ObstacleException(Obstacle.nameConflict(object));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.reconcile.pod;
 
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.reconcile.kube.Obstacles;
 import io.redisreplicaset.operator.topology.model.RolloutGates.Hold;
@@ -79,7 +80,7 @@ public final class PodDryRunGate {
     private void executeDryRun(Inputs asked, Supplier<Optional<String>> dryRun) {
         try {
             Optional<String> refusal = refusalBy(dryRun);
-            outcome.record(refusal.stream().toList());
+            outcome.record(refusal.stream().map(Obstacle::of).toList());
             answer = new Answer(asked, refusal, clock.instant());
         } finally {
             isRunning = false;

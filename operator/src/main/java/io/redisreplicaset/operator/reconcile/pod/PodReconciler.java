@@ -13,6 +13,7 @@ import io.redisreplicaset.operator.desired.PodDifference;
 import io.redisreplicaset.operator.desired.PodResize;
 import io.redisreplicaset.operator.desired.RestartRequest;
 import io.redisreplicaset.operator.desired.TlsSetup;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import io.redisreplicaset.operator.telemetry.SetEvents;
 import io.redisreplicaset.operator.telemetry.SetReference;
@@ -57,8 +58,8 @@ public final class PodReconciler {
     /// @param image the data node image
     /// @param tls the TLS setup for new pods
     /// @param reportedFailures the pod failures already reported, by pod UID; updated in place
-    /// @return an error message for each pod update that the API server rejected
-    public List<String> reconcile(
+    /// @return an obstacle for each pod update that the API server rejected
+    public List<Obstacle> reconcile(
             RedisReplicaSet set, String image, TlsSetup tls, Map<String, String> reportedFailures) {
         // Process the master last. Pods may be marked outdated here, and if the master were briefly the only such pod,
         // the rolling update would restart it first.
@@ -67,15 +68,15 @@ public final class PodReconciler {
                         pod.getMetadata().getName().equals(set.getStatus().master())))
                 .toList();
         reportFailures(set, present, reportedFailures);
-        List<String> refusals = new ArrayList<>();
+        List<Obstacle> refusals = new ArrayList<>();
         for (Pod pod : present) {
             try {
                 reconcile(set, image, tls, pod);
             } catch (KubernetesClientException refused) {
-                refusals.add("Pod " + pod.getMetadata().getName() + ": " + ApiErrors.messageOf(refused));
+                refusals.add(Obstacle.of("Pod " + pod.getMetadata().getName() + ": " + ApiErrors.messageOf(refused)));
             }
         }
-        return refusals.stream().sorted().toList();
+        return refusals.stream().sorted(Comparator.comparing(Obstacle::failure)).toList();
     }
 
     private void reconcile(RedisReplicaSet set, String image, TlsSetup tls, Pod pod) {

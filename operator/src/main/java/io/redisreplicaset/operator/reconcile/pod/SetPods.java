@@ -18,6 +18,7 @@ import io.redisreplicaset.operator.desired.PodResize;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.reconcile.informer.PodEventSource;
 import io.redisreplicaset.operator.reconcile.informer.PodWriteCache;
+import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.net.HttpURLConnection;
 import java.util.HashMap;
@@ -95,11 +96,7 @@ public final class SetPods {
             if (present != null && !present.isMarkedForDeletion()) {
                 String setUid =
                         pod.getMetadata().getOwnerReferences().getFirst().getUid();
-                if (!present.hasOwnerReferenceFor(setUid)) {
-                    throw new IllegalStateException(
-                            "Pod " + pod.getMetadata().getName() + " already exists and is not owned by this set",
-                            refused);
-                }
+                OwnerChecks.refuseForeign(present, setUid);
             }
         }
     }

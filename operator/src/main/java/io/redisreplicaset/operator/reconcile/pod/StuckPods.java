@@ -4,10 +4,12 @@ import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.redisreplicaset.operator.desired.NodeVolumes;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.kube.Warnings;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,7 +31,7 @@ public final class StuckPods {
     private final Warnings warnings;
     private final InstantSource wallClock;
     private volatile Set<String> suspects = Set.of();
-    private List<String> found = List.of();
+    private List<Obstacle> found = List.of();
     private Instant rereadAt = Instant.MIN;
 
     public StuckPods(Warnings warnings, InstantSource wallClock) {
@@ -37,8 +39,8 @@ public final class StuckPods {
         this.wallClock = wallClock;
     }
 
-    /// Returns one message for each pod that is stuck.
-    public List<String> find(List<Pod> pods) {
+    /// Returns one obstacle for each pod that is stuck.
+    public List<Obstacle> find(List<Pod> pods) {
         Instant now = wallClock.instant();
         List<Pod> waiting =
                 pods.stream().filter(pod -> isStarting(pod) || isHeld(pod)).toList();
@@ -48,7 +50,7 @@ public final class StuckPods {
             suspects = uids;
             found = waiting.stream()
                     .flatMap(pod -> (isHeld(pod) ? whyHeld(pod, now) : whyNotStarted(pod, now)).stream())
-                    .sorted()
+                    .sorted(Comparator.comparing(Obstacle::failure))
                     .toList();
             rereadAt = now.plus(INTERVAL);
         }
@@ -74,14 +76,15 @@ public final class StuckPods {
         return pod.isMarkedForDeletion() && !pod.getFinalizers().isEmpty();
     }
 
-    private static Optional<String> whyHeld(Pod pod, Instant now) {
+    private static Optional<Obstacle> whyHeld(Pod pod, Instant now) {
         Instant due = Instant.parse(pod.getMetadata().getDeletionTimestamp()).plus(INTERVAL);
         return Optional.of("Pod " + pod.getMetadata().getName() + " is not deleted: it waits for the finalizers "
                         + String.join(", ", pod.getFinalizers()))
-                .filter(_ -> !now.isBefore(due));
+                .filter(_ -> !now.isBefore(due))
+                .map(why -> new Obstacle(Obstacle.Cause.POD_STUCK, why));
     }
 
-    private Optional<String> whyNotStarted(Pod pod, Instant now) {
+    private Optional<Obstacle> whyNotStarted(Pod pod, Instant now) {
         Instant created = Instant.parse(pod.getMetadata().getCreationTimestamp());
         if (now.isBefore(created.plus(INTERVAL))) {
             return Optional.empty();
@@ -100,6 +103,6 @@ public final class StuckPods {
                 .map(event -> event.getReason() + ": " + event.getMessage())
                 .or(() -> Optional.of("no container has started after " + START_TIMEOUT.toMinutes() + " minutes")
                         .filter(_ -> isOverdue))
-                .map(why -> "Pod " + name + " does not start: " + why);
+                .map(why -> Obstacle.of("Pod " + name + " does not start: " + why, Obstacle.Cause.POD_STUCK));
     }
 }

@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.desired.Ownership;
 import io.redisreplicaset.operator.desired.UserMetadata;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
 import io.redisreplicaset.operator.source.SourceAccess;
@@ -42,9 +43,9 @@ public record NamedSecrets(KubernetesClient client, OperatorMetrics metrics) {
 
     /// Applies `spec.inheritedMetadata` to a Secret that the set owns. Other Secrets are returned unchanged.
     ///
-    /// @param refusal receives the message if the API server refuses the change
+    /// @param refusal receives the obstacle if the API server refuses the change
     @Nullable
-    Secret inheritMetadata(RedisReplicaSet set, @Nullable Secret secret, Consumer<String> refusal) {
+    Secret inheritMetadata(RedisReplicaSet set, @Nullable Secret secret, Consumer<Obstacle> refusal) {
         if (secret == null || !secret.hasOwnerReferenceFor(set)) {
             return secret;
         }
@@ -59,8 +60,8 @@ public record NamedSecrets(KubernetesClient client, OperatorMetrics metrics) {
             metrics.wrote("secret");
             return updated;
         } catch (KubernetesClientException refused) {
-            refusal.accept("Secret " + secret.getMetadata().getName() + " did not get spec.inheritedMetadata: "
-                    + ApiErrors.messageOf(refused));
+            refusal.accept(Obstacle.of("Secret " + secret.getMetadata().getName()
+                    + " did not get spec.inheritedMetadata: " + ApiErrors.messageOf(refused)));
             return secret;
         }
     }

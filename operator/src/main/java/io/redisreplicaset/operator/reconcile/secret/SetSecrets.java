@@ -11,7 +11,8 @@ import io.redisreplicaset.operator.desired.ExternalAddress;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.desired.TlsSecret;
-import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.failure.Obstacle;
+import io.redisreplicaset.operator.failure.ObstacleException;
 import io.redisreplicaset.operator.node.SetUser;
 import io.redisreplicaset.operator.profile.AclUser;
 import io.redisreplicaset.operator.profile.DesiredRuntimeConfig;
@@ -61,11 +62,11 @@ public final class SetSecrets implements ProfileStore {
     private Optional<String> authorities = Optional.empty();
     private Optional<ExternalAddress> outside = Optional.empty();
     private Instant rereadAt = Instant.MIN;
-    private List<String> problems = List.of();
+    private List<Obstacle> problems = List.of();
 
     /// The error from the last read of the Secrets, or null. While it is set, no password change is applied,
     /// because the cached passwords may be out of date.
-    private @Nullable String readError;
+    private @Nullable Obstacle readError;
 
     public SetSecrets(RedisReplicaSet set, KubernetesClient client, InstantSource clock, OperatorMetrics metrics) {
         this.set = set;
@@ -118,14 +119,14 @@ public final class SetSecrets implements ProfileStore {
     /// knows its own login password, a read error does not fail the reconcile, because failover needs no other
     /// password.
     ///
-    /// @return an error message for each missing or invalid Secret
-    public List<String> refresh(RedisReplicaSet latest) {
+    /// @return an obstacle for each missing or invalid Secret
+    public List<Obstacle> refresh(RedisReplicaSet latest) {
         if (rereadAt.isAfter(clock.instant()) && !ReconcilePredicate.isChange(latest, set)) {
             return List.of();
         }
         set = latest;
         rereadAt = Instant.MIN;
-        List<String> errors;
+        List<Obstacle> errors;
         try {
             errors = readAll();
             readError = null;
@@ -133,7 +134,7 @@ public final class SetSecrets implements ProfileStore {
             if (profile == null || setPasswords().isEmpty()) {
                 throw failed;
             }
-            readError = PlainReason.of(failed);
+            readError = Obstacle.of(failed);
             errors = List.of(readError);
         }
         rereadAt = clock.instant().plus(errors.isEmpty() ? REREAD_AFTER : REREAD_LACKING_AFTER);
@@ -142,12 +143,12 @@ public final class SetSecrets implements ProfileStore {
     }
 
     /// Returns the errors from the last [#refresh] that read the Secrets.
-    public List<String> problems() {
+    public List<Obstacle> problems() {
         return problems;
     }
 
-    private List<String> readAll() {
-        List<String> lacking = new ArrayList<>();
+    private List<Obstacle> readAll() {
+        List<Obstacle> lacking = new ArrayList<>();
         // Read the current configuration first and the desired passwords second. Otherwise, if another operator process
         // rotated a password between the two reads, this one would change it back.
         ofProfile = read(Names.profileSecret(set.getMetadata().getName()), lacking);
@@ -163,8 +164,10 @@ public final class SetSecrets implements ProfileStore {
             store(RuntimeConfig.first(desired, clock.instant()));
         }
         if (connectionIsForeign()) {
-            lacking.add("Secret " + Names.connectionSecret(set.getMetadata().getName())
-                    + " is not owned by this set, so the password is not written to it");
+            lacking.add(new Obstacle(
+                    Obstacle.Cause.NAME_CONFLICT,
+                    "Secret " + Names.connectionSecret(set.getMetadata().getName())
+                            + " is not owned by this set, so the password is not written to it"));
         }
         return lacking;
     }
@@ -187,7 +190,7 @@ public final class SetSecrets implements ProfileStore {
         return NodeSecret.password(secret, NodeSecret.PROFILE_KEY).flatMap(text -> ProfileText.read(text + "\n"));
     }
 
-    private DesiredRuntimeConfig readDesired(List<String> lacking) {
+    private DesiredRuntimeConfig readDesired(List<Obstacle> lacking) {
         AuthSpec auth = Objects.requireNonNullElse(set.getSpec().auth(), AuthSpec.UNSAID);
         // If the generated password Secret was deleted, re-create it with the current password, so that an accidental
         // deletion does not change the password.
@@ -215,24 +218,24 @@ public final class SetSecrets implements ProfileStore {
     /// Reads a password from a Secret, and adds any error to `lacking`.
     ///
     /// @param fresh if present, a missing Secret is created with this password
-    private Optional<String> password(AuthSpec.SecretRef reference, Optional<String> fresh, List<String> lacking) {
+    private Optional<String> password(AuthSpec.SecretRef reference, Optional<String> fresh, List<Obstacle> lacking) {
         Optional<String> password = Optional.ofNullable(
                         fresh.isPresent() ? read(reference.name(), lacking) : secrets.read(set, reference.name()))
                 .or(() -> fresh.map(text -> write(NodeSecret.holding(set, reference, text), null)))
                 .flatMap(secret -> NodeSecret.password(secret, reference.key()));
         if (password.isEmpty()) {
-            lacking.add("Secret " + reference.name() + " has no key " + reference.key()
-                    + ": add the password under that key");
+            lacking.add(Obstacle.missingPassword(reference.name(), reference.key()));
         }
         Optional<String> flaw = password.flatMap(NodeSecret::validationError);
-        flaw.ifPresent(why -> lacking.add("Secret " + reference.name() + "[" + reference.key() + "]: " + why));
+        flaw.ifPresent(why -> lacking.add(new Obstacle(
+                Obstacle.Cause.SECRET_INVALID, "Secret " + reference.name() + "[" + reference.key() + "]: " + why)));
         return password.filter(_ -> flaw.isEmpty());
     }
 
     @Override
     public DesiredRuntimeConfig desired() {
         if (readError != null) {
-            throw new IllegalStateException(readError);
+            throw new ObstacleException(readError);
         }
         return desired;
     }
@@ -294,7 +297,7 @@ public final class SetSecrets implements ProfileStore {
     }
 
     /// Reads a Secret that the operator generates.
-    private @Nullable Secret read(String name, List<String> problems) {
+    private @Nullable Secret read(String name, List<Obstacle> problems) {
         return secrets.inheritMetadata(set, secrets.readGenerated(set, name), problems::add);
     }
 }

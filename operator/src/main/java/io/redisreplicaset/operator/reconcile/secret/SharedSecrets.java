@@ -11,6 +11,8 @@ import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.desired.ShardSets;
 import io.redisreplicaset.operator.desired.TlsSecret;
+import io.redisreplicaset.operator.failure.Obstacle;
+import io.redisreplicaset.operator.failure.ObstacleException;
 import io.redisreplicaset.operator.tls.InvalidTlsSecretException;
 import io.redisreplicaset.operator.tls.ManagedCas;
 import java.security.SecureRandom;
@@ -124,8 +126,9 @@ public final class SharedSecrets {
         AuthSpec.SecretRef reference = ShardSets.passwordSecret(set);
         Secret desired = secrets.read(set, reference.name());
         if (desired == null) {
-            throw new IllegalStateException(
-                    "Secret " + reference.name() + " is missing: create it with the key " + reference.key());
+            throw new ObstacleException(new Obstacle(
+                    Obstacle.Cause.SECRET_INVALID,
+                    "Secret " + reference.name() + " is missing: create it with the key " + reference.key()));
         }
         String password = password(desired, reference.key());
         String version = desired.getMetadata().getResourceVersion();
@@ -192,7 +195,7 @@ public final class SharedSecrets {
 
     private static String password(Secret secret, String key) {
         return NodeSecret.password(secret, key)
-                .orElseThrow(() -> new IllegalStateException("Secret "
-                        + secret.getMetadata().getName() + " has no key " + key + ": add the password under that key"));
+                .orElseThrow(() -> new ObstacleException(
+                        Obstacle.missingPassword(secret.getMetadata().getName(), key)));
     }
 }

@@ -12,6 +12,7 @@ import io.redisreplicaset.operator.api.TlsMode;
 import io.redisreplicaset.operator.api.TlsStatus;
 import io.redisreplicaset.operator.desired.TlsSecret;
 import io.redisreplicaset.operator.desired.TlsSetup;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.ReconcilePredicate;
 import io.redisreplicaset.operator.reconcile.pod.SetPods;
@@ -121,7 +122,7 @@ public final class TlsReconciler {
         } else if (view.record().attempt().isEmpty()) {
             Optional<String> waiting = rollOver(set, view);
             TlsReport next = TlsReport.of(
-                    secrets.refusal(),
+                    secrets.refusal().map(Obstacle::failure),
                     secrets.deployed(),
                     waiting,
                     TlsSetup.wantedBy(set.getSpec()),
@@ -136,6 +137,15 @@ public final class TlsReconciler {
                 .certificateExpiry(
                         SetReference.of(set),
                         report.flatMap(_ -> secrets.deployed()).map(Credentials::notAfter));
+    }
+
+    /// Returns why the last [#reconcile] had no usable certificate, if so.
+    public List<Obstacle> obstacles() {
+        Obstacle.Cause cause = secrets.refusal().map(Obstacle::cause).orElse(Obstacle.Cause.OTHER);
+        return report.stream()
+                .filter(last -> last.warning().equals(Optional.of(Reason.CERTIFICATE_REJECTED)))
+                .map(last -> new Obstacle(cause, last.message()))
+                .toList();
     }
 
     /// Advances the certificate rollover, and returns the reason if the rollover has to wait.

@@ -7,7 +7,7 @@ import io.redisreplicaset.operator.api.ShardSpec;
 import io.redisreplicaset.operator.api.TlsSpec;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.TlsSecret;
-import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
 import io.redisreplicaset.operator.tls.CertificateRules;
 import io.redisreplicaset.operator.tls.Credentials;
@@ -35,7 +35,7 @@ final class TlsSecrets {
     private @Nullable Secret ofNodes;
     private Optional<Credentials> deployed = Optional.empty();
     private Optional<Credentials> wanted = Optional.empty();
-    private Optional<String> refusal = Optional.empty();
+    private Optional<Obstacle> refusal = Optional.empty();
     private List<String> ipNames = List.of();
 
     private final AtomicReference<@Nullable Identity> identity = new AtomicReference<>();
@@ -59,7 +59,7 @@ final class TlsSecrets {
         return wanted;
     }
 
-    Optional<String> refusal() {
+    Optional<Obstacle> refusal() {
         return refusal;
     }
 
@@ -124,8 +124,8 @@ final class TlsSecrets {
         wanted = Optional.empty();
         refusal = Optional.of(
                 failure instanceof InvalidTlsSecretException
-                        ? String.valueOf(failure.getMessage())
-                        : PlainReason.of(failure));
+                        ? new Obstacle(Obstacle.Cause.SECRET_INVALID, String.valueOf(failure.getMessage()))
+                        : Obstacle.of(failure));
     }
 
     private boolean readDeployed(RedisReplicaSet set) {

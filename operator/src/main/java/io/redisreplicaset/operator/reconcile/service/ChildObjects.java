@@ -17,7 +17,7 @@ import io.redisreplicaset.operator.desired.NodeServiceAccount;
 import io.redisreplicaset.operator.desired.NodeServices;
 import io.redisreplicaset.operator.desired.Ownership;
 import io.redisreplicaset.operator.desired.SetNetworkPolicy;
-import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
 import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
@@ -44,11 +44,11 @@ public final class ChildObjects {
 
     /// Creates, updates or deletes the child objects to match the spec.
     ///
-    /// @return an error message for each object that the API server rejected
+    /// @return an obstacle for each object that the API server rejected
     /// @throws IllegalStateException if a required object exists but does not belong to this set
-    public List<String> apply(RedisReplicaSet set) {
+    public List<Obstacle> apply(RedisReplicaSet set) {
         serverSide.apply(NodeServiceAccount.account(set), sources.accounts, set);
-        List<String> refusals = new ArrayList<>(applyServices(set));
+        List<Obstacle> refusals = new ArrayList<>(applyServices(set));
         applyOrDelete(set.getSpec().podDisruptionBudget().enabled(), DisruptionBudget.budget(set), sources.budgets, set)
                 .ifPresent(refusals::add);
         NetworkPolicy policy = SetNetworkPolicy.policy(set, Optional.ofNullable(client.getNamespace()));
@@ -58,13 +58,13 @@ public final class ChildObjects {
         return refusals;
     }
 
-    private List<String> applyServices(RedisReplicaSet set) {
+    private List<Obstacle> applyServices(RedisReplicaSet set) {
         List<Pod> pods = sources.pods.labelled(set);
         boolean podsAreLabelled =
                 pods.stream().allMatch(pod -> pod.getMetadata().getLabels().containsKey(Labels.REACHABLE));
         Optional<Service> readers =
                 service(set, Names.replicaService(set.getMetadata().getName()));
-        List<String> refusals = new ArrayList<>();
+        List<Obstacle> refusals = new ArrayList<>();
         Set<String> desired = new HashSet<>();
         for (Service service :
                 NodeServices.required(set, podsAreLabelled, NodeServices.masterServesReads(set, readers, pods))) {
@@ -92,14 +92,14 @@ public final class ChildObjects {
     }
 
     /// Like [#applyOrDelete], for an object that the replica set can run without. If its name is already taken,
-    /// returns an error message instead of throwing. For example, the user may have a NetworkPolicy or an old Redis
+    /// returns an obstacle instead of throwing. For example, the user may have a NetworkPolicy or an old Redis
     /// Service with that name.
-    private <T extends HasMetadata> Optional<String> applyOrDeleteOptional(
+    private <T extends HasMetadata> Optional<Obstacle> applyOrDeleteOptional(
             boolean isWanted, T object, InformerEventSource<T, RedisReplicaSet> cache, RedisReplicaSet set) {
         try {
             return applyOrDelete(isWanted, object, cache, set);
         } catch (IllegalStateException foreign) {
-            return Optional.of(PlainReason.of(foreign));
+            return Optional.of(Obstacle.of(foreign));
         }
     }
 
@@ -122,7 +122,7 @@ public final class ChildObjects {
 
     /// Applies or deletes an object. A rejection, such as by a load balancer quota, is returned instead of thrown,
     /// because it must not stop failovers.
-    private <T extends HasMetadata> Optional<String> applyOrDelete(
+    private <T extends HasMetadata> Optional<Obstacle> applyOrDelete(
             boolean isWanted, T object, InformerEventSource<T, RedisReplicaSet> cache, RedisReplicaSet set) {
         try {
             if (isWanted) {
@@ -138,8 +138,8 @@ public final class ChildObjects {
             if (!ApiErrors.isLasting(refused)) {
                 throw refused;
             }
-            return Optional.of(
-                    object.getKind() + " " + object.getMetadata().getName() + ": " + ApiErrors.messageOf(refused));
+            return Optional.of(Obstacle.of(
+                    object.getKind() + " " + object.getMetadata().getName() + ": " + ApiErrors.messageOf(refused)));
         }
     }
 }

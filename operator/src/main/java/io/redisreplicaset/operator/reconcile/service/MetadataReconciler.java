@@ -16,11 +16,13 @@ import io.redisreplicaset.operator.desired.MasterEndpointSlice;
 import io.redisreplicaset.operator.desired.NodeVolumes;
 import io.redisreplicaset.operator.desired.PvcName;
 import io.redisreplicaset.operator.desired.UserMetadata;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
 import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -37,8 +39,8 @@ record MetadataReconciler(KubernetesClient client, SetEventSources sources, Oper
     /// Updates the user-defined metadata of the set's PVCs and EndpointSlices.
     ///
     /// @return a message for each object whose change the API server refused
-    List<String> reconcile(RedisReplicaSet set) {
-        List<String> refusals = new ArrayList<>();
+    List<Obstacle> reconcile(RedisReplicaSet set) {
+        List<Obstacle> refusals = new ArrayList<>();
         for (PersistentVolumeClaim pvc : sources.pvcs.getSecondaryResources(set)) {
             PvcName.parse(set.getMetadata().getName(), pvc.getMetadata().getName())
                     .flatMap(name -> NodeVolumes.pvc(set, name))
@@ -61,7 +63,7 @@ record MetadataReconciler(KubernetesClient client, SetEventSources sources, Oper
                                     .update()))
                     .ifPresent(refusals::add);
         }
-        return refusals.stream().sorted().toList();
+        return refusals.stream().sorted(Comparator.comparing(Obstacle::failure)).toList();
     }
 
     private PersistentVolumeClaim patch(PersistentVolumeClaim pvc, ObjectMeta metadata) {
@@ -86,7 +88,7 @@ record MetadataReconciler(KubernetesClient client, SetEventSources sources, Oper
     /// Sends an update and stores the result in the informer cache. Returns the error message if it is rejected.
     ///
     /// @param request must fail if the object is newer than the cached one
-    private <T extends HasMetadata> Optional<String> write(
+    private <T extends HasMetadata> Optional<Obstacle> write(
             T cached, InformerEventSource<T, RedisReplicaSet> cache, Supplier<T> request) {
         try {
             cache.handleRecentResourceUpdate(ResourceID.fromResource(cached), request.get(), cached);
@@ -99,8 +101,8 @@ record MetadataReconciler(KubernetesClient client, SetEventSources sources, Oper
                     || refused.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
             return isStale
                     ? Optional.empty()
-                    : Optional.of(cached.getKind() + " " + cached.getMetadata().getName() + ": "
-                            + ApiErrors.messageOf(refused));
+                    : Optional.of(Obstacle.of(cached.getKind() + " "
+                            + cached.getMetadata().getName() + ": " + ApiErrors.messageOf(refused)));
         }
     }
 }

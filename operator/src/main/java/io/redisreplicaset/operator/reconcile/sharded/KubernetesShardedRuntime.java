@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetSpec;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.page.SetJournal;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
@@ -93,7 +94,7 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
     }
 
     @Override
-    public List<String> failures() {
+    public List<Obstacle> failures() {
         return Stream.concat(shared.failures().stream(), backups.failures().stream())
                 .toList();
     }

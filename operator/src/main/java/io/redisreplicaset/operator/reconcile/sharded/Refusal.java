@@ -17,12 +17,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Why a sharded set's spec is not applied: it is invalid, or the set cannot get its first shard. Pure.
-record Refusal(List<Problem> problems, String message) {
+record Refusal(List<Problem> problems, List<Obstacle> obstacles) {
 
     /// @param failures what prevents the first shard, such as a name that is taken
-    static Optional<Refusal> of(List<Problem> problems, List<String> failures) {
-        String message = problems.isEmpty() ? String.join("; ", failures) : Problem.sentences(problems);
-        return message.isEmpty() ? Optional.empty() : Optional.of(new Refusal(problems, message));
+    static Optional<Refusal> of(List<Problem> problems, List<Obstacle> failures) {
+        return problems.isEmpty() && failures.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Refusal(problems, failures));
+    }
+
+    String message() {
+        return isInvalid() ? Problem.sentences(problems) : obstacles.getFirst().message();
     }
 
     boolean isInvalid() {
@@ -33,9 +38,11 @@ record Refusal(List<Problem> problems, String message) {
     /// refusal causes no write.
     RedisShardedSetStatus describe(RedisShardedSetStatus status, RedisShardedSet stored, Instant now) {
         long generation = stored.getMetadata().getGeneration();
-        Obstacle.Cause cause = Obstacle.of(message).cause();
-        String reason = isInvalid() ? Reason.SPEC_REJECTED.word() : cause.reason();
-        boolean isStalled = isInvalid() || cause.isRefusal();
+        String message = message();
+        String reason = isInvalid()
+                ? Reason.SPEC_REJECTED.word()
+                : obstacles.getFirst().cause().reason();
+        boolean isStalled = isInvalid() || obstacles.getFirst().cause().isRefusal();
         Map<ConditionType, SetCondition> latest = new EnumMap<>(ConditionType.class);
         status.conditions().forEach(condition -> latest.put(condition.type(), condition));
         Map.of(ConditionType.READY, false, ConditionType.STALLED, isStalled, ConditionType.RECONCILING, !isStalled)

@@ -19,6 +19,8 @@ import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.Ownership;
 import io.redisreplicaset.operator.desired.ShardCreation;
 import io.redisreplicaset.operator.desired.ShardSets;
+import io.redisreplicaset.operator.failure.Obstacle;
+import io.redisreplicaset.operator.failure.ObstacleException;
 import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
@@ -70,7 +72,7 @@ record ShardStore(OperatorEnvironment env, InformerEventSource<RedisReplicaSet, 
     /// Checks with uncached reads that the shard may be created or adopted.
     ///
     /// @return the replica set that has the shard's name, if any
-    /// @throws IllegalStateException with the reason and its remedy, if it may not
+    /// @throws ObstacleException with the reason and its remedy, if it may not
     Optional<RedisReplicaSet> checkCreation(RedisShardedSet parent, int index) {
         OwnerChecks.requireLive(env.client(), parent);
         Optional<RedisReplicaSet> present =
@@ -79,7 +81,7 @@ record ShardStore(OperatorEnvironment env, InformerEventSource<RedisReplicaSet, 
         Map<String, String> ofShard = Labels.selector(ShardSets.name(parent, index));
         Map<String, String> ofAll =
                 Map.of(Labels.SHARDED_SET, parent.getMetadata().getName());
-        Optional<String> obstacle = present.isPresent()
+        Optional<Obstacle> obstacle = present.isPresent()
                 ? creation.obstacle(present.get())
                 : creation.obstacle(list(parent, PersistentVolumeClaim.class, ofShard));
         if (index == 0) {
@@ -90,7 +92,7 @@ record ShardStore(OperatorEnvironment env, InformerEventSource<RedisReplicaSet, 
             obstacle = obstacle.or(() -> creation.unfinishedRestore(list(parent, PersistentVolumeClaim.class, ofAll)));
         }
         if (obstacle.isPresent()) {
-            throw new IllegalStateException(obstacle.get());
+            throw new ObstacleException(obstacle.get());
         }
         return present;
     }

@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.backup.ShardedBackups;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.backup.BackupScheduleReconciler;
 import io.redisreplicaset.operator.sharding.ShardingIntent;
 import java.time.Duration;
@@ -18,7 +19,7 @@ final class ShardedSetBackups {
 
     private final InstantSource clock;
     private final BackupScheduleReconciler<RedisShardedSet> schedule;
-    private List<String> failures = List.of();
+    private List<Obstacle> failures = List.of();
 
     ShardedSetBackups(ShardedContext cluster) {
         this.clock = cluster.env().steadyClock();
@@ -34,7 +35,7 @@ final class ShardedSetBackups {
         return clock.instant().plus(wait);
     }
 
-    List<String> failures() {
+    List<Obstacle> failures() {
         return failures;
     }
 

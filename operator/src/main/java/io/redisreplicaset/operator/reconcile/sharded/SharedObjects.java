@@ -11,7 +11,6 @@ import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodeServices;
 import io.redisreplicaset.operator.desired.ShardSets;
 import io.redisreplicaset.operator.failure.Obstacle;
-import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.ReconcilePredicate;
 import io.redisreplicaset.operator.reconcile.secret.NamedSecrets;
@@ -39,7 +38,7 @@ final class SharedObjects {
     private final ShardedContext cluster;
     private final OperatorEnvironment env;
     private final SharedSecrets secrets;
-    private final List<String> failures = new ArrayList<>();
+    private final List<Obstacle> failures = new ArrayList<>();
     private @Nullable RedisShardedSet reconciled;
     private Optional<Service> service = Optional.empty();
     private Instant dueAt = Instant.MIN;
@@ -56,7 +55,7 @@ final class SharedObjects {
     }
 
     /// The errors of the last pass.
-    List<String> failures() {
+    List<Obstacle> failures() {
         return List.copyOf(failures);
     }
 
@@ -138,9 +137,12 @@ final class SharedObjects {
         try {
             step.run();
         } catch (KubernetesClientException | IllegalStateException failed) {
-            String message = Obstacle.of(PlainReason.of(failed)).message();
-            failures.add(message);
-            env.events().emit(SetReference.of(set), Reason.RECONCILE_FAILED, message);
+            failures.add(Obstacle.of(failed));
+            env.events()
+                    .emit(
+                            SetReference.of(set),
+                            Reason.RECONCILE_FAILED,
+                            failures.getLast().message());
         }
     }
 }

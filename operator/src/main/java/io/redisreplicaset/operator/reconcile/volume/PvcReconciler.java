@@ -15,6 +15,7 @@ import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.NodeVolumes;
 import io.redisreplicaset.operator.desired.PvcName;
 import io.redisreplicaset.operator.desired.PvcRequest;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
 import io.redisreplicaset.operator.resource.VolumePlan;
@@ -185,15 +186,15 @@ public final class PvcReconciler {
 
     /// Reconciles the owner references of existing PVCs with the spec.
     ///
-    /// @return an error message for each PVC update that the API server rejected
-    List<String> reconcile(RedisReplicaSet set) {
-        List<String> refusals = new ArrayList<>();
+    /// @return an obstacle for each PVC update that the API server rejected
+    List<Obstacle> reconcile(RedisReplicaSet set) {
+        List<Obstacle> refusals = new ArrayList<>();
         for (PersistentVolumeClaim existingPvc : sources.pvcs.getSecondaryResources(set)) {
             PvcName.parse(set.getMetadata().getName(), existingPvc.getMetadata().getName()).stream()
                     .flatMap(name -> NodeVolumes.pvc(set, name).stream())
                     .forEach(wanted -> change(existingPvc, difference(wanted, existingPvc), refusals::add));
         }
-        return refusals.stream().sorted().toList();
+        return refusals.stream().sorted(Comparator.comparing(Obstacle::failure)).toList();
     }
 
     /// Returns the bound volumes of the desired data nodes. An unbound PVC has no capacity and cannot be resized.
@@ -240,14 +241,14 @@ public final class PvcReconciler {
     /// Changes the PVC's storage request to the planned size.
     ///
     /// @return the error message if the API server rejected the change
-    List<String> grow(RedisReplicaSet set, VolumePlan.Growth growth) {
+    List<Obstacle> grow(RedisReplicaSet set, VolumePlan.Growth growth) {
         String bytes = String.valueOf(VolumePlan.bytes(new Quantity(growth.size())));
         Map<String, Object> patch = Map.of(
                 "metadata", Map.of("annotations", Map.of(RESIZED_TO, bytes)),
                 "spec", Map.of("resources", Map.of("requests", Map.of(STORAGE, growth.size()))));
         Optional<PersistentVolumeClaim> existingPvc =
                 sources.pvcs.get(new ResourceID(growth.pvc(), set.getMetadata().getNamespace()));
-        List<String> refusals = new ArrayList<>();
+        List<Obstacle> refusals = new ArrayList<>();
         if (existingPvc.isPresent() && change(existingPvc.get(), patch, refusals::add)) {
             events.emit(
                     SetReference.of(set),
@@ -258,7 +259,7 @@ public final class PvcReconciler {
     }
 
     /// Applies a JSON merge patch unless the PVC is terminating, and returns whether the PVC was patched.
-    private boolean change(PersistentVolumeClaim actual, Map<String, Object> patch, Consumer<String> refusal) {
+    private boolean change(PersistentVolumeClaim actual, Map<String, Object> patch, Consumer<Obstacle> refusal) {
         if (patch.isEmpty() || actual.getMetadata().getDeletionTimestamp() != null) {
             return false;
         }
@@ -274,7 +275,7 @@ public final class PvcReconciler {
             // Report the rejection instead of throwing, so that a StorageClass without volume expansion does not fail
             // the reconcile.
             String name = actual.getMetadata().getName();
-            refusal.accept("PVC " + name + " cannot be changed: " + PlainReason.of(refused));
+            refusal.accept(Obstacle.of("PVC " + name + " cannot be changed: " + PlainReason.of(refused)));
             return false;
         }
     }

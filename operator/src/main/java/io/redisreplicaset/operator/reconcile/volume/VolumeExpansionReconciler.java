@@ -8,6 +8,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.desired.EphemeralStorage;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.PvcName;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.pod.SetPods;
 import io.redisreplicaset.operator.resource.EphemeralStorageReport;
@@ -68,9 +69,9 @@ public final class VolumeExpansionReconciler {
 
     /// Updates the existing PVCs and executes the [PvcRepairs]. Thread-safe.
     ///
-    /// @return an error message for each write that the API server rejected
-    public List<String> reconcile(RedisReplicaSet set) {
-        List<String> refusals = pvcReconciler.reconcile(set);
+    /// @return an obstacle for each write that the API server rejected
+    public List<Obstacle> reconcile(RedisReplicaSet set) {
+        List<Obstacle> refusals = pvcReconciler.reconcile(set);
         MemberPvcs pvcs = pvcReconciler.of(set);
         PvcRepairs.of(set, pvcs, setPods.of(set)).forEach(repair -> execute(set, pvcs, repair));
         return refusals;
@@ -110,7 +111,7 @@ public final class VolumeExpansionReconciler {
     /// Emits new volume warnings, and requests the next planned PVC expansion.
     ///
     /// @return the API server's error, if it rejected the expansion
-    public List<String> grow(RedisReplicaSet set) {
+    public List<Obstacle> grow(RedisReplicaSet set) {
         List<VolumePlan.Finding> warnings = plan.map(VolumePlan::warnings).orElse(List.of());
         warnings.stream()
                 .filter(warning -> !reported.contains(warning))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.failure.Obstacle;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +25,7 @@ final class BackgroundApiWriteTest {
 
     @Test
     void a_hanging_write_runs_once_in_the_background_and_then_requests_a_reconcile() throws InterruptedException {
-        CompletableFuture<List<String>> answer = new CompletableFuture<>();
+        CompletableFuture<List<Obstacle>> answer = new CompletableFuture<>();
 
         apiWrite.run(set(1), answer::join);
         apiWrite.run(set(2), this::refused);
@@ -63,7 +64,7 @@ final class BackgroundApiWriteTest {
             throws InterruptedException {
         runAfter(Duration.ZERO, set(1));
         now = now.plus(BackgroundApiWrite.RETRY);
-        CompletableFuture<List<String>> answer = new CompletableFuture<>();
+        CompletableFuture<List<Obstacle>> answer = new CompletableFuture<>();
         apiWrite.run(set(1), answer::join);
         assertThat(apiWrite.hasTried(set(1))).isTrue();
 
@@ -71,7 +72,7 @@ final class BackgroundApiWriteTest {
         assertThat(apiWrite.hasTried(set(2))).isFalse();
 
         int wakesBefore = wakes.get();
-        answer.complete(List.of("denied"));
+        answer.complete(List.of(Obstacle.of("denied")));
         await().until(() ->
                 wakes.get() > wakesBefore && !apiWrite.nextReconcileAt(NEVER).equals(NEVER));
         assertThat(apiWrite.hasTried(set(2))).isFalse();
@@ -84,7 +85,7 @@ final class BackgroundApiWriteTest {
     void a_spec_stays_tried_while_slow_work_is_done_for_it_again() throws InterruptedException {
         apiWrite.run(set(1), List::of);
         await().until(() -> apiWrite.hasTried(set(1)));
-        CompletableFuture<List<String>> answer = new CompletableFuture<>();
+        CompletableFuture<List<Obstacle>> answer = new CompletableFuture<>();
 
         apiWrite.run(set(1), answer::join);
 
@@ -98,7 +99,7 @@ final class BackgroundApiWriteTest {
         await().until(() -> !apiWrite.nextReconcileAt(NEVER).equals(NEVER));
     }
 
-    private List<String> refused() {
+    private List<Obstacle> refused() {
         tries.incrementAndGet();
         throw new IllegalStateException("denied");
     }

@@ -17,8 +17,8 @@ final class ObstaclesTest {
 
     @Test
     void a_failure_stands_until_its_own_source_succeeds_and_only_changes_request_a_reconcile() {
-        pods.end(List.of("denied"));
-        pods.end(List.of("denied"));
+        pods.end(List.of(Obstacle.of("denied")));
+        pods.end(List.of(Obstacle.of("denied")));
         obstacles.source("updating PVCs").end(List.of());
         assertThat(obstacles.current()).containsExactly(Obstacle.of("denied"));
         assertThat(wakes).isEqualTo(1);
@@ -49,7 +49,7 @@ final class ObstaclesTest {
 
     @Test
     void a_retry_that_hangs_keeps_the_previous_failure() {
-        pods.end(List.of("failed calling webhook"));
+        pods.end(List.of(Obstacle.of("failed calling webhook")));
         pods.begin();
         now = now.plus(Obstacles.SLOW);
 

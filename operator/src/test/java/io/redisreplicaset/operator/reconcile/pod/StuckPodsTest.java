@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.TestPods;
 import java.time.Instant;
 import java.util.HashMap;
@@ -36,7 +37,8 @@ final class StuckPodsTest {
                         warning("its-predecessor", "Unhealthy", 3)));
 
         assertThat(stuck.find(List.of(pending("worker"))))
-                .containsExactly("Pod cache-1 does not start: FailedAttachVolume: why");
+                .containsExactly(new Obstacle(
+                        Obstacle.Cause.VOLUME_UNAVAILABLE, "Pod cache-1 does not start: FailedAttachVolume: why"));
     }
 
     @Test
@@ -44,7 +46,8 @@ final class StuckPodsTest {
         warnings.put("PersistentVolumeClaim/data-cache-1", List.of(warning("pvc", "ProvisioningFailed", 1)));
 
         assertThat(stuck.find(List.of(pending(null))))
-                .containsExactly("Pod cache-1 does not start: ProvisioningFailed: why");
+                .containsExactly(new Obstacle(
+                        Obstacle.Cause.VOLUME_UNAVAILABLE, "Pod cache-1 does not start: ProvisioningFailed: why"));
     }
 
     @Test
@@ -57,7 +60,9 @@ final class StuckPodsTest {
         now = CREATED.plus(StuckPods.START_TIMEOUT);
 
         assertThat(stuck.find(List.of(pending("worker"))))
-                .containsExactly("Pod cache-1 does not start: no container has started after 2 minutes");
+                .containsExactly(new Obstacle(
+                        Obstacle.Cause.POD_STUCK,
+                        "Pod cache-1 does not start: no container has started after 2 minutes"));
     }
 
     @Test
@@ -73,7 +78,9 @@ final class StuckPodsTest {
         pod.getMetadata().setFinalizers(List.of("example.com/hold"));
 
         assertThat(stuck.find(List.of(pod)))
-                .containsExactly("Pod cache-1 is not deleted: it waits for the finalizers example.com/hold");
+                .containsExactly(new Obstacle(
+                        Obstacle.Cause.POD_STUCK,
+                        "Pod cache-1 is not deleted: it waits for the finalizers example.com/hold"));
     }
 
     private static Pod pending(@Nullable String kubernetesNode) {

@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.desired.ConnectionSecret;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.FakeSecrets;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.time.Instant;
@@ -38,7 +39,7 @@ final class SetSecretsTest {
         api.refusesWrites = true;
         SetSecrets secrets = ofANewOperator();
 
-        assertThat(secrets.refresh(set)).containsExactly("exceeded quota");
+        assertThat(secrets.refresh(set)).containsExactly(Obstacle.of("exceeded quota"));
         assertThat(secrets.setPasswords()).hasSize(1);
         assertThatThrownBy(secrets::desired).hasMessage("exceeded quota");
         assertThat(secrets.refresh(set)).as("not asked again at once").isEmpty();
@@ -60,7 +61,12 @@ final class SetSecretsTest {
                 .setData(Map.of("password", Base64.getEncoder().encodeToString(invalid)));
         now = now.plusSeconds(60);
 
-        assertThat(secrets.refresh(set)).singleElement().asString().startsWith("Secret " + name + "[password]: wanted");
+        assertThat(secrets.refresh(set))
+                .singleElement()
+                .returns(Obstacle.Cause.SECRET_INVALID, Obstacle::cause)
+                .extracting(Obstacle::failure)
+                .asString()
+                .startsWith("Secret " + name + "[password]: wanted");
         assertThat(secrets.desired().passwords().size()
                         + secrets.desired().setPassword().stream().count())
                 .isOne();
@@ -93,11 +99,12 @@ final class SetSecretsTest {
         stored.put("cache-connection", foreign);
         SetSecrets secrets = ofANewOperator();
 
-        List<String> reported = secrets.refresh(set);
+        List<Obstacle> reported = secrets.refresh(set);
 
         assertThat(secrets.isPublished()).isTrue();
         assertThat(reported)
-                .containsExactly(
-                        "Secret cache-connection is not owned by this set, so the password is not written" + " to it");
+                .containsExactly(new Obstacle(
+                        Obstacle.Cause.NAME_CONFLICT,
+                        "Secret cache-connection is not owned by this set, so the password is not written" + " to it"));
     }
 }

@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.desired.ShardSets;
 import io.redisreplicaset.operator.desired.TlsSecret;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.FakeSecrets;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.tls.Credentials;
@@ -107,7 +108,8 @@ final class TlsSecretsTest {
 
         TlsSecrets secrets = readByANewOperator(LABELLED, NOW);
 
-        assertThat(secrets.refusal().orElseThrow()).contains("did not get spec.inheritedMetadata", "exceeded quota");
+        assertThat(secrets.refusal().orElseThrow().failure())
+                .contains("did not get spec.inheritedMetadata", "exceeded quota");
         assertThat(secrets.deployed()).isEqualTo(before);
     }
 
@@ -115,7 +117,9 @@ final class TlsSecretsTest {
     void a_secret_that_is_missing_from_the_start_is_reported_and_nothing_is_written() {
         TlsSecrets secrets = readByANewOperator(THEIRS, NOW);
 
-        assertThat(secrets.refusal()).contains("spec.tls.secretName: wanted a Secret mine, got none");
+        assertThat(secrets.refusal())
+                .contains(new Obstacle(
+                        Obstacle.Cause.SECRET_INVALID, "spec.tls.secretName: wanted a Secret mine, got none"));
         assertThat(secrets.isUsable()).isFalse();
         assertThat(api.stored).isEmpty();
     }
@@ -152,7 +156,9 @@ final class TlsSecretsTest {
         api.stored.put("cache-tls-ca", foreign);
 
         assertThat(readByANewOperator(OWN, NOW).refusal())
-                .contains("Secret cache-tls-ca already exists and is not owned by this set");
+                .contains(new Obstacle(
+                        Obstacle.Cause.NAME_CONFLICT,
+                        "Secret cache-tls-ca already exists and is not owned by this set"));
         assertThat(api.stored).containsOnly(Map.entry("cache-tls-ca", foreign));
     }
 
