@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Optional;
 
 /// The condition types in `status.conditions`.
 public enum ConditionType {
@@ -69,15 +70,15 @@ public enum ConditionType {
     @JsonProperty("Progressing")
     PROGRESSING("Progressing"),
 
-    /// An operator action is failing or hanging, or a pod is stuck. Absent in local mode.
+    /// An operator action is failing or hanging, or a pod is stuck.
     @JsonProperty("Obstructed")
     OBSTRUCTED("Obstructed"),
 
-    /// The replica set does not match its spec yet, and the operator is working on it. Absent in local mode.
+    /// The replica set does not match its spec yet, and the operator is working on it.
     @JsonProperty("Reconciling")
     RECONCILING("Reconciling"),
 
-    /// The replica set cannot match its spec without manual intervention. Absent in local mode.
+    /// The replica set cannot match its spec without manual intervention.
     @JsonProperty("Stalled")
     STALLED("Stalled"),
 
@@ -97,5 +98,16 @@ public enum ConditionType {
 
     public String word() {
         return word;
+    }
+
+    /// The value that a healthy set has; empty if neither value is a problem. Sharded sets and the plugin show every
+    /// other value.
+    public Optional<ConditionStatus> healthyStatus() {
+        return switch (this) {
+            case PROGRESSING, RECONCILING, PAUSED -> Optional.empty();
+            case OBSTRUCTED, STALLED, DATA_LOSS_RISK -> Optional.of(ConditionStatus.FALSE);
+            // A new type is thus reported without further code.
+            default -> Optional.of(ConditionStatus.TRUE);
+        };
     }
 }

@@ -127,7 +127,8 @@ public record RedisReplicaSetStatus(
 
         @JsonPropertyDescription("The last valid spec. The operator continues with it while the spec is invalid.")
         @Nullable
-        AcceptedSpecStatus acceptedSpec) {
+        AcceptedSpecStatus acceptedSpec)
+        implements SetStatus {
 
     /// The limit of `status.nodes`: twice the maximum replica count, because nodes being removed are listed too.
     static final int MAX_NODES = 2 * Bounds.MAX_REPLICAS;

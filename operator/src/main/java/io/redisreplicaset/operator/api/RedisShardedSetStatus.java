@@ -66,7 +66,8 @@ public record RedisShardedSetStatus(
         List<SetCondition> conditions,
 
         @JsonPropertyDescription("The last time that a shard with slots continued after losing data.") @Nullable
-        LastDataLossStatus lastDataLoss) {
+        LastDataLossStatus lastDataLoss)
+        implements SetStatus {
 
     /// Enough for a separate entry for every slot.
     static final int MAX_SLOT_STATE_CHARS = 1 << 20;

@@ -10,6 +10,7 @@ import io.fabric8.generator.annotation.Size;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// One entry of `status.conditions`, in Kubernetes' usual shape.
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -43,6 +44,37 @@ public record SetCondition(
         message = Absent.orEmpty(message, MAX_MESSAGE_CHARS);
     }
 
+    public static SetCondition of(
+            ConditionType type, boolean holds, String reason, String message, Instant now, long generation) {
+        return new SetCondition(type, ConditionStatus.of(holds), reason, message, now, generation);
+    }
+
+    public boolean holds() {
+        return status == ConditionStatus.TRUE;
+    }
+
+    public boolean showsProblem() {
+        return type.healthyStatus().orElse(status) != status;
+    }
+
+    /// Whether the reason is that of a Warning Event. A healthy condition can have one, such as `CertificateExpiring`.
+    public boolean warns() {
+        return Stream.of(Reason.values())
+                .anyMatch(each -> each.severity() == Reason.Severity.WARNING
+                        && each.word().equals(reason));
+    }
+
+    /// Returns this condition with the stored `lastTransitionTime`, unless its status has changed.
+    public SetCondition succeeding(SetStatus stored) {
+        return stored.condition(type).map(this::succeeding).orElse(this);
+    }
+
+    private SetCondition succeeding(SetCondition old) {
+        return old.status == status
+                ? new SetCondition(type, status, reason, message, old.lastTransitionTime, observedGeneration)
+                : this;
+    }
+
     /// Returns the list with this condition replacing the one of the same type. Keeps `lastTransitionTime` if the
     /// status is unchanged, so that a steady state causes no status writes.
     public List<SetCondition> replacedIn(List<SetCondition> conditions) {
@@ -52,7 +84,7 @@ public record SetCondition(
             if (old.type != type) {
                 result.add(old);
             } else if (!placed) {
-                result.add(old.status == status ? since(old.lastTransitionTime) : this);
+                result.add(succeeding(old));
                 placed = true;
             }
         }
@@ -60,9 +92,5 @@ public record SetCondition(
             result.add(this);
         }
         return List.copyOf(result);
-    }
-
-    private SetCondition since(Instant transition) {
-        return new SetCondition(type, status, reason, message, transition, observedGeneration);
     }
 }

@@ -43,7 +43,7 @@
 /// | [IpFamily], [IpFamilyPolicy] | the IP families of the Services |
 /// | [ReclaimPolicy], [ImagePullPolicy] | PVC retention; the image pull policy |
 /// | [Phase], [Reason] | the replica set's overall phase; reasons for actions and conditions |
-/// | [SetCondition] | one entry of `status.conditions` |
+/// | [SetCondition], [SetStatus] | one entry of `status.conditions`; looks them up in either kind of set |
 /// | [ConditionType], [ConditionStatus] | a condition's type; its three status values |
 /// | [DataNodeStatus] | one entry of `status.nodes` |
 /// | [FullSyncStatus], [BacklogStatus] | its last full sync; its replication backlog |

@@ -3,7 +3,6 @@ package io.redisreplicaset.operator.backup;
 import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.BackupSubject;
-import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
@@ -77,9 +76,9 @@ public record BackupHealth(SetCondition condition, Optional<Instant> lastGood, O
 
     private record Verdict(String reason, String message) {
         SetCondition condition(BackupSubject set, Instant now) {
-            return new SetCondition(
+            return SetCondition.of(
                     ConditionType.BACKED_UP,
-                    ConditionStatus.of(reason.equals(Reason.BACKUP_COMPLETED.word())),
+                    reason.equals(Reason.BACKUP_COMPLETED.word()),
                     reason,
                     message,
                     now.truncatedTo(ChronoUnit.SECONDS),

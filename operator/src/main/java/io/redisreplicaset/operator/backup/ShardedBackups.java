@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.sharding.ShardingIntent;
 import io.redisreplicaset.operator.sharding.ShardingState;
+import java.util.Comparator;
 import java.util.List;
 
 /// How backups and the resharding of a sharded set affect each other.
@@ -22,9 +23,18 @@ public final class ShardedBackups {
     ///
     /// @param backups all backup resources that name the set
     public static ShardingIntent intent(ShardingIntent wanted, List<RedisReplicaSetBackup> backups) {
-        return wanted.migrations() == ShardingIntent.Migrations.ALLOWED
-                        && backups.stream().anyMatch(Schedule::isUnderWay)
-                ? new ShardingIntent(wanted.shards(), wanted.initialLayout(), ShardingIntent.Migrations.SUSPENDED)
-                : wanted;
+        return backups.stream()
+                .filter(backup ->
+                        wanted.migrations() == ShardingIntent.Migrations.ALLOWED && Schedule.isUnderWay(backup))
+                .map(ShardedBackups::endOf)
+                .min(Comparator.naturalOrder())
+                .map(wanted::suspend)
+                .orElse(wanted);
+    }
+
+    private static String endOf(RedisReplicaSetBackup backup) {
+        String state = backup.getStatus().message();
+        return "backup " + backup.getMetadata().getName() + " ends or is deleted"
+                + (state.isEmpty() ? "" : ": " + state);
     }
 }

@@ -2,7 +2,6 @@ package io.redisreplicaset.operator.backup;
 
 import io.redisreplicaset.operator.api.BackupChoice;
 import io.redisreplicaset.operator.api.BootstrapSpec;
-import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
@@ -69,9 +68,9 @@ public record ShardedRestore(RedisShardedSet set, List<RedisReplicaSet> shards, 
     }
 
     private SetCondition condition(Reason reason, String message, Instant now) {
-        return new SetCondition(
+        return SetCondition.of(
                 ConditionType.RESTORED,
-                ConditionStatus.of(reason == Reason.RESTORE_COMPLETED),
+                reason == Reason.RESTORE_COMPLETED,
                 reason.word(),
                 message,
                 now.truncatedTo(ChronoUnit.SECONDS),

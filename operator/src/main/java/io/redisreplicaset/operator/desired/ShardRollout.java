@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.desired;
 
-import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
@@ -71,8 +70,7 @@ public final class ShardRollout {
     /// wake from hibernation are briefly blocked too, but not stalled.
     private static boolean isDown(RedisReplicaSet shard) {
         RedisReplicaSetStatus status = shard.getStatus();
-        boolean isStalled = status.conditions().stream()
-                .anyMatch(each -> each.type() == ConditionType.STALLED && each.status() == ConditionStatus.TRUE);
+        boolean isStalled = status.holds(ConditionType.STALLED);
         return !hasRun(shard) || (status.readyReplicas() == 0 && isStalled);
     }
 
@@ -119,7 +117,7 @@ public final class ShardRollout {
     }
 
     private static boolean haltsRollout(SetCondition condition) {
-        return MUST_NOT_FAIL.contains(condition.type()) && condition.status() != ConditionStatus.TRUE;
+        return MUST_NOT_FAIL.contains(condition.type()) && condition.showsProblem();
     }
 
     private static List<Integer> indexes(

@@ -17,10 +17,11 @@ import io.redisreplicaset.operator.desired.NodeArguments;
 import io.redisreplicaset.operator.desired.PodRevision;
 import io.redisreplicaset.operator.desired.RestartRequest;
 import io.redisreplicaset.operator.failover.FailoverStep;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.local.StateFile.State;
 import io.redisreplicaset.operator.page.DashboardSet;
 import io.redisreplicaset.operator.page.SetJournal;
-import io.redisreplicaset.operator.resource.ConditionReport;
+import io.redisreplicaset.operator.resource.HealthReport;
 import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.resource.MemoryReport;
 import io.redisreplicaset.operator.resource.StatusRecordCodec;
@@ -73,6 +74,7 @@ final class LocalSet implements SetRuntime {
     private final ReentrantLock routingLock = new ReentrantLock();
     private volatile RedisReplicaSet set;
     private boolean mayCreate = true;
+    private List<Obstacle> failedActions = List.of();
 
     /// The last value of the [RestartRequest] annotation. Any change to this field restarts the nodes, so it keeps
     /// its value when the user removes the annotation.
@@ -176,17 +178,9 @@ final class LocalSet implements SetRuntime {
     /// Writes the status of a paused replica set.
     void reportPaused() {
         State now = state.state();
-        Instant instant = clock.instant();
+
         long generation = set.getMetadata().getGeneration();
-        replaceStatus(
-                now,
-                now.status().toBuilder()
-                        .observedGeneration(generation)
-                        .phase(Phase.PAUSED)
-                        .phaseReason("spec.paused is true")
-                        .condition(ConditionReport.accepted(instant, generation))
-                        .condition(ConditionReport.paused(true, instant, generation))
-                        .build());
+        replaceStatus(now, StatusReport.paused(now.status(), clock.instant(), generation));
     }
 
     List<NodeProcess> processes() {
@@ -257,7 +251,7 @@ final class LocalSet implements SetRuntime {
                 .phase(step.phase())
                 .phaseReason(step.phaseReason())
                 .build();
-        boolean isSaved = state.replace(Long.parseLong(expectedVersion), next);
+        boolean isSaved = state.replace(Long.parseLong(expectedVersion), withHealth(next));
         return isSaved ? Optional.of(record()) : Optional.empty();
     }
 
@@ -269,6 +263,11 @@ final class LocalSet implements SetRuntime {
                 source.reconcile(set, view, state.state().status().source(), wakeup);
         describeChanges = status -> sourced.describe()
                 .apply(status.toBuilder().condition(configured).build());
+    }
+
+    @Override
+    public void actionsFailed(List<Obstacle> failures) {
+        failedActions = failures;
     }
 
     @Override
@@ -286,7 +285,14 @@ final class LocalSet implements SetRuntime {
         MemoryReport.events(now.status(), state.state().status()).forEach(this::emit);
     }
 
-    private void replaceStatus(State now, RedisReplicaSetStatus next) {
+    private RedisReplicaSetStatus withHealth(RedisReplicaSetStatus status) {
+        List<Obstacle> obstacles = new ArrayList<>(failedActions);
+        obstacles.addAll(profiles.obstacles());
+        return HealthReport.describe(status, obstacles, clock.instant());
+    }
+
+    private void replaceStatus(State now, RedisReplicaSetStatus status) {
+        RedisReplicaSetStatus next = withHealth(status);
         if (!next.equals(now.status())) {
             boolean _ = state.replace(now.version(), next);
             owner.onChange().run();

@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.local;
 
-import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.DataNodeStatus;
 import io.redisreplicaset.operator.api.NodeRole;
@@ -74,8 +73,7 @@ final class PlainDisplay implements Display {
             print(hasHeader ? List.of(lines.getLast()) : lines);
             hasHeader = true;
         }
-        boolean isReady = set.getStatus().conditions().stream()
-                .anyMatch(each -> each.type() == ConditionType.READY && each.status() == ConditionStatus.TRUE);
+        boolean isReady = set.getStatus().holds(ConditionType.READY);
         List<String> details = isReady ? shardLines : ShardColumns.migrations(set);
         if (details.size() > 1 && !details.equals(lastDetails)) {
             lastDetails = details;

@@ -1,7 +1,6 @@
 package io.redisreplicaset.operator.placement;
 
 import io.redisreplicaset.operator.api.Bounds;
-import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.SetCondition;
@@ -70,9 +69,9 @@ public record FaultDomains(ClusterView view, List<Member> members, boolean isMul
                         true,
                         "VotersSpread",
                         "The set survives the loss of any one Kubernetes node" + (isMultiZone ? " or zone" : "")));
-        return new SetCondition(
+        return SetCondition.of(
                 ConditionType.FAULT_TOLERANT,
-                ConditionStatus.of(finding.isTolerant()),
+                finding.isTolerant(),
                 finding.reason(),
                 finding.message(),
                 view.now(),

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 
-/// Formats a sharded set for `kubectl rrs status`: its phase, shards and slot migrations. Pure.
+/// Formats a sharded set for `kubectl rrs status`: its phase, problems, shards and slot migrations. Pure.
 final class ShardedStatusText {
     private static final List<String> SHARDS = List.of("SHARD", "PHASE", "MASTER", "SLOTS", "RANGES");
     private static final List<String> MIGRATIONS = List.of("SOURCE", "TARGET", "STAGE", "COPIED", "RANGES");
@@ -27,6 +27,7 @@ final class ShardedStatusText {
         }
         List<String> lines = new ArrayList<>();
         lines.add(name + " is " + status.phase().word() + ": " + status.phaseReason());
+        lines.addAll(StatusText.conditions(status));
         LastDataLossStatus loss = status.lastDataLoss();
         if (loss != null) {
             lines.add(StatusText.lastLoss(loss));

@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.plugin;
 
-import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.DataNodeStatus;
 import io.redisreplicaset.operator.api.LastDataLossStatus;
 import io.redisreplicaset.operator.api.LastFailoverStatus;
@@ -10,6 +9,7 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.api.SetStatus;
 import io.redisreplicaset.operator.resource.NodeReadiness;
 import io.redisreplicaset.operator.text.Table;
 import io.redisreplicaset.operator.topology.model.LastFailover;
@@ -50,11 +50,7 @@ final class StatusText {
         lines.add(name + " is " + phase.word() + " in epoch " + status.epoch() + ": " + status.phaseReason());
         lines.add("");
         lines.addAll(new StatusText(status, offsets).tree());
-        List<String> notes = new ArrayList<>(status.conditions().stream()
-                .filter(StatusText::needsAttention)
-                .map(condition -> (condition.status() == ConditionStatus.TRUE ? "" : "Not ")
-                        + condition.type().word() + ": " + condition.message())
-                .toList());
+        List<String> notes = new ArrayList<>(conditions(status));
         Optional.ofNullable(status.lastFailover()).map(StatusText::lastChange).ifPresent(notes::add);
         Optional.ofNullable(status.lastDataLoss()).map(StatusText::lastLoss).ifPresent(notes::add);
         notes.addAll(ReplicationText.lines(status));
@@ -75,16 +71,21 @@ final class StatusText {
         return "Last data loss, at " + loss.at().truncatedTo(ChronoUnit.SECONDS) + ": " + loss.how();
     }
 
+    /// Returns a line for each condition that needs attention.
+    static List<String> conditions(SetStatus status) {
+        return status.conditions().stream()
+                .filter(StatusText::needsAttention)
+                .map(each -> (each.holds() ? "" : "Not ") + each.type().word() + ": " + each.message())
+                .toList();
+    }
+
     private static boolean needsAttention(SetCondition condition) {
-        boolean holds = condition.status() == ConditionStatus.TRUE;
         return switch (condition.type()) {
-            case PROGRESSING, PAUSED, DATA_LOSS_RISK, OBSTRUCTED -> holds;
+            case PROGRESSING, PAUSED -> condition.holds();
             // Hide Reconciling and Stalled, which only repeat what other conditions report.
             case RECONCILING, STALLED -> false;
             case SOURCE_LINKED -> true;
-            // For all other conditions, including future ones, True means healthy. Show them only when they are not
-            // True.
-            default -> !holds;
+            default -> condition.showsProblem() || condition.warns();
         };
     }
 

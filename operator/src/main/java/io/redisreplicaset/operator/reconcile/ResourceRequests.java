@@ -3,7 +3,6 @@ package io.redisreplicaset.operator.reconcile;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
@@ -23,7 +22,6 @@ import io.redisreplicaset.operator.telemetry.SetReference;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -104,9 +102,9 @@ final class ResourceRequests {
                 : "The pods request no " + missing + ", so on a busy Kubernetes node they can be starved or killed"
                         + " first. Set spec.resources.requests; that restarts them one by one";
         return status.toBuilder()
-                .condition(new SetCondition(
+                .condition(SetCondition.of(
                         ConditionType.RESOURCES_REQUESTED,
-                        ConditionStatus.of(missing.isEmpty()),
+                        missing.isEmpty(),
                         missing.isEmpty() ? "RequestsSet" : Reason.RESOURCES_MISSING.word(),
                         message,
                         env.wallClock().instant().truncatedTo(ChronoUnit.SECONDS),
@@ -116,16 +114,8 @@ final class ResourceRequests {
 
     /// Emits a warning Event if this status update turned the `ResourcesRequested` condition false.
     void warn(RedisReplicaSet set, RedisReplicaSetStatus before, RedisReplicaSetStatus after) {
-        warning(after)
-                .filter(_ -> warning(before).isEmpty())
-                .ifPresent(message -> env.events().emit(SetReference.of(set), Reason.RESOURCES_MISSING, message));
-    }
-
-    private static Optional<String> warning(RedisReplicaSetStatus status) {
-        return status.conditions().stream()
-                .filter(condition -> condition.type() == ConditionType.RESOURCES_REQUESTED)
-                .filter(condition -> condition.status() == ConditionStatus.FALSE)
-                .map(SetCondition::message)
-                .findFirst();
+        after.problem(ConditionType.RESOURCES_REQUESTED)
+                .filter(found -> before.problem(found.type()).isEmpty())
+                .ifPresent(found -> env.events().emit(SetReference.of(set), Reason.RESOURCES_MISSING, found.message()));
     }
 }

@@ -36,10 +36,11 @@ import io.redisreplicaset.operator.reconcile.recovery.SetRecovery;
 import io.redisreplicaset.operator.reconcile.service.ChildObjects;
 import io.redisreplicaset.operator.reconcile.service.MasterEndpointSlices;
 import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
-import io.redisreplicaset.operator.resource.ConditionReport;
+import io.redisreplicaset.operator.resource.StatusReport;
 import io.redisreplicaset.operator.shardcoordinator.RuntimeShard;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetEvents;
+import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.model.Address;
 import java.time.Duration;
 import java.time.Instant;
@@ -203,6 +204,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
             RedisReplicaSet set =
                     here.recovery().withIdentity(cached, watched.runtime().wanted());
             watched.recallAccepted(set);
+            events.setParent(watched.reference(), SetReference.parentOf(set));
             if (hasStarted(set)) {
                 watched.guard().arm();
             }
@@ -447,15 +449,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         long generation = set.getMetadata().getGeneration();
         Instant now = wallClock.instant();
         watched.runtime()
-                .reportWithoutCoordinator(
-                        status -> status.toBuilder()
-                                .observedGeneration(generation)
-                                .phase(Phase.PAUSED)
-                                .phaseReason("spec.paused is true")
-                                .condition(ConditionReport.accepted(now, generation))
-                                .condition(ConditionReport.paused(true, now, generation))
-                                .build(),
-                        Phase.PAUSED);
+                .reportWithoutCoordinator(status -> StatusReport.paused(status, now, generation), Phase.PAUSED);
     }
 
     /// Sets the listener that is called when the observed state of a set's data nodes may have changed.

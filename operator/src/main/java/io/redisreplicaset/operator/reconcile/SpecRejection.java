@@ -3,7 +3,6 @@ package io.redisreplicaset.operator.reconcile;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
-import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.resource.ConditionReport;
 import java.time.Instant;
 import java.util.List;
@@ -27,16 +26,12 @@ record SpecRejection(List<Problem> problems, long generation) {
     /// @param stored the status in the API server. Its condition timestamp is kept, so that repeating the same
     ///     rejection causes no status write
     RedisReplicaSetStatus describe(RedisReplicaSetStatus status, RedisReplicaSetStatus stored, Instant now) {
-        SetCondition fresh = ConditionReport.refused(problems, now, generation);
-        SetCondition refused = fresh.replacedIn(stored.conditions()).stream()
-                .filter(condition -> condition.type() == fresh.type())
-                .findFirst()
-                .orElseThrow();
+
         return status.toBuilder()
                 .observedGeneration(generation)
                 .phase(Phase.INVALID)
                 .phaseReason(message())
-                .condition(refused)
+                .condition(ConditionReport.refused(problems, now, generation).succeeding(stored))
                 .build();
     }
 }

@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.reconcile;
 
-import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.DataNodeStatus;
 import io.redisreplicaset.operator.api.Phase;
@@ -19,17 +18,12 @@ final class StatusGauges {
                 status.epoch(),
                 set.getSpec().replicas(),
                 status.readyReplicas(),
-                holds(status, ConditionType.MASTER_AVAILABLE),
-                holds(status, ConditionType.QUORUM_MET),
+                status.holds(ConditionType.MASTER_AVAILABLE),
+                status.holds(ConditionType.QUORUM_MET),
                 status.conditions().stream()
                         .anyMatch(condition -> condition.reason().equals(Reason.VOTERS_CONCENTRATED.word())),
                 status.failovers(),
                 (int) status.nodes().stream().filter(DataNodeStatus::busy).count(),
                 (int) status.nodes().stream().filter(DataNodeStatus::stalled).count());
-    }
-
-    private static boolean holds(RedisReplicaSetStatus status, ConditionType type) {
-        return status.conditions().stream()
-                .anyMatch(condition -> condition.type() == type && condition.status() == ConditionStatus.TRUE);
     }
 }

@@ -221,6 +221,7 @@ final class WatchedSet implements AutoCloseable {
     @Override
     public void close() {
         guard.disarm();
+        cluster.events().setParent(reference, Optional.empty());
         stopMonitoring();
         cluster.metrics().forget(reference);
     }

@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.resource;
 
-import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Problem;
@@ -51,15 +50,13 @@ public final class ConditionReport {
     }
 
     public static SetCondition accepted(Instant now, long generation) {
-        return new SetCondition(
-                ConditionType.ACCEPTED, ConditionStatus.TRUE, "Valid", "The spec is valid", now, generation);
+        return SetCondition.of(ConditionType.ACCEPTED, true, "Valid", "The spec is valid", now, generation);
     }
 
     /// Returns `Accepted` false for an invalid spec, no part of which is applied.
     public static SetCondition refused(List<Problem> problems, Instant now, long generation) {
         String message = Problem.sentences(problems);
-        return new SetCondition(
-                ConditionType.ACCEPTED, ConditionStatus.FALSE, Reason.SPEC_REJECTED.word(), message, now, generation);
+        return SetCondition.of(ConditionType.ACCEPTED, false, Reason.SPEC_REJECTED.word(), message, now, generation);
     }
 
     /// Returns the status with `Ready` and `MasterAvailable` set to false. Used during a failover, because the
@@ -67,16 +64,15 @@ public final class ConditionReport {
     public static RedisReplicaSetStatus withoutMaster(RedisReplicaSetStatus status, String why, Instant now) {
         StatusBuilder builder = status.toBuilder();
         for (ConditionType type : List.of(ConditionType.READY, ConditionType.MASTER_AVAILABLE)) {
-            builder.condition(
-                    new SetCondition(type, ConditionStatus.FALSE, NO_MASTER, why, now, status.observedGeneration()));
+            builder.condition(SetCondition.of(type, false, NO_MASTER, why, now, status.observedGeneration()));
         }
         return builder.build();
     }
 
     public static SetCondition paused(boolean isPaused, Instant now, long generation) {
-        return new SetCondition(
+        return SetCondition.of(
                 ConditionType.PAUSED,
-                ConditionStatus.of(isPaused),
+                isPaused,
                 isPaused ? Reason.PAUSED.word() : "NotPaused",
                 isPaused
                         ? "spec.paused is true: no failover, no repair, no change of any kind"
@@ -86,7 +82,7 @@ public final class ConditionReport {
     }
 
     private SetCondition condition(ConditionType type, boolean holds, String reason, String message) {
-        return new SetCondition(type, ConditionStatus.of(holds), reason, message, view.now(), generation);
+        return SetCondition.of(type, holds, reason, message, view.now(), generation);
     }
 
     private SetCondition ready() {

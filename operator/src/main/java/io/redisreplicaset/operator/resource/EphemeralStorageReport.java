@@ -1,7 +1,6 @@
 package io.redisreplicaset.operator.resource;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
@@ -43,9 +42,9 @@ public final class EphemeralStorageReport {
                         + Math.max(0, usable.get()) / MIB
                         + " MiB, so the kubelet may evict them. Raise ephemeral-storage in spec.resources, or lower maxmemory";
         return status.toBuilder()
-                .condition(new SetCondition(
+                .condition(SetCondition.of(
                         ConditionType.STORAGE_READY,
-                        ConditionStatus.of(fits),
+                        fits,
                         fits ? "VolumesHaveRoom" : Reason.EPHEMERAL_STORAGE_LOW.word(),
                         message,
                         view.now(),

@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.resource;
 
-import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
@@ -136,7 +135,7 @@ public final class MemoryReport {
     }
 
     private SetCondition condition(ConditionType type, boolean holds, String reason, String message) {
-        return new SetCondition(type, ConditionStatus.of(holds), reason, message, now, generation);
+        return SetCondition.of(type, holds, reason, message, now, generation);
     }
 
     /// Converts bytes to MiB, rounding up so that a memory limit suggested to the user is large enough.

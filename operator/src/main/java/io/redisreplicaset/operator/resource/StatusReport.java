@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.resource;
 
 import io.redisreplicaset.operator.api.DataNodeStatus;
 import io.redisreplicaset.operator.api.Durability;
+import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.api.StatusBuilder;
@@ -56,6 +57,22 @@ public final class StatusReport {
             builder.condition(condition);
         }
         return MemoryReport.describe(builder, view, generation).build();
+    }
+
+    public static RedisReplicaSetStatus paused(RedisReplicaSetStatus status, Instant now, long generation) {
+        return unmonitored(status, Phase.PAUSED, "spec.paused is true", now, generation)
+                .build();
+    }
+
+    /// Begins the status of a set that has a valid spec, but whose failover logic does not run.
+    public static StatusBuilder unmonitored(
+            RedisReplicaSetStatus status, Phase phase, String why, Instant now, long generation) {
+        return status.toBuilder()
+                .observedGeneration(generation)
+                .phase(phase)
+                .phaseReason(why)
+                .condition(ConditionReport.accepted(now, generation))
+                .condition(ConditionReport.paused(phase == Phase.PAUSED, now, generation));
     }
 
     /// Returns the value for `status.durability`. It is copied from the spec until the first master is chosen.

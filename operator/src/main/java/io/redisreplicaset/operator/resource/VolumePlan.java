@@ -1,7 +1,6 @@
 package io.redisreplicaset.operator.resource;
 
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.PersistenceSpec;
 import io.redisreplicaset.operator.api.Reason;
@@ -164,9 +163,9 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
     public SetCondition condition(Instant now, long generation) {
         Optional<Finding> fault = terminating().or(this::filling).or(this::growing);
         Optional<Finding> finding = fault.or(this::mismatch);
-        return new SetCondition(
+        return SetCondition.of(
                 ConditionType.STORAGE_READY,
-                ConditionStatus.of(fault.isEmpty()),
+                fault.isEmpty(),
                 finding.map(found -> found.reason().word()).orElse("VolumesHaveRoom"),
                 finding.map(Finding::message).orElse("No volume is known to be nearly full or too small"),
                 now,

@@ -12,7 +12,7 @@
 /// | [ConditionReport] | the status conditions |
 /// | [MemoryReport] | the conditions and Events for a full set and a capped `maxmemory` |
 /// | [NodeReadiness] | the readiness of one data node, as a table cell |
-/// | [HealthReport] | the conditions that summarize the status |
+/// | [Health], [HealthReport] | the conditions that summarize any set's status; their inputs for a replica set |
 /// | `MaintenanceIntentReader` | the part of an intent about fan-out, updates, fenced nodes and hibernation |
 /// | [VolumePlan] | which PVC to expand next, and whether all have free space |
 /// | `NodeReplication` | the last full sync and the backlog of one data node |

@@ -56,7 +56,8 @@ final class ClusterImport implements AutoCloseable {
                 .toList();
         return slots.isEmpty()
                 ? intent
-                : new ShardingIntent(intent.shards(), SlotLayout.of(slots), ShardingIntent.Migrations.SUSPENDED);
+                : new ShardingIntent(intent.shards(), SlotLayout.of(slots), intent.migrations())
+                        .suspend("the import from spec.source ends");
     }
 
     private static ClusterSourceStatus stored(RedisShardedSet resource) {

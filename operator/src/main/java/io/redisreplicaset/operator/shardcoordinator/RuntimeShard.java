@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.shardcoordinator;
 
-import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
@@ -10,7 +9,6 @@ import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.desired.ShardRollout;
 import io.redisreplicaset.operator.desired.SteadyState;
-import io.redisreplicaset.operator.resource.HealthReport;
 import io.redisreplicaset.operator.sharding.ShardLoss;
 import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.topology.model.ClusterView;
@@ -20,7 +18,6 @@ import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -49,27 +46,23 @@ public record RuntimeShard(
     }
 
     Phase phase() {
-        return Objects.requireNonNullElse(resource.getStatus().phase(), Phase.CREATING);
+        return Objects.requireNonNullElse(status().phase(), Phase.CREATING);
     }
 
-    /// The shard's `Stalled` condition, if it is true. A local shard stores none, so it is also derived.
-    Optional<SetCondition> stalled() {
-        return Stream.of(resource.getStatus(), HealthReport.describe(resource.getStatus(), List.of(), Instant.EPOCH))
-                .flatMap(status -> status.conditions().stream())
-                .filter(each -> each.type() == ConditionType.STALLED && each.status() == ConditionStatus.TRUE)
-                .findFirst();
+    RedisReplicaSetStatus status() {
+        return resource.getStatus();
     }
 
     /// Explains the shard's state. A shard that rejects a setting stays `Running`, and only its conditions say why.
     String explanation() {
-        return stalled()
+        return status().problem(ConditionType.STALLED)
                 .filter(_ -> isSteady())
                 .map(SetCondition::message)
-                .orElseGet(() -> Objects.toString(resource.getStatus().phaseReason(), "it has no status yet"));
+                .orElseGet(() -> Objects.toString(status().phaseReason(), "it has no status yet"));
     }
 
     boolean isSteady() {
-        return SteadyState.holds(resource.getStatus());
+        return SteadyState.holds(status());
     }
 
     boolean isDeleting() {
@@ -77,25 +70,22 @@ public record RuntimeShard(
     }
 
     boolean isReady() {
-        return !isDeleting()
-                && resource.getStatus().readyReplicas() > 0
-                && resource.getStatus().conditions().stream()
-                        .anyMatch(each -> each.type() == ConditionType.READY && each.status() == ConditionStatus.TRUE);
+        return !isDeleting() && status().readyReplicas() > 0 && status().holds(ConditionType.READY);
     }
 
     boolean hasHadMaster() {
-        return resource.getStatus().epoch() > 0 || masterEpoch() > 0;
+        return status().epoch() > 0 || masterEpoch() > 0;
     }
 
     /// Whether a running shard is still applying a change of its spec or image. A new shard also takes a moment to
     /// confirm its first spec, which counts only if it stalls.
     boolean isUpdating() {
-        RedisReplicaSetStatus status = resource.getStatus();
+        RedisReplicaSetStatus status = status();
         long generation = resource.getMetadata().getGeneration();
         boolean isApplyingSpec = generation != status.observedGeneration()
                 || (isSteady() && isReady() && !ShardRollout.isSettled(resource));
         return hasHadMaster()
-                && ((isApplyingSpec && (generation > 1 || stalled().isPresent()))
+                && ((isApplyingSpec && (generation > 1 || status.holds(ConditionType.STALLED)))
                         || phase() == Phase.UPDATING
                         || status.updatedReplicas() < status.replicas());
     }

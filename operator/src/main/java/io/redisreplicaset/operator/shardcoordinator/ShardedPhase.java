@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.shardcoordinator;
 
-import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.desired.ShardRollout;
@@ -46,7 +45,7 @@ record ShardedPhase(Phase phase, String reason, boolean needsUser, boolean isSte
         return failures.stream()
                 .filter(obstacle -> obstacle.cause().isRefusal() || obstacle.cause() == Obstacle.Cause.NAME_CONFLICT)
                 .findFirst()
-                .map(refusal -> blocked(refusal.message() + more))
+                .map(refusal -> new ShardedPhase(Phase.BLOCKED, refusal.message() + more, found.needsUser, false))
                 .orElseGet(() -> new ShardedPhase(
                         retrying, failures.getFirst().message() + more + "; " + found.reason, found.needsUser, false));
     }
@@ -157,9 +156,7 @@ record ShardedPhase(Phase phase, String reason, boolean needsUser, boolean isSte
     private static ShardedPhase steady(ShardedSetSnapshot set, boolean isMapCurrent) {
         boolean wasSteady = previous(set) == Phase.RUNNING
                 || (previous(set) == Phase.DEGRADED
-                        && set.resource().getStatus().conditions().stream()
-                                .anyMatch(each ->
-                                        each.type() == ConditionType.READY && each.status() == ConditionStatus.TRUE));
+                        && set.resource().getStatus().holds(ConditionType.READY));
         String unsettled = wasSteady ? "" : unsettledShard(set);
         if (!unsettled.isEmpty()) {
             return new ShardedPhase(previous(set), "waiting for the shards to apply their settings" + unsettled);

@@ -170,7 +170,7 @@ public final class ShardedSetCoordinator implements AutoCloseable {
         ShardedPhase phase =
                 ShardedPhase.of(set, step, failures, map.filter(links::allHave).isPresent());
         RedisShardedSetStatus status =
-                new ShardedStatusReport(set, phase, failures, importing).status(save, runtime::conditions);
+                new ShardedStatusReport(set, phase, failures, importing).status(save, runtime.conditions());
         if (!mayDefer(set, step, status) && store(set, status, save) && !set.isPaused()) {
             importing.ifPresent(plan -> clusterImport.execute(set, plan));
             if (new LossAnnotation(set.resource()).isSpent(status)) {

@@ -36,9 +36,9 @@ public interface ShardedSetRuntime {
         return List.of();
     }
 
-    /// Lets the platform add, update or remove conditions of its own types.
-    default List<SetCondition> conditions(List<SetCondition> previous) {
-        return previous;
+    /// The conditions that only this platform reports.
+    default List<SetCondition> conditions() {
+        return List.of();
     }
 
     /// Stores the status, provided that the stored one has not changed since `read` came from [#resource].

@@ -140,6 +140,10 @@ final class ShardedSetSnapshot {
                         .toList());
     }
 
+    long generation() {
+        return resource.getMetadata().getGeneration();
+    }
+
     boolean isPaused() {
         return resource.getSpec().template().paused();
     }

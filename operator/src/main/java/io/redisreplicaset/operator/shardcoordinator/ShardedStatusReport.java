@@ -1,11 +1,9 @@
 package io.redisreplicaset.operator.shardcoordinator;
 
-import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.LastDataLossStatus;
 import io.redisreplicaset.operator.api.MigrationStatus;
 import io.redisreplicaset.operator.api.Phase;
-import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.api.ShardStatus;
@@ -13,6 +11,8 @@ import io.redisreplicaset.operator.clusterimport.ImportPlan;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.resource.ConditionReport;
+import io.redisreplicaset.operator.resource.Health;
+import io.redisreplicaset.operator.resource.Health.Finding;
 import io.redisreplicaset.operator.sharding.ShardLoss;
 import io.redisreplicaset.operator.sharding.ShardReport;
 import io.redisreplicaset.operator.sharding.ShardingAction;
@@ -20,12 +20,12 @@ import io.redisreplicaset.operator.sharding.ShardingState;
 import io.redisreplicaset.operator.sharding.SlotMigration;
 import io.redisreplicaset.operator.sharding.SlotRanges;
 import io.redisreplicaset.operator.source.SourceStatusReport;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Computes the status of a sharded set. It holds no counter that changes at rest. Pure.
@@ -36,22 +36,12 @@ record ShardedStatusReport(
     private static final Set<Phase> SUSPENDED = Set.of(Phase.PAUSED, Phase.HIBERNATED);
     private static final int COMPLETE = 100;
 
-    /// @param ofPlatform updates the platform's own conditions
-    RedisShardedSetStatus status(Optional<ShardingAction.Save> save, UnaryOperator<List<SetCondition>> ofPlatform) {
+    /// @param ofPlatform the platform's own conditions
+    RedisShardedSetStatus status(Optional<ShardingAction.Save> save, List<SetCondition> ofPlatform) {
         ShardingState state =
                 save.map(ShardingAction.Save::next).orElse(set.view().state());
-        List<SetCondition> conditions =
-                ofPlatform.apply(set.resource().getStatus().conditions());
-        for (SetCondition condition : conditions()) {
-            conditions = condition.replacedIn(conditions);
-        }
-        Optional<SetCondition> restored =
-                set.restore().condition(state.term() > 0, set.view().now());
-        if (restored.isPresent()) {
-            conditions = restored.get().replacedIn(conditions);
-        }
         return new RedisShardedSetStatus(
-                generation(),
+                set.generation(),
                 summary.phase(),
                 summary.reason(),
                 set.shards().size(),
@@ -64,7 +54,7 @@ record ShardedStatusReport(
                 set.shards().stream().map(this::shard).toList(),
                 set.reports().flatMap(report -> migration(report).stream()).toList(),
                 importing.map(ImportPlan::status).orElse(null),
-                withSourceLinked(conditions),
+                conditions(state, ofPlatform),
                 lastDataLoss(save.map(ShardingAction.Save::losses).orElse(List.of())));
     }
 
@@ -80,16 +70,6 @@ record ShardedStatusReport(
                 count + worst.how(),
                 set.view().now().truncatedTo(ChronoUnit.SECONDS),
                 worst.isReplicated() ? null : worst.replicatedLossEpoch());
-    }
-
-    private List<SetCondition> withSourceLinked(List<SetCondition> conditions) {
-        return importing
-                .map(plan -> SourceStatusReport.condition(
-                                plan.state(), plan.message(), set.view().now(), generation())
-                        .replacedIn(conditions))
-                .orElseGet(() -> conditions.stream()
-                        .filter(condition -> condition.type() != ConditionType.SOURCE_LINKED)
-                        .toList());
     }
 
     private ShardStatus shard(RuntimeShard shard) {
@@ -137,56 +117,42 @@ record ShardedStatusReport(
         };
     }
 
-    private List<SetCondition> conditions() {
+    private List<SetCondition> conditions(ShardingState state, List<SetCondition> ofPlatform) {
+        RedisShardedSetStatus stored = set.resource().getStatus();
+        Instant now = set.view().now();
+        long generation = set.generation();
+        ShardConditions shards = new ShardConditions(set);
         Phase phase = summary.phase();
+        Finding ofPhase = new Finding(phase.word(), summary.reason());
+        boolean isUnfinished = !summary.isSteady() && !SUSPENDED.contains(phase);
+        Health health = new Health(
+                failures,
+                shards.problem(ConditionType.STALLED)
+                        .or(() -> Optional.of(ofPhase).filter(_ -> summary.needsUser())),
+                isUnfinished ? Optional.of(ofPhase) : shards.problem(ConditionType.OBSTRUCTED));
+        boolean isProgressing =
+                isUnfinished && health.stalled().isEmpty() && phase != Phase.DEGRADED && phase != Phase.BLOCKED;
+
+        List<SetCondition> own = new ArrayList<>(ofPlatform);
+        own.add(ConditionReport.accepted(now, generation));
+        own.add(ofPhase.as(ConditionType.READY, summary.isSteady(), now, generation));
+        own.add(ofPhase.as(ConditionType.PROGRESSING, isProgressing, now, generation));
+        own.add(masterAvailable(now));
+        own.addAll(health.conditions(now, generation));
+        set.restore()
+                .condition(state.term() > 0, now)
+                .or(() -> stored.condition(ConditionType.RESTORED))
+                .ifPresent(own::add);
+        importing.ifPresent(
+                plan -> own.add(SourceStatusReport.condition(plan.state(), plan.message(), now, generation)));
+        return shards.mergedWith(own).map(each -> each.succeeding(stored)).toList();
+    }
+
+    private SetCondition masterAvailable(Instant now) {
         int served = set.servedSlots();
         boolean servesAll = served == SlotRanges.SLOT_COUNT;
-        SetCondition stalled = stalled();
-        boolean isReconciling =
-                !summary.isSteady() && !SUSPENDED.contains(phase) && stalled.status() == ConditionStatus.FALSE;
-        return List.of(
-                ConditionReport.accepted(set.view().now(), generation()),
-                ofPhase(ConditionType.READY, summary.isSteady()),
-                condition(
-                        ConditionType.MASTER_AVAILABLE,
-                        servesAll,
-                        servesAll ? "AllSlotsServed" : "SlotsNotServed",
-                        served + " of " + SlotRanges.SLOT_COUNT + " slots are served"),
-                ofPhase(ConditionType.PROGRESSING, isReconciling && phase != Phase.DEGRADED && phase != Phase.BLOCKED),
-                failures.isEmpty()
-                        ? condition(ConditionType.OBSTRUCTED, false, "NoObstacle", "No action of the operator fails")
-                        : condition(
-                                ConditionType.OBSTRUCTED,
-                                true,
-                                Reason.RECONCILE_FAILED.word(),
-                                failures.stream().map(Obstacle::message).collect(Collectors.joining("; "))),
-                ofPhase(ConditionType.RECONCILING, isReconciling),
-                stalled);
-    }
-
-    /// Only what needs the user counts, because Flux fails a deployment as soon as it sees `Stalled`.
-    private SetCondition stalled() {
-        for (RuntimeShard shard : set.shards()) {
-            SetCondition own = shard.stalled().orElse(null);
-            if (own != null) {
-                return condition(ConditionType.STALLED, true, own.reason(), shard.name() + ": " + own.message());
-            }
-        }
-        return summary.needsUser()
-                ? ofPhase(ConditionType.STALLED, true)
-                : condition(ConditionType.STALLED, false, "NotStalled", "No user action is required");
-    }
-
-    private SetCondition ofPhase(ConditionType type, boolean holds) {
-        return condition(type, holds, summary.phase().word(), summary.reason());
-    }
-
-    private SetCondition condition(ConditionType type, boolean holds, String reason, String message) {
-        return new SetCondition(
-                type, ConditionStatus.of(holds), reason, message, set.view().now(), generation());
-    }
-
-    private long generation() {
-        return set.resource().getMetadata().getGeneration();
+        String reason = servesAll ? "AllSlotsServed" : "SlotsNotServed";
+        String message = served + " of " + SlotRanges.SLOT_COUNT + " slots are served";
+        return SetCondition.of(ConditionType.MASTER_AVAILABLE, servesAll, reason, message, now, set.generation());
     }
 }

@@ -26,6 +26,7 @@
 /// | `ClusterImport`, `SourceSecrets` | runs the import from `spec.source`; caches its credentials |
 /// | `SourceSurveys`, `SourceSurveyor`, `SourceConnection` | repeats its survey; makes one; visits a node |
 /// | `ShardedPhase`, `ShardedStatusReport` | computes the phase; the rest of the status |
+/// | `ShardConditions` | shows the shards' problems in the sharded set's conditions |
 @NullMarked
 package io.redisreplicaset.operator.shardcoordinator;
 

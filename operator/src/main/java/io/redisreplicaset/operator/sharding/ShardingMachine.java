@@ -107,7 +107,8 @@ public final class ShardingMachine {
             return migrating.get();
         }
         if (!isAllowed && (hasDrained || view.slotsToMove() > 0)) {
-            return ShardingStep.idle(ShardingStep.Activity.SUSPENDED, "resharding is suspended");
+            String until = view.intent().suspendedUntil().map(" until "::concat).orElse("");
+            return ShardingStep.idle(ShardingStep.Activity.SUSPENDED, "resharding is suspended" + until);
         }
         return missing.isEmpty()
                 ? ShardingStep.idle(ShardingStep.Activity.BALANCED, "")

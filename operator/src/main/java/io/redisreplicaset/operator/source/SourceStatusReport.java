@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.source;
 
-import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
@@ -72,8 +71,7 @@ public record SourceStatusReport(SourceState state, String message, OptionalLong
 
     public static SetCondition condition(SourceState state, String message, Instant now, long generation) {
         boolean isLinked = state == SourceState.FOLLOWING || state == SourceState.CUTTING_OVER;
-        return new SetCondition(
-                ConditionType.SOURCE_LINKED, ConditionStatus.of(isLinked), state.word(), message, now, generation);
+        return SetCondition.of(ConditionType.SOURCE_LINKED, isLinked, state.word(), message, now, generation);
     }
 
     /// Returns the Event to emit when the set enters this state.

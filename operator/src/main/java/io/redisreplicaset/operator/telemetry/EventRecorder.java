@@ -14,9 +14,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -35,6 +38,10 @@ public final class EventRecorder implements AutoCloseable {
     private static final Duration DRAIN_TIMEOUT = Duration.ofMillis(2 * POLL_MILLIS);
     private static final Logger LOG = LoggerFactory.getLogger(EventRecorder.class);
 
+    /// A sharded set emits these itself: once for its CRD, and only for the losses of shards that own slots.
+    private static final Set<Reason> NOT_COPIED =
+            Set.of(Reason.DATA_LOST, Reason.REPLICATED_DATA_LOST, Reason.CRD_OUTDATED);
+
     private record Entry(EventAggregator.Subject subject, Instant at) {}
 
     private final KubernetesClient client;
@@ -46,6 +53,10 @@ public final class EventRecorder implements AutoCloseable {
     private final EventAggregator memory = new EventAggregator();
     private final EventRateLimiter budget = new EventRateLimiter();
     private final Thread writer;
+
+    /// The sharded set of each shard that this process watches.
+    private final Map<SetReference, SetReference> parents = new ConcurrentHashMap<>();
+
     private volatile boolean isClosing;
 
     /// @param instance identifies this process in an Event's `reportingInstance`
@@ -70,11 +81,20 @@ public final class EventRecorder implements AutoCloseable {
     }
 
     void record(SetReference set, Reason reason, String message, Optional<String> node) {
-        String text = message.length() <= MAX_MESSAGE_CHARS ? message : message.substring(0, MAX_MESSAGE_CHARS);
-        Entry entry = new Entry(new EventAggregator.Subject(set, reason, node, text), wallClock.instant());
+        Entry entry = new Entry(subject(set, reason, message, node), wallClock.instant());
         if (!queue.offer(entry)) {
             metrics.eventDropped("queue full");
         }
+    }
+
+    void setParent(SetReference set, Optional<SetReference> parent) {
+        parents.compute(set, (_, _) -> parent.orElse(null));
+    }
+
+    private static EventAggregator.Subject subject(
+            SetReference set, Reason reason, String message, Optional<String> node) {
+        String text = message.length() <= MAX_MESSAGE_CHARS ? message : message.substring(0, MAX_MESSAGE_CHARS);
+        return new EventAggregator.Subject(set, reason, node, text);
     }
 
     private void write() {
@@ -95,6 +115,19 @@ public final class EventRecorder implements AutoCloseable {
             metrics.eventDropped("too many of one set");
             return;
         }
+        send(entry);
+        // The copy is not charged to the sharded set, so that many shards cannot crowd out its own Events.
+        EventAggregator.Subject own = entry.subject();
+        SetReference parent = parents.get(own.set());
+        if (parent != null
+                && own.reason().severity() == Reason.Severity.WARNING
+                && !NOT_COPIED.contains(own.reason())) {
+            String message = own.set().name() + ": " + own.message();
+            send(new Entry(subject(parent, own.reason(), message, own.node()), entry.at()));
+        }
+    }
+
+    private void send(Entry entry) {
         try {
             Optional<EventAggregator.RecordedEvent> again = memory.nextOccurrence(entry.subject(), entry.at());
             if (again.isEmpty() || !incrementCount(entry.subject(), again.get())) {

@@ -31,4 +31,9 @@ public final class SetEvents {
     public void emit(SetReference set, Reason reason, String message) {
         emit(set, reason, message, Optional.empty());
     }
+
+    /// Sets or clears the sharded set that gets a copy of this set's Warning Events. Copies are not logged or counted.
+    public void setParent(SetReference set, Optional<SetReference> parent) {
+        recorder.setParent(set, parent);
+    }
 }

@@ -2,8 +2,10 @@ package io.redisreplicaset.operator.telemetry;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.redisreplicaset.operator.api.BackupSubject;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisShardedSet;
+import java.util.Optional;
 
 /// Identifies the replica set that an Event, log line or metric refers to.
 ///
@@ -23,6 +25,15 @@ public record SetReference(String namespace, String name, String uid, String kin
         ObjectMeta metadata = set.getMetadata();
         String kind = set instanceof RedisShardedSet ? RedisShardedSet.KIND : "RedisReplicaSet";
         return new SetReference(metadata.getNamespace(), metadata.getName(), metadata.getUid(), kind);
+    }
+
+    /// Returns the sharded set that owns this replica set, if any.
+    public static Optional<SetReference> parentOf(RedisReplicaSet set) {
+        String namespace = set.getMetadata().getNamespace();
+        return set.getMetadata().getOwnerReferences().stream()
+                .filter(owner -> RedisShardedSet.KIND.equals(owner.getKind()))
+                .findFirst()
+                .map(owner -> new SetReference(namespace, owner.getName(), owner.getUid(), owner.getKind()));
     }
 
     /// Returns `namespace/name`, the prefix of log lines.

@@ -27,6 +27,7 @@ import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.ShardStatus;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.NodeSecret;
+import io.redisreplicaset.operator.reconcile.kube.Warnings;
 import io.redisreplicaset.operator.tls.Credentials;
 import io.redisreplicaset.operator.tls.Pem;
 import java.io.IOException;
@@ -200,6 +201,27 @@ final class ShardedSetIT {
             orders.awaitRunning(2);
             assertValues(orders, "imported");
             assertThat(orders.status().source()).isNull();
+        }
+    }
+
+    @Test
+    void a_problem_of_a_shard_shows_in_the_events_and_the_plugin_of_its_sharded_set(@TempDir Path disks)
+            throws Exception {
+        try (OperatedNamespace here = open("problems", disks, _ -> true)) {
+            OperatedShardedSet orders = new OperatedShardedSet(here, "orders");
+            orders.create("{shards: 1, template: {replicas: 1, " + FAILOVER + "}}");
+            orders.awaitRunning(1);
+
+            orders.merge("spec: {template: {config: {timeout: soon}}}");
+
+            orders.awaitPhase(Phase.UPDATING, "orders-s0: orders-s0-0 refuses");
+            await().atMost(OperatedSet.TIMEOUT)
+                    .untilAsserted(() -> assertThat(Warnings.in(client, "problems")
+                                    .about(orders.resource().require()))
+                            .anyMatch(event -> event.getReason().equals("ConfigRejected")
+                                    && event.getMessage().startsWith("orders-s0: ")));
+            Kubectl kubectl = Kubectl.of(client.getConfiguration(), "problems", disks);
+            assertThat(kubectl.run("status", "orders").printed()).contains("Not ConfigApplied: orders-s0: ");
         }
     }
 

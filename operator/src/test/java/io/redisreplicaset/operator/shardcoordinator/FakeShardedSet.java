@@ -9,10 +9,13 @@ import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.backup.ShardedBackups;
 import io.redisreplicaset.operator.desired.ShardSets;
+import io.redisreplicaset.operator.sharding.ShardingIntent;
 import io.redisreplicaset.operator.sharding.SlotRanges;
 import io.redisreplicaset.operator.sim.FaultlessShards;
 import io.redisreplicaset.operator.source.SourceAccess;
@@ -42,6 +45,7 @@ final class FakeShardedSet implements ShardedSetRuntime {
     final List<String> messages = new ArrayList<>();
     final List<Integer> updated = new ArrayList<>();
     RedisShardedSetStatus status = RedisShardedSetStatus.EMPTY;
+    List<RedisReplicaSetBackup> backups = List.of();
     boolean refusesCreation;
     boolean stallsCommits;
     boolean hangsNextExchange;
@@ -161,6 +165,11 @@ final class FakeShardedSet implements ShardedSetRuntime {
     @Override
     public List<RuntimeShard> shards() {
         return shards.values().stream().map(FakeShard::describe).toList();
+    }
+
+    @Override
+    public ShardingIntent intent(ShardingIntent fromSpec) {
+        return ShardedBackups.intent(fromSpec, backups);
     }
 
     @Override

@@ -3,15 +3,19 @@ package io.redisreplicaset.operator.shardcoordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.redisreplicaset.operator.api.BackupPhase;
+import io.redisreplicaset.operator.api.BackupStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.MigrationStatus;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.desired.ShardRollout;
 import io.redisreplicaset.operator.sim.FaultlessShards;
 import io.redisreplicaset.operator.topology.NodeFixture;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
@@ -411,6 +415,23 @@ final class ShardedSetCoordinatorTest {
         assertThat(set.messages)
                 .contains("catalog-s1 joins", "Migrated 8192 slots from catalog-s1 to catalog-s0")
                 .noneMatch(message -> message.matches(".*[Ss]hards? \\d.*"));
+    }
+
+    @Test
+    void a_backup_that_suspends_resharding_is_named_with_its_problem() {
+        FakeShardedSet set = FakeShardedSet.running(2);
+        RedisReplicaSetBackup backup = new RedisReplicaSetBackup();
+        backup.getMetadata().setName("nightly");
+        backup.setStatus(BackupStatus.NEW.in(BackupPhase.RUNNING, "PVC bakups not found", Instant.EPOCH));
+        set.backups = List.of(backup);
+
+        for (int shards : List.of(1, 3)) {
+            set.apply("shards: " + shards);
+            set.run(A_WHILE);
+
+            assertThat(set.status.phaseReason())
+                    .isEqualTo("resharding is suspended until backup nightly ends or is deleted: PVC bakups not found");
+        }
     }
 
     private static void assertBalanced(FakeShardedSet set, int shards) {

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redisreplicaset.operator.ApiServer;
 import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -121,6 +122,24 @@ final class EventRecorderIT {
         }
 
         assertThat(eventsAbout(set)).isEmpty();
+    }
+
+    @Test
+    void the_warnings_of_a_shard_are_repeated_on_its_sharded_set() {
+        SetReference parent = new SetReference(NAMESPACE, "shop", "uid-shop", RedisShardedSet.KIND);
+        SetReference shard = new SetReference(NAMESPACE, "shop-s1", "uid-shop-s1");
+        try (EventRecorder recorder = recorder()) {
+            recorder.setParent(shard, Optional.of(parent));
+            for (Reason reason : List.of(Reason.MEMORY_FULL, Reason.NODE_CREATED, Reason.DATA_LOST)) {
+                recorder.record(shard, reason, "why", Optional.empty());
+            }
+        }
+
+        assertThat(eventsAbout(shard)).hasSize(3);
+        assertThat(eventsAbout(parent))
+                .singleElement()
+                .returns("MemoryFull", Event::getReason)
+                .returns("shop-s1: why", Event::getMessage);
     }
 
     private EventRecorder recorder() {

@@ -2,7 +2,6 @@ package io.redisreplicaset.operator.reconcile.backup;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.redisreplicaset.operator.api.BackupChoice;
-import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
@@ -78,11 +77,8 @@ public final class RestoreReconciler {
     /// Returns the status with the `Restored` condition if `spec.bootstrap` is set. Once true, the condition never
     /// changes.
     public RedisReplicaSetStatus describe(RedisReplicaSet set, RedisReplicaSetStatus status) {
-        Optional<SetCondition> before = status.conditions().stream()
-                .filter(each -> each.type() == ConditionType.RESTORED)
-                .findFirst();
-        if (before.filter(condition -> condition.status() == ConditionStatus.TRUE)
-                .isPresent()) {
+        Optional<SetCondition> before = status.condition(ConditionType.RESTORED);
+        if (status.holds(ConditionType.RESTORED)) {
             return status;
         }
         if (set.getSpec().bootstrap() == null) {
@@ -96,9 +92,9 @@ public final class RestoreReconciler {
             env.events().emit(SetReference.of(set), progress.reason(), progress.words());
         }
         return status.toBuilder()
-                .condition(new SetCondition(
+                .condition(SetCondition.of(
                         ConditionType.RESTORED,
-                        ConditionStatus.of(progress.reason() == Reason.RESTORE_COMPLETED),
+                        progress.reason() == Reason.RESTORE_COMPLETED,
                         progress.reason().word(),
                         progress.words(),
                         env.wallClock().instant().truncatedTo(ChronoUnit.SECONDS),

@@ -1,7 +1,6 @@
 package io.redisreplicaset.operator.reconcile.pod;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
@@ -11,7 +10,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.NodeContainer;
-import io.redisreplicaset.operator.resource.ConditionReport;
+import io.redisreplicaset.operator.resource.StatusReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -79,19 +78,9 @@ public record LegacyPods(RedisReplicaSet set, List<Pod> pods) {
     /// unchanged.
     public RedisReplicaSetStatus describe(RedisReplicaSetStatus status, String instructions, Instant now) {
         long generation = set.getMetadata().getGeneration();
-        return status.toBuilder()
-                .observedGeneration(generation)
-                .phase(Phase.BLOCKED)
-                .phaseReason(instructions)
-                .condition(ConditionReport.accepted(now, generation))
-                .condition(ConditionReport.paused(false, now, generation))
-                .condition(new SetCondition(
-                        ConditionType.READY,
-                        ConditionStatus.FALSE,
-                        Reason.UPGRADE_REQUIRED.word(),
-                        instructions,
-                        now,
-                        generation))
+        return StatusReport.unmonitored(status, Phase.BLOCKED, instructions, now, generation)
+                .condition(SetCondition.of(
+                        ConditionType.READY, false, Reason.UPGRADE_REQUIRED.word(), instructions, now, generation))
                 .build();
     }
 }

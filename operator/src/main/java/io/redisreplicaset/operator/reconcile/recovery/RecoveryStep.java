@@ -1,13 +1,12 @@
 package io.redisreplicaset.operator.reconcile.recovery;
 
-import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.api.StatusBuilder;
-import io.redisreplicaset.operator.resource.ConditionReport;
+import io.redisreplicaset.operator.resource.StatusReport;
 import java.time.Instant;
 
 /// Whether a reconcile may continue after [SetRecovery#advance].
@@ -28,25 +27,13 @@ public sealed interface RecoveryStep {
         /// status restored from a backup may still show them as true.
         default RedisReplicaSetStatus describe(RedisReplicaSetStatus status, long generation, Instant now) {
             String reason = "Recovering";
-            StatusBuilder held = status.toBuilder()
-                    .observedGeneration(generation)
-                    .phase(phase())
-                    .phaseReason(why())
-                    .condition(ConditionReport.accepted(now, generation))
-                    .condition(ConditionReport.paused(false, now, generation))
-                    .condition(new SetCondition(
-                            ConditionType.READY, ConditionStatus.FALSE, reason, why(), now, generation))
-                    .condition(new SetCondition(
-                            ConditionType.MASTER_AVAILABLE, ConditionStatus.FALSE, reason, why(), now, generation));
+            StatusBuilder held = StatusReport.unmonitored(status, phase(), why(), now, generation)
+                    .condition(SetCondition.of(ConditionType.READY, false, reason, why(), now, generation))
+                    .condition(SetCondition.of(ConditionType.MASTER_AVAILABLE, false, reason, why(), now, generation));
+            SetCondition risk = SetCondition.of(
+                    ConditionType.DATA_LOSS_RISK, true, Reason.DATA_LOSS_RISK.word(), why(), now, generation);
             return phase() == Phase.BLOCKED
-                    ? held.condition(new SetCondition(
-                                    ConditionType.DATA_LOSS_RISK,
-                                    ConditionStatus.TRUE,
-                                    Reason.DATA_LOSS_RISK.word(),
-                                    why(),
-                                    now,
-                                    generation))
-                            .build()
+                    ? held.condition(risk).build()
                     : held.withoutCondition(ConditionType.DATA_LOSS_RISK).build();
         }
     }

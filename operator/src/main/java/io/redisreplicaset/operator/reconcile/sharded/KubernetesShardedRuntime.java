@@ -67,7 +67,9 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
     /// Sets or clears the refusal that every status shows, and that stops changes to the shards.
     void refuse(Optional<Refusal> latest) {
         if (!latest.equals(refusal)) {
-            latest.filter(Refusal::isInvalid).ifPresent(why -> emit(Action.emit(Reason.SPEC_REJECTED, why.message())));
+            latest.filter(Refusal::isInvalid)
+                    .ifPresent(why ->
+                            emit(Action.emit(Reason.SPEC_REJECTED, why.finding().message())));
         }
         refusal = latest;
     }
@@ -105,8 +107,8 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
     }
 
     @Override
-    public List<SetCondition> conditions(List<SetCondition> previous) {
-        return backups.describe(stored, previous);
+    public List<SetCondition> conditions() {
+        return backups.conditions(stored);
     }
 
     @Override

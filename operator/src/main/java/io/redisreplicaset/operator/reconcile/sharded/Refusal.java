@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.reconcile.sharded;
 
-import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Problem;
@@ -10,10 +9,11 @@ import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.resource.ConditionReport;
+import io.redisreplicaset.operator.resource.Health;
+import io.redisreplicaset.operator.resource.Health.Finding;
 import java.time.Instant;
-import java.util.EnumMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// Why a sharded set's spec is not applied: it is invalid, or the set cannot get its first shard. Pure.
@@ -26,8 +26,13 @@ record Refusal(List<Problem> problems, List<Obstacle> obstacles) {
                 : Optional.of(new Refusal(problems, failures));
     }
 
-    String message() {
-        return isInvalid() ? Problem.sentences(problems) : obstacles.getFirst().message();
+    Finding finding() {
+        return health().needsUser().or(health()::obstructed).orElseThrow();
+    }
+
+    private Health health() {
+        Finding rejected = new Finding(Reason.SPEC_REJECTED.word(), Problem.sentences(problems));
+        return new Health(obstacles, Optional.of(rejected).filter(_ -> isInvalid()), Optional.empty());
     }
 
     boolean isInvalid() {
@@ -38,25 +43,26 @@ record Refusal(List<Problem> problems, List<Obstacle> obstacles) {
     /// refusal causes no write.
     RedisShardedSetStatus describe(RedisShardedSetStatus status, RedisShardedSet stored, Instant now) {
         long generation = stored.getMetadata().getGeneration();
-        String message = message();
-        String reason = isInvalid()
-                ? Reason.SPEC_REJECTED.word()
-                : obstacles.getFirst().cause().reason();
-        boolean isStalled = isInvalid() || obstacles.getFirst().cause().isRefusal();
-        Map<ConditionType, SetCondition> latest = new EnumMap<>(ConditionType.class);
-        status.conditions().forEach(condition -> latest.put(condition.type(), condition));
-        Map.of(ConditionType.READY, false, ConditionType.STALLED, isStalled, ConditionType.RECONCILING, !isStalled)
-                .forEach((type, holds) -> latest.put(
-                        type, new SetCondition(type, ConditionStatus.of(holds), reason, message, now, generation)));
-        latest.put(
-                ConditionType.ACCEPTED,
+        List<SetCondition> latest = new ArrayList<>(health().conditions(now, generation));
+        // Once a shard exists, the coordinator reports the obstacles.
+        latest.removeIf(
+                each -> each.type() == ConditionType.OBSTRUCTED && obstacles.isEmpty() && status.shardCount() > 0);
+        latest.add(finding().as(ConditionType.READY, false, now, generation));
+        latest.add(
                 isInvalid()
                         ? ConditionReport.refused(problems, now, generation)
                         : ConditionReport.accepted(now, generation));
-        List<SetCondition> conditions = stored.getStatus().conditions();
-        for (SetCondition condition : latest.values()) {
+        List<SetCondition> conditions = status.conditions();
+        for (SetCondition condition : latest) {
             conditions = condition.replacedIn(conditions);
         }
-        return status.withSummary(generation, isInvalid() ? Phase.INVALID : Phase.BLOCKED, message, conditions);
+        conditions = conditions.stream()
+                .map(each -> each.succeeding(stored.getStatus()))
+                .toList();
+        return status.withSummary(
+                generation,
+                isInvalid() ? Phase.INVALID : Phase.BLOCKED,
+                finding().message(),
+                conditions);
     }
 }

@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.reconcile.sharded;
 
-import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.backup.ShardedBackups;
@@ -43,12 +42,8 @@ final class ShardedSetBackups {
         return ShardedBackups.intent(wanted, schedule.backupsOf(set));
     }
 
-    /// Returns the conditions with `BackedUp`, or without it if `spec.backup` is unset.
-    List<SetCondition> describe(RedisShardedSet set, List<SetCondition> conditions) {
-        return schedule.condition(set)
-                .map(backedUp -> backedUp.replacedIn(conditions))
-                .orElseGet(() -> conditions.stream()
-                        .filter(condition -> condition.type() != ConditionType.BACKED_UP)
-                        .toList());
+    /// Returns `BackedUp`, unless `spec.backup` is unset.
+    List<SetCondition> conditions(RedisShardedSet set) {
+        return schedule.condition(set).stream().toList();
     }
 }

@@ -1,0 +1,23 @@
+package io.redisreplicaset.operator.api;
+
+import java.util.List;
+import java.util.Optional;
+
+/// The conditions in the status of a replica set or a sharded set.
+public interface SetStatus {
+    List<SetCondition> conditions();
+
+    default Optional<SetCondition> condition(ConditionType type) {
+        return conditions().stream().filter(each -> each.type() == type).findFirst();
+    }
+
+    /// Whether the condition is present and true.
+    default boolean holds(ConditionType type) {
+        return condition(type).filter(SetCondition::holds).isPresent();
+    }
+
+    /// Returns the condition if it shows a problem.
+    default Optional<SetCondition> problem(ConditionType type) {
+        return condition(type).filter(SetCondition::showsProblem);
+    }
+}

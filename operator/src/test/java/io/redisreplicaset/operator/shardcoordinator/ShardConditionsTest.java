@@ -1,0 +1,108 @@
+package io.redisreplicaset.operator.shardcoordinator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.SetCondition;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+final class ShardConditionsTest {
+    private static final Set<ConditionType> BAD_IF_TRUE =
+            Set.of(ConditionType.OBSTRUCTED, ConditionType.STALLED, ConditionType.DATA_LOSS_RISK);
+
+    private final FakeShardedSet set = FakeShardedSet.running(3);
+
+    /// The first three exclusions are not problems. The restore and the import summarize their shards themselves.
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"PROGRESSING", "RECONCILING", "PAUSED", "RESTORED", "SOURCE_LINKED"})
+    void a_problem_of_a_shard_shows_on_the_sharded_set_until_it_ends(ConditionType type) {
+        boolean bad = BAD_IF_TRUE.contains(type);
+        report(0, type, !bad, "Fine", "fine");
+        report(1, type, bad, "Broken", "it broke");
+
+        assertThat(shown(type).status()).isEqualTo(ConditionStatus.of(bad));
+        assertThat(shown(type).message()).containsOnlyOnce("catalog-s1: it broke");
+        set.statusWrites = 0;
+        set.run(SlotLinks.RESYNC_INTERVAL.multipliedBy(2));
+        assertThat(set.statusWrites).isZero();
+
+        report(1, type, !bad, "Fine", "fine");
+
+        assertThat(shown(type).status()).isEqualTo(ConditionStatus.of(!bad));
+        assertThat(shown(type).message()).doesNotContain("it broke");
+    }
+
+    @Test
+    void shards_with_the_same_problem_share_one_message() {
+        for (int index = 0; index < 3; index++) {
+            report(index, ConditionType.STORAGE_READY, false, "DiskFilling", index == 1 ? "90 %" : "85 %");
+        }
+
+        assertThat(shown(ConditionType.STORAGE_READY))
+                .returns("DiskFilling", SetCondition::reason)
+                .returns("catalog-s0, catalog-s2: 85 %; catalog-s1: 90 %", SetCondition::message);
+    }
+
+    @Test
+    void a_warning_in_a_true_condition_of_a_shard_is_shown() {
+        report(0, ConditionType.TLS_READY, true, "CertificateInForce", "next year");
+        report(1, ConditionType.TLS_READY, true, "CertificateExpiring", "tomorrow");
+
+        assertThat(shown(ConditionType.TLS_READY))
+                .returns(ConditionStatus.TRUE, SetCondition::status)
+                .returns("catalog-s1: tomorrow", SetCondition::message);
+    }
+
+    @Test
+    void a_condition_is_removed_with_the_last_shard_that_reports_it() {
+        report(2, ConditionType.STORAGE_READY, false, "DiskFilling", "85 %");
+        set.apply("shards: 2");
+        set.runUntil(Phase.RUNNING);
+
+        assertThat(set.status.conditions()).map(SetCondition::type).doesNotContain(ConditionType.STORAGE_READY);
+    }
+
+    @Test
+    void a_shard_without_slots_does_not_affect_master_available() {
+        set.masters.stallsCopies = true;
+        set.apply("shards: 4");
+        report(3, ConditionType.MASTER_AVAILABLE, false, "NoMaster", "starting");
+        set.run(Duration.ofSeconds(10));
+
+        assertThat(set.trueConditions()).contains(ConditionType.MASTER_AVAILABLE);
+    }
+
+    @Test
+    void an_obstacle_has_the_same_reason_as_on_a_replica_set() {
+        set.refusesCreation = true;
+        set.apply("shards: 4");
+
+        assertThat(shown(ConditionType.OBSTRUCTED).reason()).isEqualTo("QuotaExceeded");
+        assertThat(shown(ConditionType.STALLED).reason()).isEqualTo("QuotaExceeded");
+    }
+
+    private void report(int index, ConditionType type, boolean holds, String reason, String message) {
+        RedisReplicaSet shard = set.shard(index).resource;
+        shard.setStatus(shard.getStatus().toBuilder()
+                .condition(new SetCondition(type, ConditionStatus.of(holds), reason, message, Instant.EPOCH, 1))
+                .build());
+        set.signalChange();
+    }
+
+    private SetCondition shown(ConditionType type) {
+        return set.status.conditions().stream()
+                .filter(each -> each.type() == type)
+                .findFirst()
+                .orElseThrow();
+    }
+}
