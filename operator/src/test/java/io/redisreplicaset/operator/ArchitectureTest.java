@@ -12,6 +12,10 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.failure.Obstacle;
+import io.redisreplicaset.operator.reconcile.kube.StatusWriter;
+import io.redisreplicaset.operator.resource.Health;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -294,6 +298,39 @@ final class ArchitectureTest {
         classes()
                 .should(new NullMarkedPackage())
                 .because("null is only where @Nullable says so")
+                .check(OURS);
+    }
+
+    @Test
+    void the_status_of_every_kind_of_set_is_written_through_the_set_store() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(ROOT + ".reconcile.kube", ROOT + ".reconcile.backup")
+                .should()
+                .dependOnClassesThat()
+                .areAssignableTo(StatusWriter.class)
+                .check(OURS);
+    }
+
+    @Test
+    void only_one_class_derives_the_reconciling_condition() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(ROOT + ".api", ROOT + ".plugin")
+                .and()
+                .doNotBelongToAnyOf(Health.class)
+                .should()
+                .accessField(ConditionType.class, "RECONCILING")
+                .check(OURS);
+    }
+
+    @Test
+    void only_code_that_calls_kubernetes_classifies_an_obstacle_by_its_text() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(ROOT + ".failure", ROOT + ".reconcile..")
+                .should()
+                .callMethod(Obstacle.class, "of", String.class)
                 .check(OURS);
     }
 

@@ -9,34 +9,23 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import io.redisreplicaset.operator.api.Phase;
-import io.redisreplicaset.operator.api.Problem;
-import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.SpecRules;
-import io.redisreplicaset.operator.desired.GracePeriod;
 import io.redisreplicaset.operator.desired.Names;
-import io.redisreplicaset.operator.desired.NodeImage;
 import io.redisreplicaset.operator.desired.NodePorts;
 import io.redisreplicaset.operator.desired.ShardSets;
-import io.redisreplicaset.operator.desired.TlsSetup;
 import io.redisreplicaset.operator.page.DashboardSet;
 import io.redisreplicaset.operator.reconcile.backup.Backups;
 import io.redisreplicaset.operator.reconcile.informer.PodWriteCache;
 import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
-import io.redisreplicaset.operator.reconcile.kube.BackgroundApiWrites;
-import io.redisreplicaset.operator.reconcile.kube.Obstacles;
 import io.redisreplicaset.operator.reconcile.kube.ReconcilePredicate;
-import io.redisreplicaset.operator.reconcile.pod.LegacyPods;
 import io.redisreplicaset.operator.reconcile.pod.PodReconciler;
 import io.redisreplicaset.operator.reconcile.pod.SetPods;
-import io.redisreplicaset.operator.reconcile.recovery.RecoveryStep;
 import io.redisreplicaset.operator.reconcile.recovery.SetRecovery;
 import io.redisreplicaset.operator.reconcile.service.ChildObjects;
 import io.redisreplicaset.operator.reconcile.service.MasterEndpointSlices;
 import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
-import io.redisreplicaset.operator.resource.StatusReport;
 import io.redisreplicaset.operator.shardcoordinator.RuntimeShard;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetEvents;
@@ -54,8 +43,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Reconciles one RedisReplicaSet: rejects an invalid spec, skips a paused set, or drives it to the desired state. A
-/// standby operator only observes it.
+/// The controller for RedisReplicaSets. The leading operator runs the `ReconcileSteps`; a standby only observes.
 @ControllerConfiguration(
         name = SetReconciler.NAME,
         // Reconcile even if `metadata.generation` is unchanged, because users request actions such as a switchover
@@ -67,13 +55,6 @@ import org.jspecify.annotations.Nullable;
         maxReconciliationInterval = @MaxReconciliationInterval(interval = 1, timeUnit = TimeUnit.MINUTES))
 public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoCloseable {
     public static final String NAME = "redisreplicaset";
-
-    private static final Duration SHORTEST_WAIT = Duration.ofMillis(10);
-    private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
-
-    /// The poll interval while a new set waits for the backup to restore. Polling is needed because a change to a
-    /// backup only triggers a reconcile of the set that it was taken from.
-    private static final Duration BACKUP_WAIT = Duration.ofSeconds(2);
 
     /// How long a shutdown waits for failovers and switchovers; well within the pod's grace period of 15 s.
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
@@ -93,7 +74,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     private volatile Consumer<RedisReplicaSet> viewListener = _ -> {};
 
     /// The components that can be created only once the Operator SDK has supplied the event source context.
-    private record Parts(
+    record Parts(
             ReconcileContext cluster,
             SetEventSources sources,
             ChildObjects children,
@@ -221,51 +202,15 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     /// rethrown, so that the Operator SDK retries.
     private Duration lead(WatchedSet watched, RedisReplicaSet set, Parts here) throws InterruptedException {
         try {
-            Duration wait = reconcileOnce(watched, set, here);
-            watched.runtime().reconcileSucceeded();
+            Duration wait = new ReconcileSteps(watched, set, here).run();
+            watched.parts().status.reconcileSucceeded();
             return wait;
         } catch (RuntimeException failed) {
             if (leads.getAsBoolean() && !Thread.currentThread().isInterrupted()) {
-                watched.runtime().reconcileFailed(failed);
+                watched.parts().status.reconcileFailed(watched.runtime().wanted(), failed);
             }
             throw failed;
         }
-    }
-
-    /// Reconciles the set as the leading operator, and returns the maximum delay until the next reconcile.
-    private Duration reconcileOnce(WatchedSet watched, RedisReplicaSet set, Parts here) throws InterruptedException {
-        watched.lead();
-        here.cluster().slices().clearCopiedAddresses(set, here.cluster().pods().labelled(set));
-        List<Problem> problems = SpecRules.problems(set, watched.lastInEffect());
-        if (!problems.isEmpty()) {
-            return refuse(
-                    watched, set, new SpecRejection(problems, set.getMetadata().getGeneration()), here);
-        }
-        Optional<LegacyPods> legacy =
-                LegacyPods.among(set, here.cluster().pods().of(set));
-        if (legacy.isPresent() && !set.getSpec().paused()) {
-            awaitManualUpgrade(watched, set, legacy.get());
-            return LONGEST_WAIT;
-        }
-        if (watched.isNewToLeader(set.getSpec())) {
-            GracePeriod.warning(set.getSpec())
-                    .ifPresent(warning -> events.emit(watched.reference(), Reason.GRACE_PERIOD_SHORT, warning));
-        }
-        watched.accept(set);
-        if (set.getSpec().paused()) {
-            pause(watched, set);
-            return LONGEST_WAIT;
-        }
-        if (set.getStatus().phase() == Phase.PAUSED) {
-            events.emit(watched.reference(), Reason.RESUMED, "Reconciliation has resumed");
-        }
-        Duration wait = converge(watched, set, here);
-        return watched.runtime()
-                .backups()
-                .reconcile(
-                        watched.runtime().stored(),
-                        wait,
-                        watched.runtime().obstacles().source("scheduling backups")::end);
     }
 
     /// Reconciles as a standby: writes nothing and emits no Event.
@@ -277,13 +222,9 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         RedisReplicaSetSpec accepted = watched.lastAccepted();
         if (accepted == null || accepted.paused() || set.getSpec().paused()) {
             watched.stopMonitoring();
-            return LONGEST_WAIT;
+            return ReconcileSteps.LONGEST_WAIT;
         }
-        return bounded(watched.observe());
-    }
-
-    private static Duration bounded(Duration wait) {
-        return Duration.ofMillis(Math.clamp(wait.toMillis(), SHORTEST_WAIT.toMillis(), LONGEST_WAIT.toMillis()));
+        return ReconcileSteps.bounded(watched.observe());
     }
 
     /// Returns how urgently this operator, if it is a standby, should take over the leader lease. Thread-safe.
@@ -305,151 +246,8 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
                 set, here.cluster(), leads, () -> here.sources().nodes.propagateEvent(id));
     }
 
-    private Duration converge(WatchedSet watched, RedisReplicaSet set, Parts here) throws InterruptedException {
-        switch (here.recovery().advance(set)) {
-            case RecoveryStep.Proceed _ -> {}
-            case RecoveryStep.Reread _ -> {
-                return SHORTEST_WAIT;
-            }
-            case RecoveryStep.Hold hold -> {
-                return hold(watched, set, hold);
-            }
-        }
-        if (hasStarted(set)) {
-            // Start monitoring the data nodes now, so that `FailoverGuard` can still run a failover if one of the API
-            // requests below hangs.
-            watched.coordinator();
-        }
-        if (watched.runtime().awaitsBackup()) {
-            return BACKUP_WAIT;
-        }
-        prepare(watched, set, here);
-        watched.commands().observe(set, steadyClock.instant());
-        String image = watched.runtime().image();
-        Instant next = watched.runtime().nextReconcileAt(watched.coordinator().reconcile());
-        Instant now = steadyClock.instant();
-        watched.commands().removeFinished(set, watched.runtime().stored().getStatus(), now);
-        watched.runtime()
-                .obstacles()
-                .source("removing finished commands")
-                .end(watched.commands().takeRefusals());
-        watched.runtime()
-                .obstacles()
-                .source("expanding a PVC")
-                .end(watched.runtime().volumes().grow(set));
-        watched.snapshots().reconcile(set, watched.coordinator().latestView());
-        if (set.getSpec().hibernated()) {
-            here.cluster()
-                    .slices()
-                    .clearDeletedMaster(set, here.cluster().pods().of(set));
-        }
-        Duration wait = Duration.between(now, next);
-        // This reconcile may have changed the desired image to the operator's new default. If so, reconcile again at
-        // once to start the rolling update.
-        boolean hasOtherImage = !image.equals(watched.runtime().image());
-        return hasOtherImage ? SHORTEST_WAIT : bounded(wait);
-    }
-
-    private Duration hold(WatchedSet watched, RedisReplicaSet set, RecoveryStep.Hold hold) {
-        watched.stopMonitoring();
-        if (hold instanceof RecoveryStep.Blocked
-                && !hold.why().equals(watched.runtime().stored().getStatus().phaseReason())) {
-            events.emit(watched.reference(), Reason.DATA_LOSS_RISK, hold.why());
-        }
-        long generation = set.getMetadata().getGeneration();
-        watched.runtime()
-                .reportWithoutCoordinator(
-                        status -> hold.describe(status, generation, wallClock.instant()), hold.phase());
-        return hold instanceof RecoveryStep.Blocked ? LONGEST_WAIT : BACKUP_WAIT;
-    }
-
-    /// Reconciles child objects, Secrets, PVCs and pod metadata before the failover logic runs. For a replica set
-    /// that is already running, a rejected API write does not fail the reconcile.
-    private void prepare(WatchedSet watched, RedisReplicaSet set, Parts here) throws InterruptedException {
-        Obstacles obstacles = watched.runtime().obstacles();
-        BackgroundApiWrites apiWrites = watched.runtime().backgroundWrites();
-        apiWrites.annotations().run(set, () -> watched.commands().removeInvalid(set));
-        if (hasStarted(set)) {
-            apiWrites.children().run(set, () -> here.children().apply(set));
-        } else {
-            // For a new replica set, wait for the child objects before creating any pod. The pods need the
-            // ServiceAccount, and must not start if the Service's name is already taken.
-            apiWrites.children().runNow(set, () -> here.children().apply(set));
-        }
-        watched.secrets().refresh(set);
-        obstacles.source("reading Secrets").record(watched.secrets().problems());
-        watched.secrets().announce(here.children().outsideAddress(set));
-        watched.runtime().tls().refresh(set, here.children().masterServiceIps(set));
-        RedisReplicaSet stored = watched.runtime().stored();
-        apiWrites.recovery().runAll(set, List.of(() -> here.recovery().repair(set, stored)));
-        apiWrites.pvcs().run(set, () -> watched.runtime().volumes().reconcile(set));
-        String image = watched.runtime().image();
-        TlsSetup tls = watched.runtime().tls().setup(set);
-        apiWrites.pods().run(set, () -> {
-            watched.runtime().storageRequest().replaceUnschedulable(set);
-            return here.podReconciler().reconcile(set, image, tls, watched.reportedFailures());
-        });
-        apiWrites
-                .stuckPods()
-                .run(
-                        set,
-                        () -> watched.runtime()
-                                .stuckPods()
-                                .find(here.cluster().pods().of(set)));
-        watched.runtime().chooseDefaultResources();
-        watched.runtime().dryRunNextPod();
-    }
-
-    private static boolean hasStarted(RedisReplicaSet set) {
+    static boolean hasStarted(RedisReplicaSet set) {
         return set.getStatus().epoch() > 0;
-    }
-
-    /// Rejects an invalid spec. A running replica set continues with the last valid spec, so that failover still
-    /// works. Scheduled backups are suspended, because they would read the invalid one.
-    private Duration refuse(WatchedSet watched, RedisReplicaSet set, SpecRejection refusal, Parts here)
-            throws InterruptedException {
-        boolean isNew = !refusal.isReportedIn(set.getStatus());
-        if (isNew) {
-            events.emit(watched.reference(), Reason.SPEC_REJECTED, refusal.message());
-        }
-        RedisReplicaSetSpec accepted = watched.lastAccepted();
-        // Honor spec.paused even in an invalid spec.
-        boolean goesOn = accepted != null
-                && hasStarted(set)
-                && !accepted.paused()
-                && !set.getSpec().paused();
-        if (!goesOn) {
-            watched.stopMonitoring();
-        }
-        if (isNew || !goesOn) {
-            watched.runtime()
-                    .reportWithoutCoordinator(
-                            status -> refusal.describe(status, status, wallClock.instant()), Phase.INVALID);
-        }
-        return goesOn ? converge(watched, watched.runtime().keepSpec(set, refusal), here) : LONGEST_WAIT;
-    }
-
-    private void awaitManualUpgrade(WatchedSet watched, RedisReplicaSet set, LegacyPods legacy) {
-        String instructions = legacy.instructions(NodeImage.of(set.getSpec(), set.getStatus(), dataNodeImage));
-        if (!instructions.equals(set.getStatus().phaseReason())) {
-            events.emit(watched.reference(), Reason.UPGRADE_REQUIRED, instructions);
-        }
-        Instant now = wallClock.instant();
-        watched.runtime().reportWithoutCoordinator(status -> legacy.describe(status, instructions, now), Phase.BLOCKED);
-    }
-
-    private void pause(WatchedSet watched, RedisReplicaSet set) {
-        watched.stopMonitoring();
-        if (set.getStatus().phase() != Phase.PAUSED) {
-            events.emit(
-                    watched.reference(),
-                    Reason.PAUSED,
-                    "spec.paused is true: reconciliation and failover are suspended");
-        }
-        long generation = set.getMetadata().getGeneration();
-        Instant now = wallClock.instant();
-        watched.runtime()
-                .reportWithoutCoordinator(status -> StatusReport.paused(status, now, generation), Phase.PAUSED);
     }
 
     /// Sets the listener that is called when the observed state of a set's data nodes may have changed.

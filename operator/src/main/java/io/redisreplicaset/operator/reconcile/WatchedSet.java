@@ -6,10 +6,8 @@ import io.redisreplicaset.operator.coordinator.SetCoordinator;
 import io.redisreplicaset.operator.coordinator.Urgency;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.page.DashboardSet;
-import io.redisreplicaset.operator.reconcile.annotation.AnnotationCommands;
 import io.redisreplicaset.operator.reconcile.annotation.SnapshotCommand;
 import io.redisreplicaset.operator.reconcile.secret.CredentialPrefetch;
-import io.redisreplicaset.operator.reconcile.secret.SetSecrets;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import java.time.Duration;
 import java.util.HashMap;
@@ -31,8 +29,6 @@ final class WatchedSet implements AutoCloseable {
     private final BooleanSupplier leads;
     private final Runnable wake;
     private final SetReference reference;
-    private final SetSecrets secrets;
-    private final AnnotationCommands commands;
     private final KubernetesSetRuntime runtime;
     private final SnapshotCommand snapshots;
     private final CredentialPrefetch credentials;
@@ -49,11 +45,9 @@ final class WatchedSet implements AutoCloseable {
         this.leads = leads;
         this.wake = wake;
         this.reference = SetReference.of(set);
-        this.secrets = new SetSecrets(set, cluster.client(), cluster.steadyClock(), cluster.metrics());
-        this.commands = new AnnotationCommands(cluster.client(), cluster.events(), cluster.metrics());
-        this.runtime = new KubernetesSetRuntime(set, cluster, secrets, commands, wake);
-        this.snapshots = new SnapshotCommand(reference, cluster.env(), cluster.pvcs(), runtime, commands, wake);
-        this.credentials = new CredentialPrefetch(secrets, runtime.tls(), cluster.steadyClock(), wake);
+        this.runtime = new KubernetesSetRuntime(set, cluster, wake);
+        this.snapshots = new SnapshotCommand(reference, cluster.env(), cluster.pvcs(), runtime, parts().commands, wake);
+        this.credentials = new CredentialPrefetch(parts().secrets, parts().tls, cluster.steadyClock(), wake);
         this.guard = new FailoverGuard(reference, this::checkForFailover);
     }
 
@@ -76,10 +70,10 @@ final class WatchedSet implements AutoCloseable {
     /// Called before each reconcile as a standby. Drops what this operator kept as the leader, such as the replica
     /// set's metrics and cached Secrets.
     void standBy() {
-        runtime.obstacles().clear();
+        parts().obstacles.clear();
         snapshots.cancel();
-        secrets.expire();
-        runtime.tls().expire();
+        parts().secrets.expire();
+        parts().tls.expire();
         cluster.metrics().forget(reference);
     }
 
@@ -112,12 +106,8 @@ final class WatchedSet implements AutoCloseable {
         return reference;
     }
 
-    SetSecrets secrets() {
-        return secrets;
-    }
-
-    AnnotationCommands commands() {
-        return commands;
+    SetComponents parts() {
+        return runtime.parts();
     }
 
     SnapshotCommand snapshots() {
@@ -193,14 +183,14 @@ final class WatchedSet implements AutoCloseable {
         return new DashboardSet(
                 reference.toString(),
                 "Service " + Names.masterService(reference.name()),
-                runtime.stored(),
+                parts().status.stored(),
                 () -> activeCoordinator().flatMap(SetCoordinator::latestView),
                 runtime.journal());
     }
 
     /// Stops monitoring the set, and closes all connections to its data nodes.
     void stopMonitoring() {
-        runtime.obstacles().clear();
+        parts().obstacles.clear();
         standby.reset();
         snapshots.cancel();
         SetCoordinator present = coordinator;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import io.fabric8.kubernetes.client.dsl.NamespaceableResource;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redisreplicaset.operator.api.Phase;
@@ -45,15 +44,19 @@ final class KubernetesSetRuntimeTest {
 
     @Test
     void the_report_of_a_failed_reconcile_does_not_undo_a_concurrent_failover() {
-        runtime.reconcileFailed(new IllegalStateException("refused"));
+        runtime.parts().status.reconcileFailed(onServer, new IllegalStateException("refused"));
 
         assertThat(onServer.getStatus().epoch()).isEqualTo(2);
     }
 
     @Test
     void the_report_of_an_invalid_spec_does_not_undo_a_concurrent_failover() {
-        runtime.reportWithoutCoordinator(
-                status -> status.toBuilder().phase(Phase.INVALID).build(), Phase.INVALID);
+        runtime.parts()
+                .status
+                .report(
+                        onServer,
+                        Phase.INVALID,
+                        status -> status.toBuilder().phase(Phase.INVALID).build());
 
         assertThat(onServer.getStatus().epoch()).isEqualTo(2);
     }
@@ -97,8 +100,7 @@ final class KubernetesSetRuntimeTest {
     private <T> T api(Class<T> type, Object subject) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> switch (method.getName()) {
-                    case "resources", "inNamespace" -> api(MixedOperation.class, subject);
-                    case "withName", "resource" -> api(NamespaceableResource.class, arguments[0]);
+                    case "resource" -> api(NamespaceableResource.class, arguments[0]);
                     case "get" -> onServer;
                     case "updateStatus" -> update((RedisReplicaSet) subject);
                     default -> throw new KubernetesClientException(method.getName() + " is not served");

@@ -14,8 +14,7 @@ import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.page.SetJournal;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
-import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
-import io.redisreplicaset.operator.reconcile.kube.StatusWriter;
+import io.redisreplicaset.operator.reconcile.kube.SetStore;
 import io.redisreplicaset.operator.reconcile.secret.NamedSecrets;
 import io.redisreplicaset.operator.shardcoordinator.RuntimeShard;
 import io.redisreplicaset.operator.shardcoordinator.ShardedSetRuntime;
@@ -29,6 +28,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Connects the coordinator of one sharded set to Kubernetes.
@@ -37,31 +37,25 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
     private final OperatorEnvironment env;
     private final SharedObjects shared;
     private final ShardedSetBackups backups;
-    private final StatusWriter<RedisShardedSetSpec, RedisShardedSetStatus, RedisShardedSet> statuses;
+    private final SetStore<RedisShardedSetSpec, RedisShardedSetStatus, RedisShardedSet> store;
     private final SetJournal journal = new SetJournal();
     private Optional<Refusal> refusal = Optional.empty();
 
-    /// The resource as last read from or written to the API server.
-    private volatile RedisShardedSet stored;
-
     KubernetesShardedRuntime(
             RedisShardedSet set, ShardedContext cluster, SharedObjects shared, ShardedSetBackups backups) {
-        this.stored = set;
+
         this.cluster = cluster;
         this.env = cluster.env();
         this.shared = shared;
         this.backups = backups;
-        this.statuses = new StatusWriter<>(env, RedisShardedSet::new, RedisShardedSetStatus.class);
+        this.store = new SetStore<>(env, set, RedisShardedSet::new, RedisShardedSetStatus.class);
     }
 
     /// Returns the latest resource. A cached one with another resourceVersion may be newer or older than the last
     /// write, so the API server decides.
     RedisShardedSet refresh(RedisShardedSet cached) {
-        String version = stored.getMetadata().getResourceVersion();
-        if (!version.equals(cached.getMetadata().getResourceVersion())) {
-            stored = reread();
-        }
-        return stored;
+        String version = resource().getMetadata().getResourceVersion();
+        return version.equals(cached.getMetadata().getResourceVersion()) ? resource() : store.read();
     }
 
     /// Sets or clears the refusal that every status shows, and that stops changes to the shards.
@@ -80,12 +74,12 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
 
     @Override
     public RedisShardedSet resource() {
-        return stored;
+        return store.latest();
     }
 
     @Override
     public List<RuntimeShard> shards() {
-        return cluster.shards().of(stored).entrySet().stream()
+        return cluster.shards().of(resource()).entrySet().stream()
                 .map(shard -> cluster.observer().apply(shard.getKey(), shard.getValue()))
                 .toList();
     }
@@ -103,12 +97,12 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
 
     @Override
     public ShardingIntent intent(ShardingIntent fromSpec) {
-        return backups.intent(stored, fromSpec);
+        return backups.intent(resource(), fromSpec);
     }
 
     @Override
     public List<SetCondition> conditions() {
-        return backups.conditions(stored);
+        return backups.conditions(resource());
     }
 
     @Override
@@ -116,37 +110,27 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
         Instant now = env.wallClock().instant();
         RedisShardedSetStatus next =
                 refusal.map(why -> why.describe(status, read, now)).orElse(status);
-        return next.equals(read.getStatus()) || write(read, next);
-    }
-
-    /// Offers the status again if an outdated CRD has left parts of it out.
-    void retryWithheldStatus() {
-        if (statuses.isRetryDue(stored)) {
-            write(stored, stored.getStatus());
-        }
-    }
-
-    private boolean write(RedisShardedSet read, RedisShardedSetStatus status) {
-        Optional<RedisShardedSet> written;
         try {
-            written = statuses.replace(read, status);
+            if (next.equals(read.getStatus()) || store.replace(read, next).isPresent()) {
+                return true;
+            }
         } catch (KubernetesClientException refused) {
             emit(Action.emit(Reason.RECONCILE_FAILED, "cannot write the status: " + PlainReason.of(refused)));
             throw refused;
         }
-        written.ifPresent(_ -> env.metrics().wrote("status"));
-        stored = written.orElseGet(this::reread);
-        return written.isPresent();
+        store.read();
+        return false;
     }
 
-    private RedisShardedSet reread() {
-        return statuses.complete(OwnerChecks.requireLive(env.client(), stored));
+    /// Offers the status again if an outdated CRD has left parts of it out.
+    void retryWithheldStatus() {
+        store.update(UnaryOperator.identity());
     }
 
     @Override
     public void createShard(int index) {
         requireValidSpec();
-        cluster.shards().create(stored, index);
+        cluster.shards().create(resource(), index);
     }
 
     @Override
@@ -155,7 +139,7 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
         if (!desired.getSpec().paused()) {
             requireValidSpec();
         }
-        cluster.shards().update(stored, index, desired);
+        cluster.shards().update(resource(), index, desired);
     }
 
     private void requireValidSpec() {
@@ -166,35 +150,34 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
 
     @Override
     public void deleteShard(int index, String uid) {
-        cluster.shards().delete(stored, index, uid);
+        cluster.shards().delete(resource(), index, uid);
     }
 
     @Override
     public Optional<SourceAccess.Entry> secret(AuthSpec.SecretRef reference) {
-        return new NamedSecrets(env.client(), env.metrics()).entry(stored, reference.name(), reference.key());
+        return new NamedSecrets(env.client(), env.metrics()).entry(resource(), reference.name(), reference.key());
     }
 
     @Override
     public void removeAnnotation(RedisShardedSet read, String annotation) {
-        // `stored` differs from `read` at most by this reconcile's own status update.
-        String version = stored.getMetadata().getResourceVersion();
+        // The latest resource differs from `read` at most by this reconcile's own status update.
+        String version = resource().getMetadata().getResourceVersion();
         var metadata = Map.of("resourceVersion", version, "annotations", Collections.singletonMap(annotation, null));
         String patch = env.client().getKubernetesSerialization().asJson(Map.of("metadata", metadata));
         try {
-            stored = statuses.complete(
-                    env.client().resource(stored).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+            env.client().resource(resource()).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
             env.metrics().wrote("annotation");
         } catch (KubernetesClientException refused) {
             if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
                 throw refused;
             }
-            stored = reread();
         }
+        store.read();
     }
 
     @Override
     public void emit(Action.Emit event) {
-        env.events().emit(SetReference.of(stored), event.reason(), event.message());
+        env.events().emit(SetReference.of(resource()), event.reason(), event.message());
         journal.add(event, env.wallClock().instant());
     }
 }

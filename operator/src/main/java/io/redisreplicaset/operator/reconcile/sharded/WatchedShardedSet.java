@@ -42,6 +42,9 @@ final class WatchedShardedSet implements AutoCloseable {
     /// a restarted data node cannot serve without the routing map.
     Instant reconcile(RedisShardedSet cached) {
         RedisShardedSet set = runtime.refresh(cached);
+        if (set.isMarkedForDeletion()) {
+            throw new IllegalStateException("the RedisShardedSet was deleted");
+        }
         List<Problem> problems = ShardedSetRules.problems(set, null);
         Instant next = shared.reconcile(set, problems.isEmpty());
         next = Collections.min(List.of(next, backups.reconcile(set, problems.isEmpty())));
