@@ -75,19 +75,10 @@ final class OperatorProcess implements AutoCloseable {
                 .orElse("default");
         leadership = new LeaderElectionConfig(client, settings.lease(), namespace, pod, new MonotonicClock());
         BooleanSupplier leads = settings.leaderElection() ? leadership::leads : () -> true;
-        reconciler = new SetReconciler(
-                client,
-                events,
-                metrics,
-                new MonotonicClock(),
-                InstantSource.system(),
-                settings.dataNodeImage(),
-                settings.operatorImage(),
-                coordinator,
-                leads);
+        var env = new OperatorEnvironment(client, events, metrics, new MonotonicClock(), InstantSource.system());
+        reconciler = new SetReconciler(env, settings.dataNodeImage(), settings.operatorImage(), coordinator, leads);
         operator = new Operator(configuration -> OperatorSdkConfig.configure(configuration, client));
         operator.register(reconciler, controller -> OperatorSdkConfig.configure(controller, settings.namespaces()));
-        var env = new OperatorEnvironment(client, events, metrics, new MonotonicClock(), InstantSource.system());
         var backups = new BackupReconciler(env, settings.operatorImage(), leads);
         backupController = new DeferredController(
                 client, settings.namespaces(), RedisReplicaSetBackup.class, backups, (_, _) -> true);

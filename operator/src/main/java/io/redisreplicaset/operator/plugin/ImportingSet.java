@@ -9,9 +9,9 @@ import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.api.SetStatus;
 import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.api.SourceStatus;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ record ImportingSet(
         @Nullable Phase phase,
         @Nullable String phaseReason,
         @Nullable SourceStatus source,
-        List<SetCondition> conditions) {
+        SetStatus status) {
 
     static ImportingSet read(NamedSet named) throws PluginException {
         Optional<RedisShardedSet> sharded = named.sharded();
@@ -32,14 +32,14 @@ record ImportingSet(
 
     private static ImportingSet of(RedisReplicaSet set) {
         RedisReplicaSetStatus status = set.getStatus();
-        return new ImportingSet(set, status.phase(), status.phaseReason(), status.source(), status.conditions());
+        return new ImportingSet(set, status.phase(), status.phaseReason(), status.source(), status);
     }
 
     private static ImportingSet of(RedisShardedSet set) {
         RedisShardedSetStatus status = set.getStatus();
         ClusterSourceStatus all = status.source();
         SourceStatus source = all == null ? null : new SourceStatus(all.state(), all.lagSeconds(), all.dataName());
-        return new ImportingSet(set, status.phase(), status.phaseReason(), source, status.conditions());
+        return new ImportingSet(set, status.phase(), status.phaseReason(), source, status);
     }
 
     ImportingSet reread(NamedSet named) throws PluginException {
@@ -56,10 +56,8 @@ record ImportingSet(
     }
 
     String sourceMessage() {
-        return conditions.stream()
-                .filter(condition -> condition.type() == ConditionType.SOURCE_LINKED)
+        return status.condition(ConditionType.SOURCE_LINKED)
                 .map(SetCondition::message)
-                .findFirst()
                 .orElse(resource.getMetadata().getName() + " has no source");
     }
 }

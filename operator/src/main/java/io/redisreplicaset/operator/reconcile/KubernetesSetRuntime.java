@@ -16,6 +16,7 @@ import io.redisreplicaset.operator.desired.SetIdentity;
 import io.redisreplicaset.operator.failover.FailoverStep;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.page.SetJournal;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.placement.SetHosts;
 import io.redisreplicaset.operator.reconcile.pod.PodNodes;
 import io.redisreplicaset.operator.resource.ConditionReport;
@@ -44,6 +45,7 @@ final class KubernetesSetRuntime implements SetRuntime {
 
     private final SetReference reference;
     private final ReconcileContext cluster;
+    private final OperatorEnvironment env;
     private final SetHosts hosts;
     private final SetComponents parts;
     private final StatusSteps statusSteps;
@@ -55,6 +57,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     KubernetesSetRuntime(RedisReplicaSet set, ReconcileContext cluster, Runnable wake) {
         this.reference = SetReference.of(set);
         this.cluster = cluster;
+        this.env = cluster.env();
         this.hosts = new SetHosts(cluster.kubernetesNodes()::named);
         this.parts = new SetComponents(set, cluster, this, wake);
         this.statusSteps = new StatusSteps(cluster, parts, this::emit);
@@ -151,20 +154,20 @@ final class KubernetesSetRuntime implements SetRuntime {
             return Optional.empty();
         }
         RedisReplicaSetStatus status = StatusRecordCodec.write(
-                        before.getStatus(), record, cluster.wallClock().instant())
+                        before.getStatus(), record, env.wallClock().instant())
                 .phase(step.phase())
                 .phaseReason(step.phaseReason())
                 .image(parts.newPods.image(wanted))
                 .build();
         if (step.phase() == Phase.FAILING_OVER) {
             status = ConditionReport.withoutMaster(
-                    status, step.phaseReason(), cluster.wallClock().instant());
+                    status, step.phaseReason(), env.wallClock().instant());
         }
         Optional<RedisReplicaSet> after = parts.status.replace(before, status);
         if (after.isPresent()) {
             AttemptEnd.between(recordOf(before), record)
                     .or(() -> AttemptEnd.afterClosing(recordOf(before), step))
-                    .ifPresent(cluster.metrics()::attemptEnded);
+                    .ifPresent(env.metrics()::attemptEnded);
         }
         return after.map(KubernetesSetRuntime::recordOf);
     }
@@ -226,23 +229,23 @@ final class KubernetesSetRuntime implements SetRuntime {
             return;
         }
 
-        cluster.events().emit(reference, event.reason(), event.message(), event.node());
+        env.events().emit(reference, event.reason(), event.message(), event.node());
         parts.commands.onEvent(event.reason());
-        journal.add(event, cluster.wallClock().instant());
+        journal.add(event, env.wallClock().instant());
     }
 
     @Override
     public void recordTimeline(FailoverTimeline timeline) {
         journal.add(timeline);
-        cluster.metrics().timed(timeline);
+        env.metrics().timed(timeline);
         if (timeline.isCompleted()) {
-            cluster.events().emit(reference, Reason.FAILOVER_TIMED, timeline.sentence());
+            env.events().emit(reference, Reason.FAILOVER_TIMED, timeline.sentence());
         }
     }
 
     @Override
     public void recordPoll(boolean answered, Duration took) {
-        cluster.metrics().probed(answered, took);
+        env.metrics().probed(answered, took);
     }
 
     @Override

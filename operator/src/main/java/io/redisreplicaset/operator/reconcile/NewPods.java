@@ -49,7 +49,7 @@ record NewPods(ReconcileContext cluster, SetStatusWriter status, TlsReconciler t
         Set<String> uids = pods.stream().map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet());
         dryRunGate.run(
                 new PodDryRunGate.Inputs(revision, uids),
-                () -> PodDryRun.refusal(cluster.client(), next, outdated)
+                () -> PodDryRun.refusal(cluster.env().client(), next, outdated)
                         .map(why -> field + ": wanted a pod that the API server accepts, got: " + why));
     }
 

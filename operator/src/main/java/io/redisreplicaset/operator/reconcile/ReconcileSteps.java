@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.desired.GracePeriod;
 import io.redisreplicaset.operator.desired.NodeImage;
 import io.redisreplicaset.operator.desired.TlsSetup;
 import io.redisreplicaset.operator.reconcile.kube.BackgroundApiWrites;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.pod.LegacyPods;
 import io.redisreplicaset.operator.reconcile.recovery.RecoveryStep;
 import io.redisreplicaset.operator.resource.StatusReport;
@@ -56,6 +57,7 @@ final class ReconcileSteps {
     private final BackgroundApiWrites background;
     private final SetReconciler.Parts shared;
     private final ReconcileContext cluster;
+    private final OperatorEnvironment env;
 
     /// The resource. Before the steps run, a rejected spec is replaced with the last accepted one.
     private RedisReplicaSet set;
@@ -69,6 +71,7 @@ final class ReconcileSteps {
         this.background = parts.backgroundWrites;
         this.shared = shared;
         this.cluster = shared.cluster();
+        this.env = cluster.env();
         this.set = set;
     }
 
@@ -101,13 +104,13 @@ final class ReconcileSteps {
             return false;
         }
         if (watched.isNewToLeader(set.getSpec())) {
-            GracePeriod.warning(set.getSpec()).ifPresent(warning -> emit(Reason.GRACE_PERIOD_SHORT, warning));
+            GracePeriod.warning(set.getSpec()).ifPresent(warning -> env.emit(set, Reason.GRACE_PERIOD_SHORT, warning));
         }
         watched.accept(set);
         if (isPaused) {
             pause();
         } else if (set.getStatus().phase() == Phase.PAUSED) {
-            emit(Reason.RESUMED, "Reconciliation has resumed");
+            env.emit(set, Reason.RESUMED, "Reconciliation has resumed");
         }
         return !isPaused;
     }
@@ -117,7 +120,7 @@ final class ReconcileSteps {
         parts.status.reject(Optional.of(rejection));
         boolean isNew = !rejection.isReportedIn(set.getStatus());
         if (isNew) {
-            emit(Reason.SPEC_REJECTED, rejection.message());
+            env.emit(set, Reason.SPEC_REJECTED, rejection.message());
         }
         RedisReplicaSetSpec accepted = watched.lastAccepted();
         // Honor spec.paused even in an invalid spec.
@@ -140,7 +143,7 @@ final class ReconcileSteps {
         String instructions =
                 legacy.instructions(NodeImage.of(set.getSpec(), set.getStatus(), cluster.dataNodeImage()));
         if (!instructions.equals(set.getStatus().phaseReason())) {
-            emit(Reason.UPGRADE_REQUIRED, instructions);
+            env.emit(set, Reason.UPGRADE_REQUIRED, instructions);
         }
         report(Phase.BLOCKED, status -> legacy.describe(status, instructions, wallTime()));
     }
@@ -148,7 +151,7 @@ final class ReconcileSteps {
     private void pause() {
         watched.stopMonitoring();
         if (set.getStatus().phase() != Phase.PAUSED) {
-            emit(Reason.PAUSED, "spec.paused is true: reconciliation and failover are suspended");
+            env.emit(set, Reason.PAUSED, "spec.paused is true: reconciliation and failover are suspended");
         }
         report(Phase.PAUSED, status -> StatusReport.paused(status, wallTime(), generation()));
     }
@@ -162,7 +165,7 @@ final class ReconcileSteps {
                 boolean isBlocked = hold instanceof RecoveryStep.Blocked;
                 if (isBlocked
                         && !hold.why().equals(parts.status.stored().getStatus().phaseReason())) {
-                    emit(Reason.DATA_LOSS_RISK, hold.why());
+                    env.emit(set, Reason.DATA_LOSS_RISK, hold.why());
                 }
                 report(hold.phase(), status -> hold.describe(status, generation(), wallTime()));
                 stopFor(isBlocked ? LONGEST_WAIT : BACKUP_WAIT);
@@ -239,7 +242,7 @@ final class ReconcileSteps {
 
     /// Runs the failover logic, which ends with the [StatusSteps].
     private void runCoordinator() throws InterruptedException {
-        parts.commands.observe(set, cluster.steadyClock().instant());
+        parts.commands.observe(set, env.steadyClock().instant());
         String image = parts.newPods.image(set);
         Instant next = watched.coordinator().reconcile();
         for (UnaryOperator<Instant> timer : parts.timers) {
@@ -247,13 +250,13 @@ final class ReconcileSteps {
         }
         // The desired image may have changed to the operator's new default. If so, start the rolling update at once.
         wait = image.equals(parts.newPods.image(set))
-                ? bounded(Duration.between(cluster.steadyClock().instant(), next))
+                ? bounded(Duration.between(env.steadyClock().instant(), next))
                 : SHORTEST_WAIT;
     }
 
     private void removeFinishedAnnotations() {
         parts.commands.removeFinished(
-                set, parts.status.stored().getStatus(), cluster.steadyClock().instant());
+                set, parts.status.stored().getStatus(), env.steadyClock().instant());
         parts.obstacles.source("removing finished commands").end(parts.commands.takeRefusals());
     }
 
@@ -280,16 +283,12 @@ final class ReconcileSteps {
         parts.status.report(watched.runtime().wanted(), phase, change);
     }
 
-    private void emit(Reason reason, String message) {
-        cluster.events().emit(watched.reference(), reason, message);
-    }
-
     private long generation() {
         return set.getMetadata().getGeneration();
     }
 
     private Instant wallTime() {
-        return cluster.wallClock().instant();
+        return env.wallClock().instant();
     }
 
     static Duration bounded(Duration wait) {

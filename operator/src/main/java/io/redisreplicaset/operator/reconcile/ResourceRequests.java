@@ -18,7 +18,6 @@ import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.pod.PodSecurityIds;
 import io.redisreplicaset.operator.reconcile.pod.SetPods;
 import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
-import io.redisreplicaset.operator.telemetry.SetReference;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
@@ -116,6 +115,6 @@ final class ResourceRequests {
     void warn(RedisReplicaSet set, RedisReplicaSetStatus before, RedisReplicaSetStatus after) {
         after.problem(ConditionType.RESOURCES_REQUESTED)
                 .filter(found -> before.problem(found.type()).isEmpty())
-                .ifPresent(found -> env.events().emit(SetReference.of(set), Reason.RESOURCES_MISSING, found.message()));
+                .ifPresent(found -> env.emit(set, Reason.RESOURCES_MISSING, found.message()));
     }
 }

@@ -60,7 +60,7 @@ final class SetComponents {
         Function<String, BackgroundApiWrite> background =
                 work -> new BackgroundApiWrite(clock, obstacles.source(work), wake);
         backgroundWrites = BackgroundApiWrites.of(background);
-        commands = new AnnotationCommands(env.client(), env.events(), env.metrics());
+        commands = new AnnotationCommands(env);
         secrets = new SetSecrets(set, env.client(), clock, env.metrics());
         tls = new TlsReconciler(set, env, cluster.pods());
         newPods = new NewPods(cluster, status, tls);

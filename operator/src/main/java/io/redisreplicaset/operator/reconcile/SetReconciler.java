@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.reconcile;
 
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -19,6 +18,7 @@ import io.redisreplicaset.operator.page.DashboardSet;
 import io.redisreplicaset.operator.reconcile.backup.Backups;
 import io.redisreplicaset.operator.reconcile.informer.PodWriteCache;
 import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.ReconcilePredicate;
 import io.redisreplicaset.operator.reconcile.pod.PodReconciler;
 import io.redisreplicaset.operator.reconcile.pod.SetPods;
@@ -27,13 +27,10 @@ import io.redisreplicaset.operator.reconcile.service.ChildObjects;
 import io.redisreplicaset.operator.reconcile.service.MasterEndpointSlices;
 import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
 import io.redisreplicaset.operator.shardcoordinator.RuntimeShard;
-import io.redisreplicaset.operator.telemetry.OperatorMetrics;
-import io.redisreplicaset.operator.telemetry.SetEvents;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.model.Address;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -59,11 +56,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     /// How long a shutdown waits for failovers and switchovers; well within the pod's grace period of 15 s.
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
 
-    private final KubernetesClient client;
-    private final SetEvents events;
-    private final OperatorMetrics metrics;
-    private final InstantSource steadyClock;
-    private final InstantSource wallClock;
+    private final OperatorEnvironment env;
     private final String dataNodeImage;
     private final String operatorImage;
     private final String coordinator;
@@ -86,22 +79,14 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     /// @param coordinator the ID of this operator process, which no other process ever uses
     /// @param leads whether this process holds the leader lease
     public SetReconciler(
-            KubernetesClient client,
-            SetEvents events,
-            OperatorMetrics metrics,
-            InstantSource steadyClock,
-            InstantSource wallClock,
+            OperatorEnvironment env,
             String dataNodeImage,
             String operatorImage,
             String coordinator,
             BooleanSupplier leads) {
         this.leads = leads;
         this.operatorImage = operatorImage;
-        this.client = client;
-        this.events = events;
-        this.metrics = metrics;
-        this.steadyClock = steadyClock;
-        this.wallClock = wallClock;
+        this.env = env;
         this.dataNodeImage = dataNodeImage;
         this.coordinator = coordinator;
     }
@@ -113,33 +98,29 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
 
     @Override
     public List<EventSource<?, RedisReplicaSet>> prepareEventSources(EventSourceContext<RedisReplicaSet> context) {
-        PodWriteCache overlay = new PodWriteCache(steadyClock);
+        PodWriteCache overlay = new PodWriteCache(env.steadyClock());
         SetEventSources sources = new SetEventSources(context, overlay, sets::notifyChange);
-        SetPods pods = new SetPods(client, sources.pods, overlay, metrics);
-        PvcReconciler pvcs = new PvcReconciler(client, sources, events, metrics);
-        MasterEndpointSlices slices = new MasterEndpointSlices(client, sources.slices, metrics);
+        SetPods pods = new SetPods(env.client(), sources.pods, overlay, env.metrics());
+        PvcReconciler pvcs = new PvcReconciler(env, sources);
+        MasterEndpointSlices slices = new MasterEndpointSlices(env.client(), sources.slices, env.metrics());
         Backups backups = Backups.watch(context, operatorImage);
         ReconcileContext cluster = new ReconcileContext(
-                client,
+                env,
                 pods,
                 pvcs,
                 slices,
                 set -> sources.services.get(masterService(set)).isPresent(),
                 sources.kubernetesNodes,
                 backups,
-                events,
-                metrics,
-                steadyClock,
-                wallClock,
                 dataNodeImage,
                 coordinator,
                 set -> viewListener.accept(set));
         parts = new Parts(
                 cluster,
                 sources,
-                new ChildObjects(client, sources, metrics),
-                new PodReconciler(pods, events, wallClock),
-                new SetRecovery(cluster.env(), cluster.pods(), cluster.slices(), sources));
+                new ChildObjects(env.client(), sources, env.metrics()),
+                new PodReconciler(pods, env.events(), env.wallClock()),
+                new SetRecovery(env, pods, slices, sources));
         List<EventSource<?, RedisReplicaSet>> all = new ArrayList<>(sources.all());
         all.add(backups.cache());
         return all;
@@ -178,14 +159,14 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
 
     private UpdateControl<RedisReplicaSet> reconcileAndMeasure(RedisReplicaSet cached, Parts here)
             throws InterruptedException {
-        Instant begin = steadyClock.instant();
+        Instant begin = env.steadyClock().instant();
         String outcome = "failed";
         try {
             WatchedSet watched = sets.of(cached, fresh -> watch(fresh, here));
             RedisReplicaSet set =
                     here.recovery().withIdentity(cached, watched.runtime().wanted());
             watched.recallAccepted(set);
-            events.setParent(watched.reference(), SetReference.parentOf(set));
+            env.events().setParent(watched.reference(), SetReference.parentOf(set));
             if (hasStarted(set)) {
                 watched.guard().arm();
             }
@@ -194,7 +175,9 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
             outcome = "done";
             return UpdateControl.<RedisReplicaSet>noUpdate().rescheduleAfter(wait.toMillis());
         } finally {
-            metrics.reconciled(outcome, Duration.between(begin, steadyClock.instant()));
+            env.metrics()
+                    .reconciled(
+                            outcome, Duration.between(begin, env.steadyClock().instant()));
         }
     }
 
@@ -272,7 +255,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     /// Prepares a shutdown: waits for the changes of master or voters that are under way, and starts no others.
     public void drain() {
         try {
-            sets.drain(steadyClock.instant().plus(DRAIN_TIMEOUT));
+            sets.drain(env.steadyClock().instant().plus(DRAIN_TIMEOUT));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

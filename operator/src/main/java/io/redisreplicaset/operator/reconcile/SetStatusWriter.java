@@ -35,7 +35,7 @@ final class SetStatusWriter {
 
     private void emitFailure(String message) {
         if (!store.isGone()) {
-            env.events().emit(SetReference.of(stored()), Reason.RECONCILE_FAILED, message);
+            env.emit(stored(), Reason.RECONCILE_FAILED, message);
         }
     }
 

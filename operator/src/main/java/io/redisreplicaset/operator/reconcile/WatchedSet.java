@@ -7,6 +7,7 @@ import io.redisreplicaset.operator.coordinator.Urgency;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.page.DashboardSet;
 import io.redisreplicaset.operator.reconcile.annotation.SnapshotCommand;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.secret.CredentialPrefetch;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import java.time.Duration;
@@ -26,6 +27,7 @@ final class WatchedSet implements AutoCloseable {
     private static final Duration CREDENTIALS_MAX_AGE_DEGRADED = Duration.ofSeconds(4);
 
     private final ReconcileContext cluster;
+    private final OperatorEnvironment env;
     private final BooleanSupplier leads;
     private final Runnable wake;
     private final SetReference reference;
@@ -42,12 +44,13 @@ final class WatchedSet implements AutoCloseable {
 
     WatchedSet(RedisReplicaSet set, ReconcileContext cluster, BooleanSupplier leads, Runnable wake) {
         this.cluster = cluster;
+        this.env = cluster.env();
         this.leads = leads;
         this.wake = wake;
         this.reference = SetReference.of(set);
         this.runtime = new KubernetesSetRuntime(set, cluster, wake);
-        this.snapshots = new SnapshotCommand(reference, cluster.env(), cluster.pvcs(), runtime, parts().commands, wake);
-        this.credentials = new CredentialPrefetch(parts().secrets, parts().tls, cluster.steadyClock(), wake);
+        this.snapshots = new SnapshotCommand(reference, env, cluster.pvcs(), runtime, parts().commands, wake);
+        this.credentials = new CredentialPrefetch(parts().secrets, parts().tls, env.steadyClock(), wake);
         this.guard = new FailoverGuard(reference, this::checkForFailover);
     }
 
@@ -74,7 +77,7 @@ final class WatchedSet implements AutoCloseable {
         snapshots.cancel();
         parts().secrets.expire();
         parts().tls.expire();
-        cluster.metrics().forget(reference);
+        env.metrics().forget(reference);
     }
 
     /// Checks the replica set's health while this operator is a standby, to decide whether to take over the leader
@@ -95,7 +98,7 @@ final class WatchedSet implements AutoCloseable {
         }
         credentials.refresh(
                 set, observation.urgency() == Urgency.NONE ? CREDENTIALS_MAX_AGE : CREDENTIALS_MAX_AGE_DEGRADED);
-        return standby.observed(observation, cluster.steadyClock().instant());
+        return standby.observed(observation, env.steadyClock().instant());
     }
 
     Takeover takeover() {
@@ -166,7 +169,7 @@ final class WatchedSet implements AutoCloseable {
     SetCoordinator coordinator() {
         SetCoordinator present = coordinator;
         if (present == null) {
-            present = new SetCoordinator(cluster.coordinator(), runtime, cluster.steadyClock(), wake);
+            present = new SetCoordinator(cluster.coordinator(), runtime, env.steadyClock(), wake);
             coordinator = present;
         }
         return present;
@@ -211,8 +214,8 @@ final class WatchedSet implements AutoCloseable {
     @Override
     public void close() {
         guard.disarm();
-        cluster.events().setParent(reference, Optional.empty());
+        env.events().setParent(reference, Optional.empty());
         stopMonitoring();
-        cluster.metrics().forget(reference);
+        env.metrics().forget(reference);
     }
 }

@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.reconcile.backup.Backups;
 import io.redisreplicaset.operator.reconcile.informer.KubernetesNodeEventSource;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.telemetry.EventRecorder;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetEvents;
@@ -79,17 +80,13 @@ final class KubernetesSetRuntimeTest {
         SetEvents events = new SetEvents(recorder, metrics, CLOCK);
         KubernetesNodeEventSource hosts = new KubernetesNodeEventSource(client, _ -> {});
         ReconcileContext cluster = new ReconcileContext(
-                client,
+                new OperatorEnvironment(client, events, metrics, CLOCK, wallClock),
                 null,
                 null,
                 null,
                 _ -> true,
                 hosts,
                 new Backups(null, "operator"),
-                events,
-                metrics,
-                CLOCK,
-                wallClock,
                 "node",
                 "operator",
                 _ -> {});

@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.reconcile.annotation;
 
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -11,9 +10,8 @@ import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.desired.SteadyState;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.resource.IntentReader;
-import io.redisreplicaset.operator.telemetry.OperatorMetrics;
-import io.redisreplicaset.operator.telemetry.SetEvents;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import java.net.HttpURLConnection;
 import java.time.Instant;
@@ -30,16 +28,12 @@ import java.util.TreeMap;
 public final class AnnotationCommands {
     private static final int UNPROCESSABLE = 422;
 
-    private final KubernetesClient client;
-    private final SetEvents events;
-    private final OperatorMetrics metrics;
+    private final OperatorEnvironment env;
     private final Map<String, Obstacle> refusedRemovals = new TreeMap<>();
     private volatile SwitchoverCommand switchover = SwitchoverCommand.NONE;
 
-    public AnnotationCommands(KubernetesClient client, SetEvents events, OperatorMetrics metrics) {
-        this.client = client;
-        this.events = events;
-        this.metrics = metrics;
+    public AnnotationCommands(OperatorEnvironment env) {
+        this.env = env;
     }
 
     /// Reads the annotation that requests a switchover. Call this before the failover logic acts on the annotation.
@@ -64,10 +58,7 @@ public final class AnnotationCommands {
         List<Obstacle> refusals = new ArrayList<>();
         for (Problem problem : IntentReader.problems(set)) {
             boolean isSwitchover = problem.field().contains(IntentReader.SWITCHOVER_TO);
-            events.emit(
-                    SetReference.of(set),
-                    isSwitchover ? Reason.SWITCHOVER_FAILED : Reason.SPEC_REJECTED,
-                    problem.sentence());
+            env.emit(set, isSwitchover ? Reason.SWITCHOVER_FAILED : Reason.SPEC_REJECTED, problem.sentence());
             tryToRemove(set, isSwitchover ? IntentReader.SWITCHOVER_TO : IntentReader.ALLOW_DATA_LOSS)
                     .ifPresent(refusals::add);
         }
@@ -85,7 +76,7 @@ public final class AnnotationCommands {
             case SwitchoverCommand.Verdict.Done _ -> remove(set, IntentReader.SWITCHOVER_TO);
             case SwitchoverCommand.Verdict.FailureReported _ -> remove(set, IntentReader.SWITCHOVER_TO);
             case SwitchoverCommand.Verdict.TimedOut(String why) -> {
-                events.emit(SetReference.of(set), Reason.SWITCHOVER_FAILED, why, switchover.target());
+                env.events().emit(SetReference.of(set), Reason.SWITCHOVER_FAILED, why, switchover.target());
                 switchover = switchover.failed();
                 remove(set, IntentReader.SWITCHOVER_TO);
             }
@@ -133,13 +124,14 @@ public final class AnnotationCommands {
             return Optional.empty();
         }
         String path = "/metadata/annotations/" + annotation.replace("~", "~0").replace("/", "~1");
-        String patch = client.getKubernetesSerialization()
+        String patch = env.client()
+                .getKubernetesSerialization()
                 .asJson(List.of(
                         Map.of("op", "test", "path", path, "value", value.get()),
                         Map.of("op", "remove", "path", path)));
         try {
-            client.resource(set).patch(PatchContext.of(PatchType.JSON), patch);
-            metrics.wrote("annotation");
+            env.client().resource(set).patch(PatchContext.of(PatchType.JSON), patch);
+            env.metrics().wrote("annotation");
             return Optional.empty();
         } catch (KubernetesClientException refused) {
             // An admission policy denial and a failed JSON Patch test both return 422, so check the message.

@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -34,13 +33,10 @@ import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.StatusWriter;
 import io.redisreplicaset.operator.reconcile.kube.Warnings;
 import io.redisreplicaset.operator.reconcile.pod.PodSecurityIds;
-import io.redisreplicaset.operator.telemetry.OperatorMetrics;
-import io.redisreplicaset.operator.telemetry.SetEvents;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -60,10 +56,7 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
     /// The poll interval for a long-running backup. It applies once the backup has spent this long in one phase.
     private static final Duration SLOW_POLL = Duration.ofSeconds(15);
 
-    private final KubernetesClient client;
-    private final SetEvents events;
-    private final OperatorMetrics metrics;
-    private final InstantSource wallClock;
+    private final OperatorEnvironment env;
     private final StatusWriter<BackupSpec, BackupStatus, RedisReplicaSetBackup> statuses;
     private final String image;
     private final BooleanSupplier leads;
@@ -72,10 +65,7 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
     /// @param leads false while this process is a standby
     public BackupReconciler(OperatorEnvironment env, String image, BooleanSupplier leads) {
         this.leads = leads;
-        this.client = env.client();
-        this.events = env.events();
-        this.metrics = env.metrics();
-        this.wallClock = env.wallClock();
+        this.env = env;
         this.statuses = new StatusWriter<>(env, RedisReplicaSetBackup::new, BackupStatus.class);
         this.image = image;
     }
@@ -95,11 +85,11 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
             recordResult(cached, cached.getStatus());
             return UpdateControl.noUpdate();
         }
-        RedisReplicaSetBackup backup = client.resource(cached).get();
+        RedisReplicaSetBackup backup = env.client().resource(cached).get();
         if (backup == null || backup.isMarkedForDeletion() || !step(statuses.complete(backup))) {
             return UpdateControl.noUpdate();
         }
-        Instant now = wallClock.instant();
+        Instant now = env.wallClock().instant();
         boolean isYoung =
                 backup.getStatus().phaseSince().orElse(now).plus(SLOW_POLL).isAfter(now);
         return UpdateControl.<RedisReplicaSetBackup>noUpdate().rescheduleAfter(isYoung ? FAST_POLL : SLOW_POLL);
@@ -109,13 +99,13 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
     private boolean step(RedisReplicaSetBackup backup) {
         Optional<BackupSubject> set = named(RedisReplicaSet.class, backup).or(() -> shardedSet(backup));
         List<RedisReplicaSet> shards = set.orElse(null) instanceof RedisShardedSet parent ? members(parent) : List.of();
-        BackupStep step = new BackupMachine(backup, set, shards, wallClock.instant()).next(outcome(backup));
+        BackupStep step = new BackupMachine(backup, set, shards, env.wallClock().instant()).next(outcome(backup));
         switch (step) {
             case BackupStep.Rest(), BackupStep.Wait() -> {}
             case BackupStep.Write(BackupStatus status, Optional<Reason> reason) -> {
                 if (statuses.replace(tryToRecordResult(backup, status), status).isPresent()) {
-                    metrics.wrote("backup");
-                    reason.ifPresent(why -> events.emit(SetReference.of(backup), why, status.message()));
+                    env.metrics().wrote("backup");
+                    reason.ifPresent(why -> env.events().emit(SetReference.of(backup), why, status.message()));
                 }
             }
             case BackupStep.StartSaving(RedisReplicaSet own) -> create(BackupJobs.saving(backup, own, image));
@@ -123,13 +113,14 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
                 create(BackupJobs.savingShards(backup, own, members, image));
             case BackupStep.StartRemoving() -> create(BackupJobs.removing(backup, set, image));
             case BackupStep.Forget() -> {
-                client.resource(backup).delete();
-                metrics.wrote("backup");
+                env.client().resource(backup).delete();
+                env.metrics().wrote("backup");
                 String words = backup.getMetadata().getName() + " is removed";
-                events.emit(
-                        set.map(SetReference::of).orElseGet(() -> SetReference.of(backup)),
-                        Reason.BACKUP_REMOVED,
-                        words);
+                env.events()
+                        .emit(
+                                set.map(SetReference::of).orElseGet(() -> SetReference.of(backup)),
+                                Reason.BACKUP_REMOVED,
+                                words);
             }
         }
         return !(step instanceof BackupStep.Rest);
@@ -137,7 +128,8 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
 
     private <S extends HasMetadata & BackupSubject> Optional<BackupSubject> named(
             Class<S> kind, RedisReplicaSetBackup backup) {
-        return Optional.ofNullable(client.resources(kind)
+        return Optional.ofNullable(env.client()
+                .resources(kind)
                 .inNamespace(backup.getMetadata().getNamespace())
                 .withName(backup.getSpec().setName())
                 .get());
@@ -156,7 +148,8 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
     }
 
     private List<RedisReplicaSet> members(RedisShardedSet parent) {
-        var sets = client.resources(RedisReplicaSet.class)
+        var sets = env.client()
+                .resources(RedisReplicaSet.class)
                 .inNamespace(parent.getMetadata().getNamespace());
         return ShardedBackups.members(parent).stream()
                 .map(index -> sets.withName(ShardSets.name(parent, index)).get())
@@ -185,11 +178,12 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
                 "resourceVersion", backup.getMetadata().getResourceVersion(),
                 "annotations", Map.of(BackupResult.ANNOTATION, result.get()));
         try {
-            RedisReplicaSetBackup patched = client.resource(backup)
+            RedisReplicaSetBackup patched = env.client()
+                    .resource(backup)
                     .patch(
                             PatchContext.of(PatchType.JSON_MERGE),
-                            client.getKubernetesSerialization().asJson(Map.of("metadata", metadata)));
-            metrics.wrote("backup");
+                            env.client().getKubernetesSerialization().asJson(Map.of("metadata", metadata)));
+            env.metrics().wrote("backup");
             return patched;
         } catch (KubernetesClientException refused) {
             if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT
@@ -204,11 +198,17 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
         String namespace = backup.getMetadata().getNamespace();
         String name = BackupNames.job(backup);
         // Read the Job before its pods: if the Job has finished, the pod status read afterwards is final too.
-        Job job =
-                client.batch().v1().jobs().inNamespace(namespace).withName(name).get();
+        Job job = env.client()
+                .batch()
+                .v1()
+                .jobs()
+                .inNamespace(namespace)
+                .withName(name)
+                .get();
         List<Pod> pods = job == null
                 ? List.of()
-                : client.pods()
+                : env.client()
+                        .pods()
                         .inNamespace(namespace)
                         .withLabel(BackupJobs.JOB_LABEL, name)
                         .list()
@@ -219,7 +219,7 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
 
     /// Returns why the Job's pod could not be created. The Job controller reports this only in a `FailedCreate` Event.
     private Optional<String> refusalOfPod(Job job) {
-        return Warnings.latest(Warnings.in(client, job.getMetadata().getNamespace())
+        return Warnings.latest(Warnings.in(env.client(), job.getMetadata().getNamespace())
                         .about(job)
                         .filter(event -> "FailedCreate".equals(event.getReason())))
                 .map(Event::getMessage)
@@ -227,36 +227,26 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
     }
 
     private void create(Job job) {
-        if (writeUnlessConflict(
-                () -> client.resource(PodSecurityIds.fitted(client, job)).create())) {
-            metrics.wrote("job");
-        }
-    }
-
-    /// Runs an API write, and returns true on success or false on 409 Conflict.
-    static boolean writeUnlessConflict(Runnable write) {
-        try {
-            write.run();
-            return true;
-        } catch (KubernetesClientException refused) {
-            if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-                throw refused;
-            }
-            return false;
-        }
+        env.writeUnlessConflict(
+                "job",
+                () -> env.client()
+                        .resource(PodSecurityIds.fitted(env.client(), job))
+                        .create());
     }
 
     @Override
     public ErrorStatusUpdateControl<RedisReplicaSetBackup> updateErrorStatus(
             RedisReplicaSetBackup backup, Context<RedisReplicaSetBackup> context, Exception failure) {
         String message = Obstacle.of(failure).message();
-        events.emit(SetReference.of(backup), Reason.RECONCILE_FAILED, message);
+        env.events().emit(SetReference.of(backup), Reason.RECONCILE_FAILED, message);
         if (backup.getStatus().phase() == BackupPhase.RUNNING
                 && !message.equals(backup.getStatus().message())) {
             // Show the error in the backup's status until the next successful reconcile overwrites it.
             statuses.replace(
                     backup,
-                    statuses.complete(backup).getStatus().in(BackupPhase.RUNNING, message, wallClock.instant()));
+                    statuses.complete(backup)
+                            .getStatus()
+                            .in(BackupPhase.RUNNING, message, env.wallClock().instant()));
         }
         return ErrorStatusUpdateControl.defaultErrorProcessing();
     }

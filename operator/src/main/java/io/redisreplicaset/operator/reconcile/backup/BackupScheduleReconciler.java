@@ -80,10 +80,7 @@ public final class BackupScheduleReconciler<S extends HasMetadata & BackupSubjec
     }
 
     private void create(RedisReplicaSetBackup backup) {
-        if (BackupReconciler.writeUnlessConflict(
-                () -> env.client().resource(backup).create())) {
-            env.metrics().wrote("backup");
-        }
+        env.writeUnlessConflict("backup", env.client().resource(backup)::create);
     }
 
     /// Returns the first backup beyond the retention limit that no new set is being restored from.

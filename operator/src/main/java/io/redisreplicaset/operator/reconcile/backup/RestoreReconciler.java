@@ -13,7 +13,6 @@ import io.redisreplicaset.operator.desired.RestoreContainer;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.pod.PodFailureReason;
 import io.redisreplicaset.operator.reconcile.pod.SetPods;
-import io.redisreplicaset.operator.telemetry.SetReference;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
@@ -89,7 +88,7 @@ public final class RestoreReconciler {
                 && before.filter(old -> old.message().equals(progress.words())).isEmpty();
         if (isNew) {
             lastMessage = progress.words();
-            env.events().emit(SetReference.of(set), progress.reason(), progress.words());
+            env.emit(set, progress.reason(), progress.words());
         }
         return status.toBuilder()
                 .condition(SetCondition.of(

@@ -191,7 +191,7 @@ public final class PlacementReconciler {
                 .ifPresent(condition -> findings.put(condition.message(), Reason.VOTERS_CONCENTRATED));
         findings.forEach((message, reason) -> {
             if (!reported.contains(message)) {
-                env.events().emit(SetReference.of(set), reason, message);
+                env.emit(set, reason, message);
             }
         });
         reported = findings.keySet();

@@ -22,7 +22,6 @@ import io.redisreplicaset.operator.reconcile.pod.SetPods;
 import io.redisreplicaset.operator.reconcile.secret.NamedSecrets;
 import io.redisreplicaset.operator.reconcile.service.MasterEndpointSlices;
 import io.redisreplicaset.operator.reconcile.volume.SnapshotStore;
-import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.model.DataLoss;
 import java.util.Collections;
 import java.util.HashMap;
@@ -145,7 +144,7 @@ public final class SetRecovery {
                         + ", which a deleted set of this name owns");
             case RetainedVolumes.Volumes(String setId) -> {
                 annotate(set, Map.of(SetIdentity.ANNOTATION, setId));
-                emit(
+                env.emit(
                         set,
                         Reason.VOLUMES_INHERITED,
                         "Found the PVCs of an earlier set with this name: starting with their data");
@@ -212,7 +211,7 @@ public final class SetRecovery {
                     && spec.source() == null
                     && set.getStatus().epoch() == 0) {
                 String why = "this set was restored without running pods and has no volumes, so it starts empty";
-                DataLoss.events(why, true).forEach(event -> emit(set, event.reason(), event.message()));
+                DataLoss.events(why, true).forEach(event -> env.emit(set, event.reason(), event.message()));
             }
         }
         return new RecoveryStep.Proceed();
@@ -260,7 +259,7 @@ public final class SetRecovery {
         if (!orphans.isEmpty()) {
             OwnerChecks.requireLive(client, set);
             orphans.forEach(pod -> setPods.setOwners(pod, Ownership.afterAdoption(set, pod)));
-            emit(set, Reason.PODS_ADOPTED, "Adopted the pods " + names(orphans) + ", which had no owner");
+            env.emit(set, Reason.PODS_ADOPTED, "Adopted the pods " + names(orphans) + ", which had no owner");
         }
     }
 
@@ -322,10 +321,6 @@ public final class SetRecovery {
 
     private String json(Object patch) {
         return client.getKubernetesSerialization().asJson(patch);
-    }
-
-    private void emit(RedisReplicaSet set, Reason reason, String message) {
-        env.events().emit(SetReference.of(set), reason, message);
     }
 
     private static String names(List<Pod> pods) {

@@ -129,7 +129,7 @@ public final class TlsReconciler {
                     present(set),
                     env.wallClock().instant());
             if (!report.equals(Optional.of(next))) {
-                next.warning().ifPresent(reason -> env.events().emit(SetReference.of(set), reason, next.message()));
+                next.warning().ifPresent(reason -> env.emit(set, reason, next.message()));
             }
             report = Optional.of(next);
         }
@@ -180,7 +180,7 @@ public final class TlsReconciler {
     private void deploy(RedisReplicaSet set, Rollover.Step.Deploy step, List<Pod> pods) {
         try {
             String version = secrets.deploy(set, step.next());
-            env.events().emit(SetReference.of(set), Reason.CERTIFICATE_RENEWED, step.what());
+            env.emit(set, Reason.CERTIFICATE_RENEWED, step.what());
             pods.forEach(pod -> setPods.relabel(pod, Map.of(), Map.of(TlsSecret.VERSION_ANNOTATION, version)));
         } catch (KubernetesClientException | IllegalStateException failed) {
             secrets.refuse(failed);

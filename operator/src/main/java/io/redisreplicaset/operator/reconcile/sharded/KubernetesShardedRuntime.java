@@ -20,9 +20,7 @@ import io.redisreplicaset.operator.shardcoordinator.RuntimeShard;
 import io.redisreplicaset.operator.shardcoordinator.ShardedSetRuntime;
 import io.redisreplicaset.operator.sharding.ShardingIntent;
 import io.redisreplicaset.operator.source.SourceAccess;
-import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.model.Action;
-import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -164,20 +162,14 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
         String version = resource().getMetadata().getResourceVersion();
         var metadata = Map.of("resourceVersion", version, "annotations", Collections.singletonMap(annotation, null));
         String patch = env.client().getKubernetesSerialization().asJson(Map.of("metadata", metadata));
-        try {
-            env.client().resource(resource()).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
-            env.metrics().wrote("annotation");
-        } catch (KubernetesClientException refused) {
-            if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-                throw refused;
-            }
-        }
+        var target = env.client().resource(resource());
+        env.writeUnlessConflict("annotation", () -> target.patch(PatchContext.of(PatchType.JSON_MERGE), patch));
         store.read();
     }
 
     @Override
     public void emit(Action.Emit event) {
-        env.events().emit(SetReference.of(resource()), event.reason(), event.message());
+        env.emit(resource(), event.reason(), event.message());
         journal.add(event, env.wallClock().instant());
     }
 }

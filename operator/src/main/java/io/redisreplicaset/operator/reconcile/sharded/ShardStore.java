@@ -24,7 +24,6 @@ import io.redisreplicaset.operator.failure.ObstacleException;
 import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
-import io.redisreplicaset.operator.telemetry.SetReference;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -163,7 +162,7 @@ record ShardStore(OperatorEnvironment env, InformerEventSource<RedisReplicaSet, 
         replace(present, fields);
         if (!isOwned) {
             String name = present.getMetadata().getName();
-            env.events().emit(SetReference.of(parent), Reason.SHARD_ADOPTED, "Adopted " + name);
+            env.emit(parent, Reason.SHARD_ADOPTED, "Adopted " + name);
         }
     }
 

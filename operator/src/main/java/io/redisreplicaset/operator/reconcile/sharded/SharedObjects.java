@@ -16,7 +16,6 @@ import io.redisreplicaset.operator.reconcile.kube.ReconcilePredicate;
 import io.redisreplicaset.operator.reconcile.secret.NamedSecrets;
 import io.redisreplicaset.operator.reconcile.secret.SharedSecrets;
 import io.redisreplicaset.operator.reconcile.service.ServerSideApply;
-import io.redisreplicaset.operator.telemetry.SetReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -138,11 +137,7 @@ final class SharedObjects {
             step.run();
         } catch (KubernetesClientException | IllegalStateException failed) {
             failures.add(Obstacle.of(failed));
-            env.events()
-                    .emit(
-                            SetReference.of(set),
-                            Reason.RECONCILE_FAILED,
-                            failures.getLast().message());
+            env.emit(set, Reason.RECONCILE_FAILED, failures.getLast().message());
         }
     }
 }

@@ -3,7 +3,6 @@ package io.redisreplicaset.operator.reconcile.volume;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -18,10 +17,8 @@ import io.redisreplicaset.operator.desired.PvcRequest;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.resource.VolumePlan;
-import io.redisreplicaset.operator.telemetry.OperatorMetrics;
-import io.redisreplicaset.operator.telemetry.SetEvents;
-import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.DiskSpace;
 import java.net.HttpURLConnection;
@@ -47,16 +44,12 @@ public final class PvcReconciler {
     /// was set outside the operator, and the operator never lowers it.
     private static final String RESIZED_TO = RedisReplicaSet.GROUP + "/resized-to";
 
-    private final KubernetesClient client;
+    private final OperatorEnvironment env;
     private final SetEventSources sources;
-    private final SetEvents events;
-    private final OperatorMetrics metrics;
 
-    public PvcReconciler(KubernetesClient client, SetEventSources sources, SetEvents events, OperatorMetrics metrics) {
-        this.client = client;
+    public PvcReconciler(OperatorEnvironment env, SetEventSources sources) {
+        this.env = env;
         this.sources = sources;
-        this.events = events;
-        this.metrics = metrics;
     }
 
     /// Creates the PVC for a data node's new pod, unless the PVC already exists.
@@ -72,7 +65,8 @@ public final class PvcReconciler {
         String setName = set.getMetadata().getName();
         MemberPvcs present = new MemberPvcs(
                 setName,
-                client.persistentVolumeClaims()
+                env.client()
+                        .persistentVolumeClaims()
                         .inNamespace(set.getMetadata().getNamespace())
                         .withLabels(Labels.selector(setName))
                         .list()
@@ -98,16 +92,7 @@ public final class PvcReconciler {
                 .filter(smallest -> smallest > bytes(resources.getRequests()))
                 .ifPresent(smallest ->
                         resources.setRequests(Map.of(STORAGE, new Quantity(VolumePlan.quantity(smallest)))));
-        try {
-            client.resource(wanted).create();
-            metrics.wrote("persistentvolumeclaim");
-            return true;
-        } catch (KubernetesClientException refused) {
-            if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-                throw refused;
-            }
-            return false;
-        }
+        return env.writeUnlessConflict("persistentvolumeclaim", env.client().resource(wanted)::create);
     }
 
     /// Returns the size of the smallest bound PVC in use. A PVC's request and actual capacity can differ, so the
@@ -132,11 +117,12 @@ public final class PvcReconciler {
     /// @return whether it was deleted
     boolean deleteUnchanged(PersistentVolumeClaim pvc) {
         try {
-            boolean existed = !client.resource(pvc)
+            boolean existed = !env.client()
+                    .resource(pvc)
                     .lockResourceVersion(pvc.getMetadata().getResourceVersion())
                     .delete()
                     .isEmpty();
-            metrics.wrote("persistentvolumeclaim");
+            env.metrics().wrote("persistentvolumeclaim");
             return existed;
         } catch (KubernetesClientException refused) {
             if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
@@ -166,20 +152,21 @@ public final class PvcReconciler {
     }
 
     private void patchMetadata(RedisReplicaSet set, String pvc, Map<String, ?> metadata) {
-        String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata));
-        client.persistentVolumeClaims()
+        String patch = env.client().getKubernetesSerialization().asJson(Map.of("metadata", metadata));
+        env.client()
+                .persistentVolumeClaims()
                 .inNamespace(set.getMetadata().getNamespace())
                 .withName(pvc)
                 .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
-        metrics.wrote("persistentvolumeclaim");
+        env.metrics().wrote("persistentvolumeclaim");
     }
 
     /// Deletes a data node's PVC on scale-down, if the reclaim policy is Delete.
     public void delete(RedisReplicaSet set, int ordinal) {
         if (set.getSpec().persistence().reclaimPolicy() == ReclaimPolicy.DELETE) {
             current(set, ordinal).ifPresent(existingPvc -> {
-                client.resource(existingPvc).delete();
-                metrics.wrote("persistentvolumeclaim");
+                env.client().resource(existingPvc).delete();
+                env.metrics().wrote("persistentvolumeclaim");
             });
         }
     }
@@ -250,10 +237,7 @@ public final class PvcReconciler {
                 sources.pvcs.get(new ResourceID(growth.pvc(), set.getMetadata().getNamespace()));
         List<Obstacle> refusals = new ArrayList<>();
         if (existingPvc.isPresent() && change(existingPvc.get(), patch, refusals::add)) {
-            events.emit(
-                    SetReference.of(set),
-                    Reason.VOLUME_RESIZING,
-                    growth.pvc() + " is being resized to " + growth.size());
+            env.emit(set, Reason.VOLUME_RESIZING, growth.pvc() + " is being resized to " + growth.size());
         }
         return refusals;
     }
@@ -264,11 +248,12 @@ public final class PvcReconciler {
             return false;
         }
         try {
-            PersistentVolumeClaim patched = client.resource(actual)
+            PersistentVolumeClaim patched = env.client()
+                    .resource(actual)
                     .patch(
                             PatchContext.of(PatchType.JSON_MERGE),
-                            client.getKubernetesSerialization().asJson(patch));
-            metrics.wrote("persistentvolumeclaim");
+                            env.client().getKubernetesSerialization().asJson(patch));
+            env.metrics().wrote("persistentvolumeclaim");
             sources.pvcs.handleRecentResourceUpdate(ResourceID.fromResource(patched), patched, actual);
             return true;
         } catch (KubernetesClientException refused) {

@@ -13,7 +13,6 @@ import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.pod.SetPods;
 import io.redisreplicaset.operator.resource.EphemeralStorageReport;
 import io.redisreplicaset.operator.resource.VolumePlan;
-import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import java.util.HashMap;
 import java.util.List;
@@ -81,12 +80,12 @@ public final class VolumeExpansionReconciler {
         switch (repair) {
             case PvcRepairs.Repair.CreatePvc(PvcName name) -> {
                 if (pvcReconciler.create(set, name, pvcs)) {
-                    record(set, Reason.VOLUME_RECREATED, "PVC " + name + " was missing, and is created again");
+                    env.emit(set, Reason.VOLUME_RECREATED, "PVC " + name + " was missing, and is created again");
                 }
             }
             case PvcRepairs.Repair.DeletePvc(PersistentVolumeClaim pvc) -> {
                 if (pvcReconciler.deleteUnchanged(pvc)) {
-                    record(
+                    env.emit(
                             set,
                             Reason.VOLUME_RECREATED,
                             "Deleting PVC " + pvc.getMetadata().getName()
@@ -95,17 +94,13 @@ public final class VolumeExpansionReconciler {
             }
             case PvcRepairs.Repair.DeletePod(Pod pod, String pvc) -> {
                 setPods.delete(pod);
-                record(
+                env.emit(
                         set,
                         Reason.NODE_DELETED,
                         "Deleting pod " + pod.getMetadata().getName() + ": it cannot start, because PVC " + pvc
                                 + " is being deleted");
             }
         }
-    }
-
-    private void record(RedisReplicaSet set, Reason reason, String message) {
-        env.events().emit(SetReference.of(set), reason, message);
     }
 
     /// Emits new volume warnings, and requests the next planned PVC expansion.
@@ -115,7 +110,7 @@ public final class VolumeExpansionReconciler {
         List<VolumePlan.Finding> warnings = plan.map(VolumePlan::warnings).orElse(List.of());
         warnings.stream()
                 .filter(warning -> !reported.contains(warning))
-                .forEach(warning -> record(set, warning.reason(), warning.message()));
+                .forEach(warning -> env.emit(set, warning.reason(), warning.message()));
         reported = warnings;
         return plan.flatMap(VolumePlan::next)
                 .map(growth -> pvcReconciler.grow(set, growth))
