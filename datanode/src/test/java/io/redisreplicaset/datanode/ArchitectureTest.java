@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.netty.bootstrap.Bootstrap;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.EngineWiring;
@@ -20,6 +21,8 @@ import io.redisreplicaset.datanode.engine.limits.OutputBufferBudget;
 import io.redisreplicaset.datanode.engine.limits.WriteThrottle;
 import io.redisreplicaset.datanode.engine.propagation.BackPressure;
 import io.redisreplicaset.datanode.engine.state.PauseGate;
+import io.redisreplicaset.datanode.transport.OutgoingConnection;
+import io.redisreplicaset.datanode.transport.client.LoopbackClient;
 import java.io.File;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -394,6 +397,17 @@ final class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage(ROOT + ".replication.master..")
+                .check(OURS);
+    }
+
+    @Test
+    void only_one_class_connects_to_other_processes() {
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(OutgoingConnection.class, LoopbackClient.class)
+                .should()
+                .callConstructor(Bootstrap.class)
+                .because("Netty reports some connect failures off the main thread")
                 .check(OURS);
     }
 

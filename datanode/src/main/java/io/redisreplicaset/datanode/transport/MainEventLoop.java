@@ -1,13 +1,6 @@
 package io.redisreplicaset.datanode.transport;
 
-import io.netty.bootstrap.Bootstrap;
-import io.netty.buffer.PooledByteBufAllocator;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFactory;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.ManualIoEventLoop;
-import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Scheduler;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.resp.RequestBatch;
@@ -73,29 +66,8 @@ public final class MainEventLoop {
         return encryption;
     }
 
-    /// Creates a socket for connecting to another data node or a Sentinel. With TLS, it counts as connected only after
-    /// the handshake.
-    public Channel newLink() {
-        return encryption.secureOutgoing(kind.client(), Directives.TLS_REPLICATION);
-    }
-
-    /// Returns a bootstrap for outgoing connections on this loop, with TCP_NODELAY and the same read size as client
-    /// connections.
-    public Bootstrap dial(ChannelFactory<Channel> sockets) {
-        return new Bootstrap()
-                .group(loop)
-                .channelFactory(sockets)
-                .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-                .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES));
-    }
-
     public PrewarmedConnections spareUpstream() {
         return spareUpstream;
-    }
-
-    public Channel newPlainLink() {
-        return kind.client();
     }
 
     public ManualIoEventLoop eventLoop() {

@@ -1,31 +1,25 @@
 package io.redisreplicaset.datanode.transport;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
-import io.redisreplicaset.datanode.transport.socket.ChannelActions;
-import io.redisreplicaset.datanode.transport.socket.HostResolver;
-import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /// A pool of TLS connections to the future master, opened just before a switchover. Otherwise TLS handshakes would take
 /// most of the time during which writes are paused.
 ///
-/// Pooled connections send no requests. If none is ready, the caller opens its own. Main thread only.
+/// Pooled connections send no requests. Main thread only.
 public final class PrewarmedConnections {
     /// Limits prewarmed connections, which use the target node's `maxclients` slots and CPU.
     private static final int MAX = 16;
 
     /// A connection that was opened ahead of a switchover is closed if it is still unused after this time. No
     /// switchover takes that long.
-    private static final long LIFE_SECONDS = 10;
+    private static final Duration LIFETIME = Duration.ofSeconds(10);
 
     private final MainEventLoop mainLoop;
     private final List<Spare> spares = new ArrayList<>();
@@ -41,33 +35,29 @@ public final class PrewarmedConnections {
         for (int lacking = Math.min(count, MAX) - spares.size(); lacking > 0; lacking--) {
             Spare spare = new Spare(host, port);
             spares.add(spare);
-            HostResolver.resolve(host, port, mainLoop.tasks(), spare::connect, _ -> spare.discard());
+            spare.connect(host, port, LIFETIME);
+            Future<?> _ = mainLoop.eventLoop().schedule(spare::discard, LIFETIME.toSeconds(), TimeUnit.SECONDS);
         }
     }
 
-    /// Takes a prewarmed connection whose handshake is complete, if there is one.
-    ///
-    /// @param handler receives all further events, but no `channelActive`
-    /// @return the handler's context
-    public Optional<ChannelHandlerContext> take(String host, int port, ChannelInboundHandlerAdapter handler) {
+    /// Opens `connection` on a prewarmed socket whose handshake is complete, or else on a new one.
+    public void connect(OutgoingConnection connection, String host, int port, Duration timeout) {
         for (Spare spare : List.copyOf(spares)) {
-            Channel channel = spare.channel;
-            if (channel != null && spare.isReady && channel.isActive() && spare.leadsTo(host, port)) {
+            if (spare.isOpen() && spare.channel().isActive() && spare.leadsTo(host, port)) {
                 spares.remove(spare);
-                return Optional.of(
-                        channel.pipeline().replace(spare, null, handler).context(handler));
+                spare.transferTo(connection);
+                return;
             }
         }
-        return Optional.empty();
+        connection.connect(host, port, timeout);
     }
 
-    private final class Spare extends ChannelInboundHandlerAdapter {
+    private final class Spare extends OutgoingConnection {
         private final String host;
         private final int port;
-        private @Nullable Channel channel;
-        private boolean isReady;
 
         Spare(String host, int port) {
+            super(PrewarmedConnections.this.mainLoop);
             this.host = host;
             this.port = port;
         }
@@ -76,41 +66,28 @@ public final class PrewarmedConnections {
             return host.equals(wantedHost) && port == wantedPort;
         }
 
-        void connect(InetSocketAddress target) {
-            if (!spares.contains(this)) {
-                return;
-            }
-            ChannelFuture opening = mainLoop.dial(() ->
-                            mainLoop.encryption().secureProxy(mainLoop.kind().client()))
-                    .handler(this)
-                    .connect(target);
-            channel = opening.channel();
-            ChannelActions.onFailure(opening, this::discard);
-            Future<?> _ = mainLoop.eventLoop().schedule(this::discard, LIFE_SECONDS, TimeUnit.SECONDS);
-        }
-
         /// Closes the connection, unless it has been taken for use.
         void discard() {
-            if (spares.remove(this) && channel != null) {
-                ChannelActions.close(channel);
-            }
+            close("unused");
         }
 
         @Override
-        public void channelActive(ChannelHandlerContext ctx) {
-            isReady = true;
+        protected Channel newSocket() {
+            return mainLoop.encryption().secureProxy(mainLoop.kind().client());
         }
+
+        @Override
+        protected void onOpen() {}
 
         /// Closes an unused connection that receives data. No request was sent on it, so the data can only be an error.
         @Override
-        public void channelRead(ChannelHandlerContext ctx, Object message) {
-            ReferenceCountUtil.release(message);
+        protected void onBytes(ByteBuf bytes) {
             discard();
         }
 
         @Override
-        public void channelInactive(ChannelHandlerContext ctx) {
-            discard();
+        protected void onClosed(String why) {
+            spares.remove(this);
         }
 
         @Override

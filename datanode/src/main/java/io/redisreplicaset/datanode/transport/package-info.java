@@ -23,6 +23,8 @@
 /// | [QueryBufferPool] | reuses the arrays of query buffers |
 /// | [ReplyBatch] | flushes the small replies of an event-loop iteration together |
 /// | [SharedReadBuffer] | one read buffer for all connections of a loop |
+/// | [OutgoingConnection] | resolves, connects and closes every connection that this process opens |
+/// | [MemberConnection], `ReplyDeadline` | adds the login and the timeouts for another data node; measures silence |
 /// | [PrewarmedConnections] | TLS connections to the next master, opened ahead of a switchover |
 /// | [TransportKind] | epoll, io_uring or NIO |
 /// | `StandbyThread` | the thread that answers while the main thread is busy |

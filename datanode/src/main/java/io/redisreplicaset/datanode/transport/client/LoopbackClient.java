@@ -1,5 +1,7 @@
 package io.redisreplicaset.datanode.transport.client;
 
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.redisreplicaset.datanode.engine.Sessions;
@@ -39,7 +41,11 @@ public final class LoopbackClient implements Closeable {
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             listener.setSoTimeout(TIMEOUT_MILLIS);
             SharedReadBuffer readBuffer = new SharedReadBuffer(MainEventLoop.READ_BYTES);
-            ChannelFuture dialing = loop.dial(loop::newPlainLink)
+            ChannelFuture dialing = new Bootstrap()
+                    .group(loop.eventLoop())
+                    .channelFactory(loop.kind()::client)
+                    .option(ChannelOption.TCP_NODELAY, true)
+                    .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
                     .option(ChannelOption.RECVBUF_ALLOCATOR, readBuffer)
                     .option(ChannelOption.ALLOW_HALF_CLOSURE, true)
                     .handler(new ClientSession(sessions, loop, new SessionHandoff(sessions, Optional.empty())))

@@ -1,28 +1,24 @@
 package io.redisreplicaset.datanode.transport.link;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOption;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
 import io.redisreplicaset.datanode.command.client.KeyMigration;
 import io.redisreplicaset.datanode.command.client.KeyMigration.Failure;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.resp.ReplyParser;
-import io.redisreplicaset.datanode.resp.RespLimits;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
 import io.redisreplicaset.datanode.resp.RespValue;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
-import io.redisreplicaset.datanode.transport.socket.ChannelActions;
-import io.redisreplicaset.datanode.transport.socket.HostResolver;
-import java.io.IOException;
-import java.net.InetSocketAddress;
+import io.redisreplicaset.datanode.transport.OutgoingConnection;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -33,13 +29,9 @@ import org.jspecify.annotations.Nullable;
 ///                       '--------------------------------------'
 /// ```
 /// No key is sent until SELECT has succeeded, since it could otherwise overwrite a key in the wrong database.
-final class MigrateConnection extends ChannelInboundHandlerAdapter {
+final class MigrateConnection extends OutgoingConnection {
     /// The chunk size for socket writes, so that a large value is never buffered in full.
     private static final int PART_BYTES = 64 * 1024;
-
-    /// The maximum size of the reply buffer. It fits one socket read, plus an incomplete reply left from the
-    /// previous read.
-    private static final int MAX_ANSWER_BYTES = MainEventLoop.READ_BYTES + 2 * RespLimits.MAX_LINE_BYTES;
 
     /// The pool key: target address and credentials. A client thus never reuses a connection authenticated with another
     /// client's password.
@@ -56,12 +48,9 @@ final class MigrateConnection extends ChannelInboundHandlerAdapter {
         void closed(MigrateConnection link, @Nullable KeyMigration unserved);
     }
 
-    private final MainEventLoop mainLoop;
     private final PoolKey poolKey;
     private final Listener listener;
-    private final ReplyParser answers = new ReplyParser(MAX_ANSWER_BYTES);
-    private @Nullable Channel channel;
-    private @Nullable ChannelHandlerContext context;
+    private final ReplyParser answers = new ReplyParser(MAX_UNPARSED_BYTES);
     private @Nullable KeyMigration transfer;
 
     /// The database currently selected on the target.
@@ -78,11 +67,10 @@ final class MigrateConnection extends ChannelInboundHandlerAdapter {
     /// Whether this is a reused connection that has not yet had a reply in the current transfer.
     private boolean isUntried;
 
-    private boolean isClosed;
     private long lastProgressNanos;
 
     MigrateConnection(MainEventLoop mainLoop, PoolKey poolKey, Listener listener) {
-        this.mainLoop = mainLoop;
+        super(mainLoop);
         this.poolKey = poolKey;
         this.listener = listener;
     }
@@ -92,7 +80,7 @@ final class MigrateConnection extends ChannelInboundHandlerAdapter {
     }
 
     boolean isIdle() {
-        return transfer == null && !isClosed;
+        return transfer == null && !isClosed();
     }
 
     /// Starts a transfer. The connection must be new or idle.
@@ -101,48 +89,33 @@ final class MigrateConnection extends ChannelInboundHandlerAdapter {
         nextKey = 0;
         sentBytes = 0;
         lastProgressNanos = mainLoop.nanos();
-        ChannelHandlerContext ctx = context;
-        if (ctx != null) {
+        if (isOpen()) {
             isUntried = true;
-            authAndSelect(ctx, next);
+            authAndSelect(next);
         } else {
-            HostResolver.resolve(
-                    poolKey.host(), poolKey.port(), mainLoop.tasks(), this::connect, _ -> fail(Failure.CONNECTING));
+            connect(
+                    poolKey.host(),
+                    poolKey.port(),
+                    Duration.ofMillis(next.target().timeoutMillis()));
         }
     }
 
-    private void connect(InetSocketAddress target) {
-        KeyMigration waiting = transfer;
-        if (waiting == null) {
-            return;
-        }
-        long timeoutMillis = waiting.target().timeoutMillis();
-        ChannelFuture opening = mainLoop.dial(() ->
-                        mainLoop.encryption().secureOutgoing(mainLoop.kind().client(), Directives.TLS_CLUSTER))
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Math.min(timeoutMillis, Integer.MAX_VALUE))
-                .handler(this)
-                .connect(target);
-        channel = opening.channel();
-        ChannelActions.onFailure(opening, () -> fail(Failure.CONNECTING));
+    @Override
+    protected Channel newSocket() {
+        return mainLoop.encryption().secureOutgoing(mainLoop.kind().client(), Directives.TLS_CLUSTER);
     }
 
     // ---- Sending AUTH, SELECT and the keys to the target server
 
     @Override
-    public void channelActive(ChannelHandlerContext ctx) {
-        KeyMigration waiting = transfer;
-        if (isClosed || waiting == null) {
-            ChannelActions.close(ctx);
-            return;
-        }
-        context = ctx;
+    protected void onOpen() {
         lastProgressNanos = mainLoop.nanos();
-        authAndSelect(ctx, waiting);
+        authAndSelect(Objects.requireNonNull(transfer));
     }
 
     /// Sends AUTH and SELECT as needed. AUTH is repeated for each transfer, because the target's password may have
     /// changed.
-    private void authAndSelect(ChannelHandlerContext ctx, KeyMigration next) {
+    private void authAndSelect(KeyMigration next) {
         RespWriter words = new RespWriter(256);
         setupRepliesDue = 0;
         if (!poolKey.login().isEmpty()) {
@@ -157,21 +130,19 @@ final class MigrateConnection extends ChannelInboundHandlerAdapter {
             setupRepliesDue++;
         }
         if (setupRepliesDue == 0) {
-            sendKeys(ctx, next);
+            sendKeys(next);
             return;
         }
-        ByteBuf bytes = ctx.alloc().directBuffer(words.length());
-        bytes.writeBytes(words.buffer(), 0, words.length());
-        ChannelActions.write(ctx, bytes);
-        ctx.flush();
+        write(words);
+        channel().flush();
     }
 
     /// Sends as much as the socket takes for now.
-    private void sendKeys(ChannelHandlerContext ctx, KeyMigration present) {
-        while (nextKey < present.size() && ctx.channel().isWritable()) {
+    private void sendKeys(KeyMigration present) {
+        while (nextKey < present.size() && channel().isWritable()) {
             ByteBuf part;
             try {
-                part = ctx.alloc().directBuffer(PART_BYTES, PART_BYTES);
+                part = channel().alloc().directBuffer(PART_BYTES, PART_BYTES);
             } catch (OutOfMemoryError _) {
                 fail(Failure.WRITING); // out of direct memory, which other connections' output is using
                 return;
@@ -186,53 +157,48 @@ final class MigrateConnection extends ChannelInboundHandlerAdapter {
                     sentBytes = 0;
                 }
             }
-            ChannelActions.write(ctx, part);
+            write(part);
         }
-        ctx.flush();
+        channel().flush();
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
         KeyMigration present = transfer;
-        if (present != null && setupRepliesDue == 0 && ctx.channel().isWritable()) {
+        if (present != null && setupRepliesDue == 0 && channel().isWritable()) {
             lastProgressNanos = mainLoop.nanos();
-            sendKeys(ctx, present);
+            sendKeys(present);
         }
     }
 
     // ---- Reading the target server's replies
 
     @Override
-    public void channelRead(ChannelHandlerContext ctx, Object message) {
-        ByteBuf bytes = (ByteBuf) message;
+    protected void onBytes(ByteBuf bytes) {
         try {
-            byte[] arrived = new byte[bytes.readableBytes()];
-            bytes.readBytes(arrived);
-            answers.feed(arrived, 0, arrived.length);
-            for (RespValue answer = answers.next(); answer != null && !isClosed; answer = answers.next()) {
-                take(ctx, answer instanceof RespValue.Failure(String error) ? error : null);
+            answers.feed(ByteBufUtil.getBytes(bytes), 0, bytes.readableBytes());
+            for (RespValue answer = answers.next(); answer != null && !isClosed(); answer = answers.next()) {
+                take(answer instanceof RespValue.Failure(String error) ? error : null);
             }
         } catch (RespProtocolException _) {
             fail(Failure.READING);
-        } finally {
-            bytes.release();
         }
     }
 
-    private void take(ChannelHandlerContext ctx, @Nullable String error) {
+    private void take(@Nullable String error) {
         KeyMigration present = transfer;
         lastProgressNanos = mainLoop.nanos();
         isUntried = false;
         if (present == null) {
-            close(); // an unsolicited reply
+            close("a reply arrived without a request");
         } else if (setupRepliesDue > 0) {
             setupRepliesDue--;
             if (error != null) {
                 transfer = null;
                 present.refused(error);
-                close();
+                close(error);
             } else if (setupRepliesDue == 0) {
-                sendKeys(ctx, present);
+                sendKeys(present);
             }
         } else if (present.answers() >= nextKey) {
             fail(Failure.READING); // the target sent more replies than it was sent keys
@@ -252,18 +218,18 @@ final class MigrateConnection extends ChannelInboundHandlerAdapter {
         long still = nowNanos - lastProgressNanos;
         if (present == null) {
             if (still >= idleNanos) {
-                close();
+                close("idle");
             }
         } else if (present.hasEnded()) {
             transfer = null;
-            close();
+            close("the transfer has ended");
         } else if (still >= TimeUnit.MILLISECONDS.toNanos(present.target().timeoutMillis())) {
             fail(failureStage(present));
         }
     }
 
     private Failure failureStage(KeyMigration present) {
-        if (context == null) {
+        if (!wasOpened()) {
             return Failure.CONNECTING;
         }
         return setupRepliesDue == 0 && nextKey < present.size() ? Failure.WRITING : Failure.READING;
@@ -275,39 +241,16 @@ final class MigrateConnection extends ChannelInboundHandlerAdapter {
         if (lost != null) {
             lost.failed(where);
         }
-        close();
+        close("the transfer has failed");
     }
 
-    void close() {
-        if (isClosed) {
-            return;
-        }
-        isClosed = true;
-        Channel open = channel;
-        if (open != null) {
-            ChannelActions.close(open);
-        }
-        KeyMigration unserved = transfer;
+    @Override
+    protected void onClosed(String why) {
+        KeyMigration unfinished = transfer;
         transfer = null;
-        listener.closed(this, unserved);
-    }
-
-    @Override
-    public void channelInactive(ChannelHandlerContext ctx) {
-        KeyMigration present = transfer;
-        if (present == null || isUntried) {
-            close();
-        } else {
-            fail(failureStage(present));
+        if (unfinished != null && !isUntried) {
+            unfinished.failed(failureStage(unfinished));
         }
-    }
-
-    @Override
-    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        if (cause instanceof IOException) {
-            ChannelActions.close(ctx);
-        } else {
-            mainLoop.fail(cause);
-        }
+        listener.closed(this, isUntried ? unfinished : null);
     }
 }

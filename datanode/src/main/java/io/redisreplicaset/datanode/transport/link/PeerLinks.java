@@ -6,17 +6,21 @@ import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.MembershipConfig;
 import io.redisreplicaset.datanode.membership.PeerAddress;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
+import io.redisreplicaset.datanode.transport.MemberConnection;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Maintains one heartbeat connection to each other member of the replica set, and reconnects as long as it is a
 /// member.
 public final class PeerLinks implements Heartbeats, EventLoopTask {
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+
     private final MainEventLoop mainLoop;
     private final InternalPassword password;
     private final Listener listener;
     private final long periodNanos;
-    private final long replyTimeoutNanos;
+    private final MemberConnection.Timeouts timeouts;
     private final List<PeerLink> links = new ArrayList<>();
     private long nextRoundNanos;
 
@@ -25,7 +29,8 @@ public final class PeerLinks implements Heartbeats, EventLoopTask {
         this.password = password;
         this.listener = listener;
         this.periodNanos = config.heartbeatPeriodNanos();
-        this.replyTimeoutNanos = config.heartbeatReplyTimeoutNanos();
+        Duration reply = Duration.ofNanos(config.heartbeatReplyTimeoutNanos());
+        this.timeouts = new MemberConnection.Timeouts(CONNECT_TIMEOUT, reply, reply, Duration.ofNanos(periodNanos));
     }
 
     @Override
@@ -39,8 +44,7 @@ public final class PeerLinks implements Heartbeats, EventLoopTask {
         });
         for (PeerAddress peer : peers) {
             if (links.stream().noneMatch(link -> link.address().equals(peer))) {
-                links.add(new PeerLink(
-                        peer, mainLoop, listener, password, new ReplyDeadline(replyTimeoutNanos, periodNanos)));
+                links.add(new PeerLink(peer, mainLoop, listener, password, timeouts));
             }
         }
         heartbeatNow();

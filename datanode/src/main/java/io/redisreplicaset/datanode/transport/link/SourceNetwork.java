@@ -34,12 +34,15 @@ public final class SourceNetwork implements SourcePorts.Network {
         Optional<SourceTls> tls = access.tls()
                 .map(given -> new SourceTls(given.serverName(), given.authorities(), given.certificate(), given.key()));
         return (host, port, listener) -> {
-            UpstreamChannel link = new UpstreamChannel(mainLoop, settings, listener, failed -> {
-                Channel channel = mainLoop.newPlainLink();
-                tls.ifPresent(present -> secure(channel, present.engine(port), failed));
-                return channel;
-            });
-            mainLoop.tasks().execute(() -> link.open(host, port));
+            UpstreamChannel link = new UpstreamChannel(mainLoop, settings, listener) {
+                @Override
+                protected Channel newSocket() {
+                    Channel channel = mainLoop.kind().client();
+                    tls.ifPresent(present -> secure(channel, present.engine(port), this::close));
+                    return channel;
+                }
+            };
+            link.open(timeout -> link.connect(host, port, timeout));
             return link;
         };
     }

@@ -17,9 +17,7 @@ public final class UpstreamConnector implements UpstreamConnection.Connector {
     @Override
     public UpstreamConnection connect(String host, int port, UpstreamConnection.Listener listener) {
         UpstreamChannel channel = new UpstreamChannel(mainLoop, settings, listener);
-        // Connect in a separate task, so that no callback, not even an immediate failure, runs before this method
-        // returns.
-        mainLoop.tasks().execute(() -> channel.open(host, port, mainLoop.spareUpstream()));
+        channel.open(timeout -> mainLoop.spareUpstream().connect(channel, host, port, timeout));
         return channel;
     }
 }

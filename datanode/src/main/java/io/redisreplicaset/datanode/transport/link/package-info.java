@@ -6,7 +6,6 @@
 /// | [UpstreamConnector], `UpstreamChannel` | connects a replica to its upstream; one such connection |
 /// | [ReplicaFeed] | the output to one replica |
 /// | [PeerLinks], `PeerLink` | heartbeats to the other members; one heartbeat connection |
-/// | `ReplyDeadline` | when a silent heartbeat connection is replaced |
 /// | [MigrateConnectionPool], `MigrateConnection` | the MIGRATE connection pool; one connection |
 /// | [SentinelLinks] | a Sentinel's connections to servers and to other Sentinels |
 /// | [ShardChannel] | a connection to a data node of another shard |

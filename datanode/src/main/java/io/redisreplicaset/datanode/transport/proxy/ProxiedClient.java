@@ -20,7 +20,6 @@ import io.redisreplicaset.datanode.transport.tls.TlsSessionHandler;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// A client that connected to `replicaset-master-port`. This node forwards its traffic to the master, or serves it
@@ -36,10 +35,6 @@ import org.jspecify.annotations.Nullable;
 /// ```
 /// Client input is read only while a master is connected, and only as fast as that master takes it.
 public final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyConnection.Listener {
-    /// How long the master has to accept or reject a client that this node wants to forward to it. The timer stops
-    /// while this node computes its side of the TLS handshake.
-    private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
-
     private enum State {
         WAITING,
         ASKING,
@@ -64,7 +59,7 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
     private ProxyClosePolicy closePolicy;
     private State state = State.WAITING;
     private long waitingSinceNanos;
-    private long askedNanos;
+    private long returningSinceNanos;
     private boolean requestsHaveEnded;
     private boolean clientHasEnded;
 
@@ -119,14 +114,10 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
     void poll(MasterRoute route, long nowNanos) {
         switch (state) {
             case WAITING -> choose(route, nowNanos);
-            case ASKING -> {
-                if (nowNanos - askedNanos - link().computingNanos() >= ANSWER_NANOS) {
-                    refused("no answer");
-                }
-            }
+            case ASKING -> link().checkDeadline(nowNanos);
             case PASSING -> applyClosePolicy(route, nowNanos);
             case RETURNING -> {
-                if (nowNanos - askedNanos >= MaxAgeClosePolicy.MAX_AGE_NANOS) {
+                if (nowNanos - returningSinceNanos >= MaxAgeClosePolicy.MAX_AGE_NANOS) {
                     end();
                 }
             }
@@ -156,13 +147,12 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
         } else if (port.connectQueue().hasTimedOut(waitingSinceNanos, nowNanos)) {
             refuse("MASTERDOWN This node knows no master of its set");
         } else if (route instanceof MasterRoute.There there && port.mayConnect()) {
-            ask(there, nowNanos);
+            ask(there);
         }
     }
 
-    private void ask(MasterRoute.There master, long nowNanos) {
+    private void ask(MasterRoute.There master) {
         state = State.ASKING;
-        askedNanos = nowNanos;
         port.connectQueue().connecting(1);
         ReplicaSetTlsMode.ClientSecurity arrival = Objects.requireNonNullElse(
                 context().channel().attr(TlsSessionHandler.CLIENT_SECURITY).get(),
@@ -268,7 +258,6 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
     public void refused(String why) {
         port.connectQueue().connecting(-1);
         state = State.WAITING;
-        link().abandon();
         link = null;
         if (why.startsWith("ERR max number of clients") || why.startsWith(ReplicaSetTlsMode.REFUSED)) {
             refuse(why);
@@ -308,7 +297,7 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
     private void beginReturn() {
         if (state == State.PASSING) {
             state = State.RETURNING;
-            askedNanos = port.mainLoop().nanos();
+            returningSinceNanos = port.mainLoop().nanos();
             readMore(false);
             link().endOfRequests();
             link().readMore(true);

@@ -6,48 +6,33 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.DuplexChannel;
-import io.redisreplicaset.datanode.login.LoginCall;
 import io.redisreplicaset.datanode.membership.MasterRoute;
-import io.redisreplicaset.datanode.resp.ReplyParser;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
 import io.redisreplicaset.datanode.resp.RespValue;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
+import io.redisreplicaset.datanode.transport.MemberConnection;
 import io.redisreplicaset.datanode.transport.client.ProxyFrame;
-import io.redisreplicaset.datanode.transport.socket.ChannelActions;
-import io.redisreplicaset.datanode.transport.socket.ConnectionAddresses;
-import io.redisreplicaset.datanode.transport.socket.HostResolver;
 import io.redisreplicaset.datanode.transport.socket.SocketOptions;
-import io.redisreplicaset.datanode.transport.tls.TlsInboundThrottle;
-import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The connection over which this node forwards one client to the master. It logs in and asks the master to accept the
 /// client. After that it copies bytes in both directions, and parses only the [ProxyFrame] headers.
-final class ProxyConnection extends ChannelInboundHandlerAdapter {
-    private static final int CONNECT_TIMEOUT_MILLIS = 1000;
-    private static final int MAX_ANSWER_BYTES = 4096;
+final class ProxyConnection extends MemberConnection {
+    private static final Duration STEP_TIMEOUT = Duration.ofSeconds(1);
+    private static final Timeouts TIMEOUTS = new Timeouts(STEP_TIMEOUT, STEP_TIMEOUT, STEP_TIMEOUT, STEP_TIMEOUT);
 
     private final MasterPort port;
-    private final MainEventLoop mainLoop;
     private final List<String> announcement;
     private final byte @Nullable [] state;
     private final MasterRoute.There master;
     private final Listener listener;
-    private final ReplyParser answers = new ReplyParser(MAX_ANSWER_BYTES);
     private final ProxyFrame.Reader frames = new ProxyFrame.Reader();
-    private @Nullable Channel channel;
-    private @Nullable LoginCall login;
-    private long computedAheadNanos;
-    private int answersDue;
+    private final long startedNanos;
     private boolean isAccepted;
-    private boolean isAbandoned;
     private boolean requestsHaveEnded;
 
     /// Receives the proxy connection's events on the main thread. None follow [#abandon].
@@ -82,8 +67,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter {
             byte @Nullable [] state,
             MasterRoute.There master,
             Listener listener) {
+        super(port.mainLoop(), TIMEOUTS, port.password()::call);
         this.port = port;
-        this.mainLoop = port.mainLoop();
+        this.startedNanos = mainLoop.nanos();
         this.announcement = announcement;
         this.state = state;
         this.master = master;
@@ -95,140 +81,56 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter {
     }
 
     void open() {
-        Optional<ChannelHandlerContext> spare = port.spares().take(master.host(), master.port(), this);
-        if (spare.isPresent()) {
-            channel = spare.get().channel();
-            computedAheadNanos = computingNanos();
-            channelActive(spare.get());
-        } else {
-            HostResolver.resolve(master.host(), master.port(), mainLoop.tasks(), this::connect, this::failed);
-        }
+        port.spares().connect(this, master.host(), master.port(), TIMEOUTS.connect());
     }
 
-    private void connect(InetSocketAddress target) {
-        if (isAbandoned) {
-            return;
-        }
-        ChannelFuture opening = mainLoop.dial(
-                        () -> mainLoop.encryption().secureProxy(mainLoop.kind().client()))
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
-                .handler(this)
-                .connect(target);
-        channel = opening.channel();
-        ChannelActions.onFailure(opening, () -> failed("no connection"));
+    @Override
+    protected Channel newSocket() {
+        return mainLoop.encryption().secureProxy(mainLoop.kind().client());
     }
 
-    /// How long this node has taken to compute its side of the connection's TLS handshake, including the wait for a
-    /// worker thread.
-    long computingNanos() {
-        TlsInboundThrottle intake = channel == null ? null : channel.pipeline().get(TlsInboundThrottle.class);
-        return intake == null ? 0 : intake.computingNanos() - computedAheadNanos;
-    }
-
-    private void failed(String why) {
-        if (!isAbandoned) {
-            isAbandoned = true;
-            listener.refused(why);
+    /// A client is waiting, so the connect timeout also covers the DNS lookup and the master's side of the TLS
+    /// handshake.
+    @Override
+    public void checkDeadline(long nowNanos) {
+        if (wasOpened()) {
+            super.checkDeadline(nowNanos);
+        } else if (nowNanos - startedNanos - handshakeComputingNanos() >= STEP_TIMEOUT.toNanos()) {
+            close("no connection");
         }
-    }
-
-    /// Closes the connection without notifying the listener.
-    void abandon() {
-        isAbandoned = true;
-        Channel open = channel;
-        if (open != null) {
-            ChannelActions.close(open);
-        }
-    }
-
-    private Channel channel() {
-        Channel open = channel;
-        if (open == null) {
-            throw new IllegalStateException("the link is not open");
-        }
-        return open;
     }
 
     // ---- Logging in, and asking the master to accept the client
 
     @Override
-    public void channelActive(ChannelHandlerContext ctx) {
-        if (isAbandoned) {
-            ChannelActions.close(ctx);
-            return;
-        }
-        SocketOptions.tuneRelay(ctx.channel());
-        LoginCall call =
-                port.password().call(ConnectionAddresses.of(ctx.channel()).remote());
-        login = call;
-        ask(ctx, call.hello(), false);
+    protected void onOpen() {
+        SocketOptions.tuneRelay(channel());
+        super.onOpen();
     }
 
-    private void ask(ChannelHandlerContext ctx, List<String> ofLogin, boolean announces) {
-        RespWriter question = new RespWriter(512);
-        question.array(ofLogin.size());
-        ofLogin.forEach(question::bulk);
-        if (announces) {
-            question.array(announcement.size() + (state == null ? 0 : 1));
-            announcement.forEach(question::bulk);
-            if (state != null) {
-                question.bulk(state);
-            }
+    @Override
+    protected void onPeerVerified() {
+        RespWriter request = new RespWriter(512);
+        request.array(announcement.size() + (state == null ? 0 : 1));
+        announcement.forEach(request::bulk);
+        if (state != null) {
+            request.bulk(state);
         }
-        answersDue = announces ? 2 : 1;
-        ByteBuf bytes = ctx.alloc().directBuffer(question.length());
-        bytes.writeBytes(question.buffer(), 0, question.length());
-        ChannelActions.write(ctx, bytes);
-        ctx.flush();
+        expectReply();
+        write(request);
     }
 
-    private void takeAnswer(ChannelHandlerContext ctx, ByteBuf bytes) {
-        // Read the master's login replies one line at a time. The same buffer may already hold replies for the client,
-        // which must not be consumed here.
-        int lineBytes = bytes.bytesBefore((byte) '\n') + 1;
-        byte[] arrived = new byte[lineBytes > 0 ? lineBytes : bytes.readableBytes()];
-        bytes.readBytes(arrived);
-        answers.feed(arrived, 0, arrived.length);
-        RespValue answer = answers.next();
-        if (answer == null || --answersDue > 0) {
-            return;
-        }
-        LoginCall call = login;
-        login = null;
-        if (call == null) {
-            finishHandshake(answer);
-        } else {
-            proveAndAsk(ctx, call.proof(answer.asText()));
-        }
-    }
-
-    /// Logs in to the master, and asks it to serve the forwarded client.
-    ///
-    /// @param proof this node's login command. It is empty if the other node failed to prove that it belongs to
-    ///     this replica set, and nothing is sent then
-    private void proveAndAsk(ChannelHandlerContext ctx, Optional<List<String>> proof) {
-        if (proof.isEmpty()) {
-            failed("the peer failed to authenticate as a member of this set: " + LoginCall.POSSIBLE_CAUSES);
-            return;
-        }
-        ask(ctx, proof.get(), true);
-    }
-
-    private void finishHandshake(RespValue answer) {
-        if (answer instanceof RespValue.Failure(String why)) {
-            failed(why);
-        } else {
-            isAccepted = true;
-            listener.onAccepted();
-        }
+    @Override
+    protected void onReply(RespValue reply) {
+        isAccepted = true;
+        listener.onAccepted();
     }
 
     // ---- Relaying bytes between the client and the master
 
     /// Queues client input for the master, and takes ownership of the buffer.
     void send(ByteBuf bytes) {
-        Channel open = channel();
-        ChannelFuture _ = open.write(copyIfSmall(bytes), open.voidPromise());
+        write(copyIfSmall(bytes));
     }
 
     /// Copies a small slice of a read buffer to the heap. Otherwise the slice would keep the whole buffer allocated
@@ -279,23 +181,25 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf bytes = (ByteBuf) message;
         try {
-            while (!isAccepted && !isAbandoned && bytes.isReadable()) {
-                takeAnswer(ctx, bytes);
+            while (!isAccepted && !isClosed() && bytes.isReadable()) {
+                // Parse one line at a time, because the buffer may already hold replies for the client.
+                int lineBytes = bytes.bytesBefore((byte) '\n') + 1;
+                onBytes(bytes.readSlice(lineBytes > 0 ? lineBytes : bytes.readableBytes()));
             }
-            if (state != null && !isAbandoned) {
+            if (state != null && !isClosed()) {
                 frames.read(bytes, this::deliver);
             } else if (bytes.isReadable()) {
                 deliver(ProxyFrame.REPLIES, bytes.retain());
             }
         } catch (RespProtocolException broken) {
-            ended(String.valueOf(broken.getMessage()));
+            close(String.valueOf(broken.getMessage()));
         } finally {
             bytes.release();
         }
     }
 
     private void deliver(ProxyFrame kind, ByteBuf bytes) {
-        if (isAbandoned) {
+        if (isClosed()) {
             bytes.release();
         } else {
             listener.onFrame(kind, copyIfSmall(bytes));
@@ -304,41 +208,33 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
-        if (isAccepted && !isAbandoned) {
+        if (isAccepted && !isClosed()) {
             listener.repliesRead();
         }
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
-        if (isAccepted && !isAbandoned) {
+        if (isAccepted && !isClosed()) {
             listener.readsMore(ctx.channel().isWritable());
         }
     }
 
     @Override
-    public void channelInactive(ChannelHandlerContext ctx) {
-        ended("the connection was closed");
-    }
-
-    private void ended(String why) {
-        if (isAbandoned) {
-            return;
-        }
+    protected void onClosed(String why) {
         if (isAccepted) {
-            isAbandoned = true;
             listener.closed();
         } else {
-            failed(why);
+            listener.refused(why);
         }
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        if (cause instanceof IOException || cause instanceof OutOfMemoryError) {
-            ChannelActions.close(ctx);
+        if (cause instanceof OutOfMemoryError) {
+            disconnect();
         } else {
-            mainLoop.fail(cause);
+            super.exceptionCaught(ctx, cause);
         }
     }
 }

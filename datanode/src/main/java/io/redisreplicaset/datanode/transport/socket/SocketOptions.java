@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.transport.socket;
 
+import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.epoll.EpollChannelOption;
@@ -8,8 +9,10 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.uring.IoUringChannelOption;
 import io.netty.channel.uring.IoUringSocketChannel;
+import io.netty.util.NetUtil;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
+import java.net.InetAddress;
 import jdk.net.ExtendedSocketOptions;
 
 /// TCP options of an accepted or opened connection.
@@ -24,6 +27,14 @@ public final class SocketOptions {
     private static final int RELAY_KEEPALIVE_SECONDS = 6;
 
     private SocketOptions() {}
+
+    /// Applies `bind-source-addr` to an outgoing connection, if it is an IP address.
+    public static void bindToSourceAddress(Bootstrap bootstrap, Settings settings) {
+        InetAddress source = NetUtil.createInetAddressFromIpAddressString(settings.get(Directives.BIND_SOURCE_ADDRESS));
+        if (source != null) {
+            bootstrap.localAddress(source, 0);
+        }
+    }
 
     public static void tune(Channel channel, Settings settings) {
         tune(channel, (int) Math.min(MAX_KEEPALIVE_SECONDS, settings.getLong(Directives.TCP_KEEPALIVE_SECONDS)));

@@ -1,17 +1,15 @@
-package io.redisreplicaset.datanode.transport.link;
+package io.redisreplicaset.datanode.transport;
 
-/// Decides when to close a heartbeat connection that gets no replies. Time during which this process was paused does
+/// Decides when to close a connection that gets no replies. Time during which this process was paused does
 /// not count, because the replies may be waiting unread in the socket. Pure; all times are monotonic.
 final class ReplyDeadline {
-    private final long timeoutNanos;
     private final long periodNanos;
     private long checkedAtNanos;
     private long waitedNanos;
 
     /// @param periodNanos the normal interval between calls to [#isExceeded]; any extra time counts as a pause of
     ///     this process
-    ReplyDeadline(long timeoutNanos, long periodNanos) {
-        this.timeoutNanos = timeoutNanos;
+    ReplyDeadline(long periodNanos) {
         this.periodNanos = periodNanos;
     }
 
@@ -21,7 +19,7 @@ final class ReplyDeadline {
         waitedNanos = 0;
     }
 
-    boolean isExceeded(long nowNanos) {
+    boolean isExceeded(long nowNanos, long timeoutNanos) {
         waitedNanos += Math.clamp(nowNanos - checkedAtNanos, 0, periodNanos);
         checkedAtNanos = nowNanos;
         return waitedNanos > timeoutNanos;
