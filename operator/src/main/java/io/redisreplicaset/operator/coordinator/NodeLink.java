@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.coordinator.NodeStatusReader.Reading;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.node.KeepAliveTemplate;
 import io.redisreplicaset.operator.node.NodeConnection;
+import io.redisreplicaset.operator.node.ReconnectingConnection;
 import io.redisreplicaset.operator.node.RespReply;
 import io.redisreplicaset.operator.topology.model.Activity;
 import io.redisreplicaset.operator.topology.model.Address;
@@ -38,10 +39,9 @@ final class NodeLink implements AutoCloseable {
     private final ReentrantLock commandLock = new ReentrantLock();
     private final UnreportedScripts scripts = new UnreportedScripts();
     private FullMemoryHold fullMemory = FullMemoryHold.NONE;
-    private volatile @Nullable NodeConnection connection;
+    private final ReconnectingConnection connection = new ReconnectingConnection(this::open);
     private volatile Optional<RejectedCommand> refusal = Optional.empty();
     private volatile boolean wasPolled;
-    private volatile boolean isClosed;
 
     /// Matches the pushes that repeat the cached status. Null unless the node is healthy and has not changed lately.
     private volatile @Nullable KeepAliveTemplate template;
@@ -103,7 +103,7 @@ final class NodeLink implements AutoCloseable {
     }
 
     boolean isClosed() {
-        return isClosed;
+        return connection.isClosed();
     }
 
     NodeConnection openWatch() throws IOException {
@@ -201,7 +201,7 @@ final class NodeLink implements AutoCloseable {
     }
 
     private void send(NodeCommand command) {
-        if (isClosed) {
+        if (isClosed()) {
             return;
         }
         Instant sent = clock.instant();
@@ -210,7 +210,6 @@ final class NodeLink implements AutoCloseable {
             runtime.recordPoll(true, Duration.between(sent, clock.instant()));
         } catch (IOException unreachable) {
             runtime.recordPoll(false, Duration.between(sent, clock.instant()));
-            disconnect();
             scripts.forget();
             updateStatus(new Observation.Unknown<>(PlainReason.of(unreachable), sent));
         }
@@ -218,24 +217,8 @@ final class NodeLink implements AutoCloseable {
     }
 
     private RespReply call(NodeCommand command) throws IOException {
-        NodeConnection open = connection;
-        if (open != null) {
-            try {
-                return open.call(timeout, command.words());
-            } catch (IOException broken) {
-                disconnect();
-                if (!command.equals(NodeCommand.STATUS)) {
-                    throw broken;
-                }
-                // Retry STATUS once on a new connection: the node may have closed an idle connection, or restarted.
-            }
-        }
-        open = open();
-        connection = open;
-        if (isClosed) {
-            disconnect();
-        }
-        return open.call(timeout, command.words());
+        ReconnectingConnection.Request request = open -> open.call(timeout, command.words());
+        return command.equals(NodeCommand.STATUS) ? connection.callIdempotent(request) : connection.call(request);
     }
 
     private void handleReply(NodeCommand command, RespReply reply, Instant sent) throws IOException {
@@ -279,7 +262,6 @@ final class NodeLink implements AutoCloseable {
         } catch (IOException unanswered) {
             // An unanswered PING does not mean that the node is down, since it has just answered a status request.
             // CLIENT PAUSE can block PING, so assume that no script is running.
-            disconnect();
             scripts.forget();
             return Activity.IDLE;
         }
@@ -297,19 +279,10 @@ final class NodeLink implements AutoCloseable {
         }
     }
 
-    private void disconnect() {
-        NodeConnection open = connection;
-        if (open != null) {
-            open.close();
-            connection = null;
-        }
-    }
-
     @Override
     public void close() {
-        isClosed = true;
-        watch.close();
         // Do not take the lock: closing the socket wakes the thread that is waiting for a reply.
-        disconnect();
+        connection.close();
+        watch.close();
     }
 }

@@ -40,7 +40,7 @@ public final class NodeConnection implements AutoCloseable {
     /// Connects and authenticates as the operator. The password itself is never sent.
     ///
     /// @param password the internal password; empty to skip authentication
-    /// @param timeout covers both connecting and authenticating
+    /// @param timeout applies separately to connecting and to each of the two steps of the login
     /// @throws ProtocolException if either side fails to prove that it knows the password
     /// @throws IOException if the node is unreachable
     public static NodeConnection open(String host, int port, Optional<String> password, Duration timeout)
@@ -89,20 +89,17 @@ public final class NodeConnection implements AutoCloseable {
             List<String> passwords,
             Duration timeout)
             throws IOException {
-        long deadline = System.nanoTime() + timeout.toNanos();
         try {
             socket.setTcpNoDelay(true);
             InetSocketAddress address = new InetSocketAddress(host, port);
             socket.connect(address, millis(timeout));
             Socket outermost = socket;
             if (tls.isPresent()) {
-                long begin = System.nanoTime();
                 outermost = shakeHands(layer(tls.get(), socket, address.getHostString()), timeout);
-                deadline += System.nanoTime() - begin;
             }
             NodeConnection connection = new NodeConnection(socket, outermost);
             if (!passwords.isEmpty()) {
-                connection.logIn(NodeLogin.at(address, user, passwords.getFirst()), passwords, deadline, timeout);
+                connection.logIn(NodeLogin.at(address, user, passwords.getFirst()), passwords, timeout);
             }
             return connection;
         } catch (IOException failed) {
@@ -152,9 +149,8 @@ public final class NodeConnection implements AutoCloseable {
         return proven.orElseThrow().seal(text);
     }
 
-    private void logIn(NodeLogin login, List<String> passwords, long deadline, Duration timeout) throws IOException {
-        send(login.hello());
-        RespReply answer = read(left(deadline), timeout);
+    private void logIn(NodeLogin login, List<String> passwords, Duration timeout) throws IOException {
+        RespReply answer = call(timeout, login.hello());
         if (answer instanceof RespReply.Failure(String error)) {
             throw new ProtocolException("not a data node of this set: it rejected the login with " + error);
         }
@@ -169,23 +165,17 @@ public final class NodeConnection implements AutoCloseable {
                     "the peer failed to authenticate as a data node of this set: it has a different " + "password, or "
                             + login.address() + " is a translated address");
         }
-        send(proof.get());
-        if (read(left(deadline), timeout) instanceof RespReply.Failure(String error)) {
+        if (call(timeout, proof.get()) instanceof RespReply.Failure(String error)) {
             throw new ProtocolException("the node rejected the proof of the set's password: " + error);
         }
-    }
-
-    private static Duration left(long deadline) {
-        return Duration.ofNanos(Math.max(1, deadline - System.nanoTime()));
     }
 
     /// Sends one command and reads its reply.
     ///
     /// @throws IOException on a timeout or disconnect; the caller must then close the connection
     public RespReply call(Duration timeout, List<String> words) throws IOException {
-        long deadline = System.nanoTime() + timeout.toNanos();
         send(words);
-        return read(left(deadline), timeout);
+        return read(timeout);
     }
 
     public void send(List<String> words) throws IOException {
@@ -216,7 +206,7 @@ public final class NodeConnection implements AutoCloseable {
     /// @param firstByteTimeout the timeout for the first byte
     /// @param timeout the timeout for the rest
     public Optional<RespReply> poll(Duration firstByteTimeout, Duration timeout) throws IOException {
-        return awaitInput(firstByteTimeout) ? Optional.of(read(timeout, timeout)) : Optional.empty();
+        return awaitInput(firstByteTimeout) ? Optional.of(read(timeout)) : Optional.empty();
     }
 
     /// Passes pushes to the filter until it declines one, which [#poll] then returns, or until a timeout expires.
@@ -262,10 +252,9 @@ public final class NodeConnection implements AutoCloseable {
 
     /// Reads the next reply.
     ///
-    /// @param left the remaining time, applied to each socket read; a node sends a reply all at once
-    /// @param timeout the original timeout, for the error message
-    private RespReply read(Duration left, Duration timeout) throws IOException {
-        socket.setSoTimeout(millis(left));
+    /// @param timeout applies to each socket read; a node sends a reply all at once
+    private RespReply read(Duration timeout) throws IOException {
+        socket.setSoTimeout(millis(timeout));
         try {
             return reader.read();
         } catch (SocketTimeoutException silent) {

@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.shardcoordinator;
 
 import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.node.NodeConnection;
+import io.redisreplicaset.operator.node.ReconnectingConnection;
 import io.redisreplicaset.operator.node.RespReply;
 import io.redisreplicaset.operator.node.StatusMap;
 import io.redisreplicaset.operator.topology.model.Address;
@@ -11,66 +12,38 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /// A [SlotChannel] with its own connection, so that it never delays the commands of a failover.
 final class SocketSlotChannel implements SlotChannel {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final SetRuntime runtime;
-    private final String node;
-    private final Address address;
-    private volatile @Nullable NodeConnection connection;
-    private volatile boolean isClosed;
+    private final ReconnectingConnection connection;
 
     SocketSlotChannel(SetRuntime runtime, String node, Address address) {
         this.runtime = runtime;
-        this.node = node;
-        this.address = address;
+        this.connection = new ReconnectingConnection(() ->
+                NodeConnection.open(address.host(), address.port(), runtime.tls(node), runtime.passwords(), TIMEOUT));
     }
 
     @Override
     public Map<String, String> call(List<String> words) throws IOException {
-        return fields(request(_ -> words));
+        return fields(connection.callIdempotent(open -> send(open, words)));
     }
 
     @Override
     public Map<String, String> pushMap(String text) throws IOException {
-        return fields(request(open -> List.of("MAP", open.seal(text))));
-    }
-
-    private RespReply request(Function<NodeConnection, List<String>> words) throws IOException {
-        NodeConnection open = connection;
-        if (open != null) {
-            try {
-                return send(open, words.apply(open));
-            } catch (IOException _) {
-                // Retry once: the data node may have closed an idle connection, and all subcommands are idempotent.
-            }
-        }
-        open = NodeConnection.open(address.host(), address.port(), runtime.tls(node), runtime.passwords(), TIMEOUT);
-        connection = open;
-        if (isClosed) {
-            open.close();
-        }
-        return send(open, words.apply(open));
+        return fields(connection.callIdempotent(open -> send(open, List.of("MAP", open.seal(text)))));
     }
 
     private RespReply send(NodeConnection open, List<String> words) throws IOException {
         List<String> command = new ArrayList<>(List.of("REPLICASET", "SLOTS", runtime.setId()));
         command.addAll(words);
-        try {
-            RespReply reply = open.call(TIMEOUT, command);
-            if (reply instanceof RespReply.Failure(String error)) {
-                throw new ProtocolException(words.getFirst() + " was rejected with " + error);
-            }
-            return reply;
-        } catch (IOException failed) {
-            open.close();
-            connection = null;
-            throw failed;
+        RespReply reply = open.call(TIMEOUT, command);
+        if (reply instanceof RespReply.Failure(String error)) {
+            throw new ProtocolException(words.getFirst() + " was rejected with " + error);
         }
+        return reply;
     }
 
     private static Map<String, String> fields(RespReply reply) throws IOException {
@@ -83,10 +56,6 @@ final class SocketSlotChannel implements SlotChannel {
 
     @Override
     public void close() {
-        isClosed = true;
-        NodeConnection open = connection;
-        if (open != null) {
-            open.close();
-        }
+        connection.close();
     }
 }
