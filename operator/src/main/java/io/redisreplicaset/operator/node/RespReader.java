@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// Reads RESP replies from a stream, one at a time. A data node's replies are small, so oversized ones are rejected.
 final class RespReader {
@@ -21,7 +22,7 @@ final class RespReader {
     static final int MAX_DEPTH = 8;
 
     /// Any number with this many digits fits a long.
-    static final int SAFE_DIGITS = 18;
+    private static final int SAFE_DIGITS = 18;
 
     /// The buffer grows in small steps until a status reply fits, because an operator holds two connections to each
     /// of thousands of nodes.
@@ -33,7 +34,7 @@ final class RespReader {
     private final InputStream in;
 
     /// Replaces a `BufferedInputStream`, which takes a lock for every byte.
-    private byte[] buffer = new byte[MIN_BUFFER_BYTES];
+    private byte[] buffer;
 
     private int position;
     private int limit;
@@ -41,7 +42,14 @@ final class RespReader {
     private byte[] lineBytes = new byte[64];
 
     RespReader(InputStream in) {
+        this(in, new byte[MIN_BUFFER_BYTES], 0, 0);
+    }
+
+    private RespReader(InputStream in, byte[] buffer, int position, int limit) {
         this.in = in;
+        this.buffer = buffer;
+        this.position = position;
+        this.limit = limit;
     }
 
     /// Reads the next complete reply.
@@ -63,9 +71,15 @@ final class RespReader {
         return position < limit;
     }
 
-    /// Offers the buffered input to the filter, and returns whether that has consumed it.
-    boolean skip(PushFilter filter) {
-        if (!filter.consume(buffer, position, limit)) {
+    /// Consumes the buffered input if it is exactly one reply and the filter accepts it. Never blocks.
+    boolean skip(Predicate<RespReply> filter) {
+        RespReader buffered = new RespReader(InputStream.nullInputStream(), buffer, position, limit);
+        try {
+            RespReply reply = buffered.read();
+            if (buffered.hasBufferedInput() || !filter.test(reply)) {
+                return false;
+            }
+        } catch (IOException incompleteOrInvalid) {
             return false;
         }
         position = limit;

@@ -11,8 +11,7 @@
 /// | [NodeLogin], [SetUser] | mutual authentication; the internal users |
 /// | [RespReader], [RespReply] | RESP parsing with size limits |
 /// | [StatusMap] | the fields of a `REPLICASET STATUS` reply |
-/// | [KeepAliveTemplate], [PushFilter] | recognize a push with nothing new, without parsing it |
-/// | [SharedSelector] | one thread that reads such pushes for all connections |
+/// | [SharedSelector] | one thread that reads keep-alives for all connections |
 @NullMarked
 package io.redisreplicaset.operator.node;
 

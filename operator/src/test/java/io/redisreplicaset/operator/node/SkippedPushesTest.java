@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
@@ -68,8 +69,8 @@ final class SkippedPushesTest {
             for (int round = 0; round < 50; round++) {
                 Iterator<String> pushes = List.of("same", "same", "news").iterator();
                 push(pushes.next());
-                PushFilter filter = (input, from, to) -> {
-                    boolean isSame = new String(input, from, to - from, US_ASCII).equals("+same\r\n");
+                Predicate<RespReply> filter = reply -> {
+                    boolean isSame = reply.equals(new RespReply.Text("same"));
                     if (isSame) {
                         push(pushes.next());
                     }
@@ -84,9 +85,9 @@ final class SkippedPushesTest {
 
         @Test
         void silence_before_or_after_a_push_ends_the_wait() throws IOException {
-            connection.skipPushes((_, _, _) -> true, SOON, NEVER);
+            connection.skipPushes(_ -> true, SOON, NEVER);
             push("same");
-            connection.skipPushes((_, _, _) -> true, NEVER, SOON);
+            connection.skipPushes(_ -> true, NEVER, SOON);
 
             assertThat(connection.poll(SOON, NEVER)).isEmpty();
         }
@@ -95,11 +96,11 @@ final class SkippedPushesTest {
         void the_buffer_grows_until_a_push_fits() throws IOException {
             String large = "x".repeat(2200);
             push(large);
-            connection.skipPushes((_, from, to) -> to - from > large.length(), NEVER, SOON);
+            connection.skipPushes(_ -> true, NEVER, SOON);
             assertThat(connection.poll(NEVER, NEVER)).contains(new RespReply.Text(large));
 
             push(large);
-            connection.skipPushes((_, from, to) -> to - from > large.length(), NEVER, SOON);
+            connection.skipPushes(_ -> true, NEVER, SOON);
             assertThat(connection.poll(SOON, NEVER)).isEmpty();
         }
 
@@ -108,7 +109,7 @@ final class SkippedPushesTest {
             node.close();
 
             assertThatIOException().isThrownBy(() -> {
-                connection.skipPushes((_, _, _) -> true, NEVER, NEVER);
+                connection.skipPushes(_ -> true, NEVER, NEVER);
                 connection.poll(NEVER, NEVER);
             });
         }
@@ -116,7 +117,7 @@ final class SkippedPushesTest {
         @Test
         void closing_the_connection_ends_the_wait() {
             push("same");
-            PushFilter closing = (_, _, _) -> {
+            Predicate<RespReply> closing = _ -> {
                 connection.close();
                 return true;
             };
@@ -127,7 +128,7 @@ final class SkippedPushesTest {
         @Test
         void a_bug_in_the_filter_reaches_the_caller() {
             push("same");
-            PushFilter faulty = (_, _, _) -> {
+            Predicate<RespReply> faulty = _ -> {
                 throw new IllegalStateException("a bug");
             };
 

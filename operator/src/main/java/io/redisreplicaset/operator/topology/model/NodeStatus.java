@@ -84,7 +84,11 @@ public record NodeStatus(
     /// @param intact whether the node is certain to still have every write that it acknowledged; a crash can make
     ///     this false
     /// @param loadedPercent loading progress in steps of 10; 100 when fully loaded
-    public record History(Marker marker, long offset, boolean intact, boolean empty, int loadedPercent) {}
+    public record History(Marker marker, long offset, boolean intact, boolean empty, int loadedPercent) {
+        public History withOffset(long other) {
+            return new History(marker, other, intact, empty, loadedPercent);
+        }
+    }
 
     /// Whether the data node accepts, pauses or rejects client writes.
     ///
@@ -174,36 +178,43 @@ public record NodeStatus(
     }
 
     public NodeStatus with(Activity other) {
-        return with(memory, other);
+        return with(history, peers, timing, memory, other, replication);
     }
 
     public NodeStatus with(Memory other) {
-        return with(other, activity);
+        return with(history, peers, timing, other, activity, replication);
     }
 
-    private NodeStatus with(Memory newMemory, Activity newActivity) {
+    /// Replaces the parts that change constantly on a healthy data node.
+    public NodeStatus with(
+            History newHistory,
+            List<PeerReport> newPeers,
+            Timing newTiming,
+            Memory newMemory,
+            Activity newActivity,
+            ReplicationReport newReplication) {
         return new NodeStatus(
                 nodeId,
                 runId,
                 role,
                 epoch,
                 promise,
-                history,
+                newHistory,
                 writes,
                 link,
                 disk,
                 shuttingDown,
                 priority,
-                peers,
+                newPeers,
                 certificates,
                 source,
-                timing,
+                newTiming,
                 newMemory,
                 newActivity,
                 durability,
                 runtimeChanges,
                 shard,
-                replication);
+                newReplication);
     }
 
     public HistoryPosition position() {

@@ -37,10 +37,11 @@ public record ReplicationReport(List<FullSync> fullSyncs, Optional<Backlog> back
         return backlog.map(Backlog::throttledBy).orElse("");
     }
 
-    /// Returns the report without the one figure that changes constantly.
-    public ReplicationReport withoutReach() {
+    /// Replaces the one figure that changes constantly.
+    public ReplicationReport withReach(long seconds) {
         return new ReplicationReport(
                 fullSyncs,
-                backlog.map(known -> new Backlog(0, known.diskError(), known.throttledBy(), known.dirMaxBytes())));
+                backlog.map(
+                        known -> new Backlog(seconds, known.diskError(), known.throttledBy(), known.dirMaxBytes())));
     }
 }
