@@ -8,7 +8,6 @@ import hmac
 import random
 import secrets
 import time
-import zlib
 
 PORT = 6379
 OK = b"+OK\r\n"
@@ -41,9 +40,7 @@ class PlayedSet:
             if node.is_linked():
                 node.marker = self.nodes[node.upstream].marker
         for node in self.nodes.values():
-            status = node.status()
-            node.digest = zlib.crc32(wire(status))
-            before, node.said = node.said, wire([*status, "digest", node.digest])
+            before, node.said = node.said, wire(node.status())
             if node.said != before:
                 node.push("role")
 
@@ -55,7 +52,6 @@ class PlayedNode:
         self.role, self.epoch, self.promised, self.promised_to = "joining", 0, 0, ""
         self.marker, self.upstream, self.peers = NO_MARKER, None, []
         self.is_alive, self.callers, self.watchers, self.said = True, set(), set(), b""
-        self.digest, self.last_digests = 0, {}  # by watcher, for those that sent WATCH BRIEF
         played_set.nodes[address] = self
         played_set.settle()
 
@@ -89,16 +85,9 @@ class PlayedNode:
     def report(self):
         return self.said.replace(b":#", b":%d" % random.randrange(200))
 
-    def brief(self) -> bytes:
-        counter = random.randrange(200)
-        return wire([self.digest, 200 * self.marker["historyEpoch"], -1, -1, counter, 0, [counter] * len(self.peers)])
-
     def push(self, event):
         for watcher in self.watchers:
-            is_brief = event == "alive" and self.last_digests.get(watcher) == self.digest
-            watcher.write(b"*3\r\n" + wire("replicaset") + wire(event) + (self.brief() if is_brief else self.report()))
-            if watcher in self.last_digests:
-                self.last_digests[watcher] = self.digest
+            watcher.write(b"*3\r\n" + wire("replicaset") + wire(event) + self.report())
 
     def die(self):
         self.is_alive = False
@@ -150,7 +139,6 @@ class Caller(asyncio.Protocol):
         if self.node:
             self.node.callers.discard(self.transport)
             self.node.watchers.discard(self.transport)
-            self.node.last_digests.pop(self.transport, None)
 
     def data_received(self, data):
         # The operator sends one command at a time, and no word of it holds the end of a line.
@@ -167,8 +155,6 @@ class Caller(asyncio.Protocol):
             return self.node.report()
         if verb == "WATCH":
             self.node.watchers.add(self.transport)
-            if words == ("BRIEF",):
-                self.node.last_digests[self.transport] = None
             return OK
         if verb == "PROFILE" and not words:
             return wire(self.node.set.serial)

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,38 +82,6 @@ final class WatchIT {
             }
             assertThat(inTime).as("in time, one after the other").isEqualTo(3);
         }
-    }
-
-    @Test
-    void brief_keep_alives_carry_new_offsets_and_any_other_change_sends_the_whole_status() throws IOException {
-        try (MemberSet set = MemberSet.start(directory, 2);
-                Wire watch = set.node(0).coordinator()) {
-            set.elect(1, 0);
-            set.awaitSynced(0);
-            assertThat(watch.callText("REPLICASET", "WATCH", "BRIEF")).isEqualTo("OK");
-            try (Wire client = set.node(0).client()) {
-                Awaitility.await("a brief keep-alive with the digest from before a write")
-                        .atMost(Server.TIMEOUT)
-                        .until(() -> {
-                            String digest = set.node(0).status("digest");
-                            client.callText("APPEND", "key", "value");
-                            List<String> expected = List.of(digest, set.node(0).status("offset"));
-                            return body(watch).limit(2).toList().equals(expected);
-                        });
-                assertThat(client.callText("CONFIG", "SET", "slowlog-max-len", "7"))
-                        .isEqualTo("OK");
-            }
-
-            Awaitility.await("the changed setting")
-                    .atMost(Server.TIMEOUT)
-                    .until(() -> body(watch).anyMatch(value -> value.contains("slowlog-max-len")));
-        }
-    }
-
-    /// Reads a push, and returns the elements of its status or counters.
-    private static Stream<String> body(Wire watch) {
-        RespValue body = ((RespValue.Sequence) watch.read()).elements().getLast();
-        return ((RespValue.Sequence) body).elements().stream().map(RespValue::asText);
     }
 
     @Test

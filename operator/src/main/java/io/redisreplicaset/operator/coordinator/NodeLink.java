@@ -1,8 +1,8 @@
 package io.redisreplicaset.operator.coordinator;
 
-import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.coordinator.NodeStatusReader.Reading;
 import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.node.KeepAliveTemplate;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.ReconnectingConnection;
 import io.redisreplicaset.operator.node.RespReply;
@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /// The operator's connection to one data node at one address. It also caches that node's latest status.
 ///
@@ -33,18 +34,17 @@ final class NodeLink implements AutoCloseable {
     private final Runnable wakeup;
     private final NodeWatch watch;
     private final PollSchedule schedule;
+    private final LatestStatus status;
 
     private final ReentrantLock commandLock = new ReentrantLock();
     private final UnreportedScripts scripts = new UnreportedScripts();
     private FullMemoryHold fullMemory = FullMemoryHold.NONE;
     private final ReconnectingConnection connection = new ReconnectingConnection(this::open);
     private volatile Optional<RejectedCommand> refusal = Optional.empty();
-    private volatile Observation<NodeStatus> status;
-    private volatile Optional<KeepAliveBase> base = Optional.empty();
-    private volatile Optional<MasterSign> earlierMasterSign = Optional.empty();
     private volatile boolean wasPolled;
 
-    private volatile boolean expectsRepeats;
+    /// Matches the pushes that repeat the cached status. Null unless the node is healthy and has not changed lately.
+    private volatile @Nullable KeepAliveTemplate template;
 
     /// @param poll how often to poll the node's status while it is changing or unhealthy
     /// @param wakeup called when the node's status has changed in a way that needs a reconcile
@@ -67,7 +67,7 @@ final class NodeLink implements AutoCloseable {
         this.timeout = timeout;
         this.clock = clock;
         this.wakeup = wakeup;
-        this.status = new Observation.Unknown<>("it has not been polled yet", clock.instant());
+        this.status = new LatestStatus(new Observation.Unknown<>("it has not been polled yet", clock.instant()));
         this.watch = new NodeWatch(this, clock, wakeup);
         this.schedule = new PollSchedule(poll, clock.instant());
     }
@@ -85,7 +85,7 @@ final class NodeLink implements AutoCloseable {
     }
 
     Observation<NodeStatus> status() {
-        return status;
+        return status.get();
     }
 
     Optional<RejectedCommand> refusal() {
@@ -94,11 +94,7 @@ final class NodeLink implements AutoCloseable {
 
     /// Returns the time and the epoch (election term) of the last reply in which this node reported being master.
     Optional<MasterSign> masterSign() {
-        Observation<NodeStatus> latest = status;
-        return latest.known()
-                .filter(known -> known.role() == NodeRole.MASTER)
-                .map(master -> new MasterSign(master.epoch(), latest.at()))
-                .or(() -> earlierMasterSign);
+        return status.masterSign();
     }
 
     /// Whether the first status request has completed, successfully or not.
@@ -140,8 +136,12 @@ final class NodeLink implements AutoCloseable {
         Instant arrived = clock.instant();
         commandLock.lock();
         try {
-            if (schedule.isPollNear(arrived) || (schedule.awaitsPush(status, arrived) && !storePush(reply, arrived))) {
+            if (schedule.isPollNear(arrived)) {
                 send(NodeCommand.STATUS);
+            } else if (schedule.awaitsPush(status(), arrived)) {
+                readPush(reply, arrived)
+                        .filter(pushed -> schedule.confirms(status(), pushed))
+                        .ifPresentOrElse(pushed -> storePush(pushed, reply), () -> send(NodeCommand.STATUS));
             }
             return schedule.nextPoll(status());
         } finally {
@@ -149,62 +149,42 @@ final class NodeLink implements AutoCloseable {
         }
     }
 
-    boolean supportsBriefKeepAlives() {
-        return base.isPresent();
+    private void storePush(Observation<NodeStatus> pushed, RespReply reply) {
+        status.replace(pushed);
+        // The end of a memory hold depends on the time and on `usedMemory`, so it needs every push parsed.
+        template = fullMemory.lastFull().isFull() ? null : new KeepAliveTemplate(reply, schedule.maxHeardMillis());
     }
 
     /// Whether [#onRepeat] is likely to accept the next push.
     boolean expectsRepeats() {
-        return expectsRepeats;
+        return template != null;
     }
 
-    /// A shortcut for [#onKeepAlive] that never blocks: stores a push that repeats the cached status.
+    /// A shortcut for [#onKeepAlive] that neither parses nor blocks: stores a push that repeats the cached status.
     ///
     /// @return false if the push needs the full handling
-    boolean onRepeat(RespReply reply, Instant arrived) {
+    boolean onRepeat(byte[] input, int from, int to, Instant arrived) {
         if (!commandLock.tryLock()) {
             return false;
         }
         try {
-            return expectsRepeats && storePush(reply, arrived);
+            KeepAliveTemplate expected = template;
+            if (expected == null || !schedule.acceptsRepeat(status.at(), arrived)) {
+                return false;
+            }
+            Optional<long[]> match = expected.match(input, from, to);
+            match.ifPresent(
+                    counters -> status.repeat(() -> NodeStatusReader.reread(expected.status(counters)), arrived));
+            return match.isPresent();
         } finally {
             commandLock.unlock();
         }
     }
 
-    /// Stores the status of a keep-alive, and returns true, if it confirms the cached one.
-    private boolean storePush(RespReply reply, Instant arrived) {
-        if (!schedule.acceptsRepeat(status.at(), arrived)) {
-            return false;
-        }
-        Optional<NodeStatus> brief = base.isPresent() ? base.get().updatedBy(reply) : Optional.empty();
-        // An equal digest makes the comparison unnecessary, unless a memory hold may have ended.
-        if (brief.isPresent()
-                && expectsRepeats
-                && !status.known().orElseThrow().memory().isFull()
-                && schedule.hearsAllPeers(brief.get())) {
-            status = new Observation.Known<>(brief.get(), arrived);
-            return true;
-        }
-        Optional<NodeStatus> reported = brief.or(() -> readWholePush(reply));
-        if (reported.isEmpty()) {
-            return false;
-        }
-        var pushed = new Observation.Known<>(withMemoryHold(reported.get(), arrived), arrived);
-        if (!schedule.confirms(status, pushed)) {
-            return false;
-        }
-        base = brief.isPresent() ? base : KeepAliveBase.of(reported.get(), reply);
-        status = pushed;
-        expectsRepeats = true;
-        return true;
-    }
-
-    private Optional<NodeStatus> readWholePush(RespReply reply) {
-        return NodeStatusReader.reportsActivity(reply)
-                        && NodeStatusReader.read(reply, runtime.setId(), name)
-                                instanceof Reading.Parsed(NodeStatus known)
-                ? Optional.of(known)
+    private Optional<Observation<NodeStatus>> readPush(RespReply reply, Instant arrived) {
+        return NodeStatusReader.read(reply, runtime.setId(), name) instanceof Reading.Parsed(NodeStatus known)
+                        && NodeStatusReader.reportsActivity(reply)
+                ? Optional.of(new Observation.Known<>(withMemoryHold(known, arrived), arrived))
                 : Optional.empty();
     }
 
@@ -255,10 +235,8 @@ final class NodeLink implements AutoCloseable {
         refusal = refusal.filter(last -> !last.command().equals(command.name()));
         updateStatus(
                 switch (NodeStatusReader.read(reply, runtime.setId(), name)) {
-                    case Reading.Parsed(NodeStatus known) -> {
-                        base = KeepAliveBase.of(known, reply);
-                        yield new Observation.Known<>(withMemoryHold(withActivity(command, known, reply), sent), sent);
-                    }
+                    case Reading.Parsed(NodeStatus known) ->
+                        new Observation.Known<>(withMemoryHold(withActivity(command, known, reply), sent), sent);
                     case Reading.Invalid(String why) -> new Observation.Unknown<>(why, sent);
                 });
     }
@@ -290,16 +268,14 @@ final class NodeLink implements AutoCloseable {
     }
 
     private void updateStatus(Observation<NodeStatus> fact) {
-        Observation<NodeStatus> before = status;
-        earlierMasterSign = masterSign();
-        status = fact;
+        Observation<NodeStatus> before = status.replace(fact);
         wasPolled = true;
         if (StatusDiff.differ(before, fact)) {
             schedule.changed(clock.instant());
             wakeup.run();
         }
         if (!schedule.isQuiet(fact)) {
-            expectsRepeats = false;
+            template = null;
         }
     }
 

@@ -60,6 +60,15 @@ final class NodeStatusReader {
         }
     }
 
+    /// Parses a reply that differs only in its numbers from one that [#read] has accepted.
+    static NodeStatus reread(RespReply reply) {
+        try {
+            return status(StatusMap.of(reply));
+        } catch (StatusMap.MissingField missing) {
+            throw new IllegalStateException("a repeated status cannot be parsed", missing);
+        }
+    }
+
     private static NodeStatus status(StatusMap map) throws StatusMap.MissingField {
         return new NodeStatus(
                 map.text("nodeId"),
@@ -111,7 +120,7 @@ final class NodeStatusReader {
 
     /// Whether the status reply has the `busyMs` field, which older releases lack.
     static boolean reportsActivity(RespReply reply) {
-        return StatusMap.find(reply, "busyMs").isPresent();
+        return StatusMap.has(reply, "busyMs");
     }
 
     private static Activity activity(StatusMap map) throws StatusMap.MissingField {

@@ -19,7 +19,6 @@ import org.slf4j.LoggerFactory;
 /// announces a change, on disconnect, and when the [PollSchedule] asks for it.
 final class NodeWatch implements AutoCloseable {
     private static final List<String> WATCH = List.of("REPLICASET", "WATCH");
-    private static final List<String> WATCH_BRIEF = List.of("REPLICASET", "WATCH", "BRIEF");
     private static final String ALIVE = "alive";
     private static final Duration FIRST_RETRY = Duration.ofMillis(50);
     private static final Duration LONGEST_RETRY = Duration.ofMillis(500);
@@ -38,7 +37,6 @@ final class NodeWatch implements AutoCloseable {
     private volatile @Nullable NodeConnection connection;
     private volatile Instant lastPush = Instant.MIN;
     private Instant nextPoll = Instant.MIN;
-    private boolean isBrief;
 
     NodeWatch(NodeLink link, InstantSource clock, Runnable wakeup) {
         this.link = link;
@@ -82,7 +80,6 @@ final class NodeWatch implements AutoCloseable {
     private NodeConnection connect() throws IOException {
         NodeConnection open = link.openWatch();
         connection = open;
-        isBrief = false;
         RespReply answer = open.call(Deadlines.COMMAND, WATCH);
         if (answer instanceof RespReply.Failure(String error)) {
             throw new IOException("the node cannot be watched: " + error);
@@ -96,7 +93,6 @@ final class NodeWatch implements AutoCloseable {
     private void listen(NodeConnection open) throws IOException {
         while (!isClosed()) {
             if (link.expectsRepeats()) {
-                requestBriefKeepAlives(open);
                 open.skipPushes(this::consumeRepeat, timeUntil(nextPoll), PollSchedule.PUSH_OVERDUE);
                 // Either another kind of push is waiting, or the next one is overdue.
                 nextPoll = clock.instant();
@@ -111,7 +107,7 @@ final class NodeWatch implements AutoCloseable {
             if (keepAlive.isPresent()) {
                 nextPoll = link.onKeepAlive(keepAlive.get());
             }
-            boolean isChange = push.filter(RespReply.Sequence.class::isInstance).isPresent() && keepAlive.isEmpty();
+            boolean isChange = push.isPresent() && keepAlive.isEmpty();
             if (isChange || !clock.instant().isBefore(nextPoll)) {
                 nextPoll = link.pollStatus();
             }
@@ -124,25 +120,15 @@ final class NodeWatch implements AutoCloseable {
         }
     }
 
-    /// The `+OK` arrives among the pushes, and is ignored.
-    private void requestBriefKeepAlives(NodeConnection open) throws IOException {
-        if (!isBrief && link.supportsBriefKeepAlives()) {
-            open.send(WATCH_BRIEF);
-            isBrief = true;
-        }
-    }
-
     private Duration timeUntil(Instant deadline) {
         Duration left = Duration.between(clock.instant(), deadline);
         return left.isPositive() ? left : Duration.ZERO;
     }
 
-    private boolean consumeRepeat(RespReply push) {
+    private boolean consumeRepeat(byte[] input, int from, int to) {
         Instant arrived = clock.instant();
         lastPush = arrived;
-        return statusOfKeepAlive(push)
-                .filter(status -> link.onRepeat(status, arrived))
-                .isPresent();
+        return link.onRepeat(input, from, to, arrived);
     }
 
     private static Optional<RespReply> statusOfKeepAlive(RespReply push) {

@@ -5,7 +5,6 @@ import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Observation;
-import io.redisreplicaset.operator.topology.model.PeerReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -88,6 +87,11 @@ final class PollSchedule {
         return arrived.isBefore(cachedAt.plus(PUSH_OVERDUE));
     }
 
+    /// Returns how long ago a healthy node may have last heard from a peer.
+    long maxHeardMillis() {
+        return interval.toMillis();
+    }
+
     /// Whether the node is healthy and has not changed lately, so that its pushes replace the polls.
     boolean isQuiet(Observation<NodeStatus> status) {
         return interval.compareTo(MIN_INTERVAL_FOR_PUSHES) >= 0
@@ -110,16 +114,6 @@ final class PollSchedule {
                 && !status.shuttingDown()
                 && !status.activity().isOccupied()
                 && !status.activity().isLagging()
-                && hearsAllPeers(status);
-    }
-
-    /// The only part of a node's health that depends on its counters.
-    boolean hearsAllPeers(NodeStatus status) {
-        for (PeerReport peer : status.peers()) {
-            if (!peer.connected() || peer.heardMillis() > interval.toMillis()) {
-                return false;
-            }
-        }
-        return true;
+                && status.peers().stream().allMatch(peer -> peer.connected() && peer.heardMillis() <= maxHeardMillis());
     }
 }

@@ -28,8 +28,15 @@ public final class StatusDiff {
 
     private static NodeStatus withoutVolatileFields(NodeStatus status) {
         List<PeerReport> peers = status.peers().stream()
-                .map(peer -> peer.withHeardMillis(Math.min(0, peer.heardMillis())))
+                .map(peer -> new PeerReport(
+                        peer.name(),
+                        peer.address(),
+                        peer.nodeId(),
+                        peer.connected(),
+                        Math.min(0, peer.heardMillis()),
+                        peer.promisedEpoch()))
                 .toList();
+        NodeStatus.History history = status.history();
         NodeStatus.Link link = status.link();
         return new NodeStatus(
                 status.nodeId(),
@@ -37,7 +44,7 @@ public final class StatusDiff {
                 status.role(),
                 status.epoch(),
                 status.promise(),
-                status.history().withOffset(0),
+                new NodeStatus.History(history.marker(), 0, history.intact(), history.empty(), history.loadedPercent()),
                 status.writes(),
                 new NodeStatus.Link(link.upstream(), link.status(), 0, link.synced(), link.error()),
                 status.disk(),
@@ -52,7 +59,7 @@ public final class StatusDiff {
                 status.durability(),
                 status.runtimeChanges(),
                 status.shard(),
-                status.replication().withReach(0));
+                status.replication().withoutReach());
     }
 
     /// Returns the memory figures whose change should trigger a reconcile. Only the master's figures affect status

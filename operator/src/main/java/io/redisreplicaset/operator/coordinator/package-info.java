@@ -31,7 +31,7 @@
 /// | `ActionRunner`, `NodeCommand` | executes actions; a command to a data node |
 /// | `NodeLinks`, `NodeLink`, `NodeWatch` | connections to all data nodes; to one; its change notifications |
 /// | `PollSchedule` | when to poll a data node, and when its keep-alive pushes suffice |
-/// | `KeepAliveBase` | the status that brief keep-alives update |
+/// | `LatestStatus` | a data node's latest status, parsed on demand |
 /// | [NodeSave] | makes a data node save, and waits for completion |
 /// | `NodeStatusReader` | parses a data node's status reply |
 /// | `UnreportedScripts` | detects a long script on a data node of a release that does not report one |

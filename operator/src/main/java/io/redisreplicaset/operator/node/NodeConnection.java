@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -213,10 +212,9 @@ public final class NodeConnection implements AutoCloseable {
     /// Passes pushes to the filter until it declines one, which [#poll] then returns, or until a timeout expires.
     /// After [#close], it may block until that timeout.
     ///
-    /// @param filter may run on a thread that all connections share, so it must not block
     /// @param firstTimeout how long to wait for the first push
     /// @param silence how long to wait for each later one
-    public void skipPushes(Predicate<RespReply> filter, Duration firstTimeout, Duration silence) throws IOException {
+    public void skipPushes(PushFilter filter, Duration firstTimeout, Duration silence) throws IOException {
         SocketChannel channel = socket.getChannel();
         if (channel != null && !reader.hasBufferedInput()) {
             SharedSelector.get()

@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Predicate;
 
 /// Reads RESP replies from a stream, one at a time. A data node's replies are small, so oversized ones are rejected.
 final class RespReader {
@@ -22,7 +21,7 @@ final class RespReader {
     static final int MAX_DEPTH = 8;
 
     /// Any number with this many digits fits a long.
-    private static final int SAFE_DIGITS = 18;
+    static final int SAFE_DIGITS = 18;
 
     /// The buffer grows in small steps until a status reply fits, because an operator holds two connections to each
     /// of thousands of nodes.
@@ -34,7 +33,7 @@ final class RespReader {
     private final InputStream in;
 
     /// Replaces a `BufferedInputStream`, which takes a lock for every byte.
-    private byte[] buffer;
+    private byte[] buffer = new byte[MIN_BUFFER_BYTES];
 
     private int position;
     private int limit;
@@ -42,14 +41,7 @@ final class RespReader {
     private byte[] lineBytes = new byte[64];
 
     RespReader(InputStream in) {
-        this(in, new byte[MIN_BUFFER_BYTES], 0, 0);
-    }
-
-    private RespReader(InputStream in, byte[] buffer, int position, int limit) {
         this.in = in;
-        this.buffer = buffer;
-        this.position = position;
-        this.limit = limit;
     }
 
     /// Reads the next complete reply.
@@ -71,15 +63,9 @@ final class RespReader {
         return position < limit;
     }
 
-    /// Consumes the buffered input if it is exactly one reply and the filter accepts it. Never blocks.
-    boolean skip(Predicate<RespReply> filter) {
-        RespReader buffered = new RespReader(InputStream.nullInputStream(), buffer, position, limit);
-        try {
-            RespReply reply = buffered.read();
-            if (buffered.hasBufferedInput() || !filter.test(reply)) {
-                return false;
-            }
-        } catch (IOException incompleteOrInvalid) {
+    /// Offers the buffered input to the filter, and returns whether that has consumed it.
+    boolean skip(PushFilter filter) {
+        if (!filter.consume(buffer, position, limit)) {
             return false;
         }
         position = limit;

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /// The reply to `REPLICASET STATUS` as a map. Unknown fields are ignored.
 ///
@@ -79,16 +78,16 @@ public final class StatusMap {
         return fields.containsKey(name);
     }
 
-    /// Returns one field of a reply, without the cost of building the map.
-    public static Optional<RespReply> find(RespReply reply, String name) {
+    /// Whether a reply has a field, without the cost of building the map.
+    public static boolean has(RespReply reply, String name) {
         if (reply instanceof RespReply.Sequence(List<RespReply> flat)) {
-            for (int i = 0; i + 1 < flat.size(); i += 2) {
+            for (int i = 0; i < flat.size(); i += 2) {
                 if (flat.get(i) instanceof RespReply.Bulk(String field) && field.equals(name)) {
-                    return Optional.of(flat.get(i + 1));
+                    return true;
                 }
             }
         }
-        return Optional.empty();
+        return false;
     }
 
     public List<String> texts(String name) throws MissingField {

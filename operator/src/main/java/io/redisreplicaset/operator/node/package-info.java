@@ -11,7 +11,8 @@
 /// | [NodeLogin], [SetUser] | mutual authentication; the internal users |
 /// | [RespReader], [RespReply] | RESP parsing with size limits |
 /// | [StatusMap] | the fields of a `REPLICASET STATUS` reply |
-/// | [SharedSelector] | one thread that reads keep-alives for all connections |
+/// | [KeepAliveTemplate], [PushFilter] | recognize a push with nothing new, without parsing it |
+/// | [SharedSelector] | one thread that reads such pushes for all connections |
 @NullMarked
 package io.redisreplicaset.operator.node;
 

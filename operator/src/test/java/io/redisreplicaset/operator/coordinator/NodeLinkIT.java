@@ -10,7 +10,9 @@ import io.redisreplicaset.operator.FreePorts;
 import io.redisreplicaset.operator.RealNode;
 import io.redisreplicaset.operator.UnixSignal;
 import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.node.KeepAliveTemplate;
 import io.redisreplicaset.operator.node.NodeConnection;
+import io.redisreplicaset.operator.node.PushFilter;
 import io.redisreplicaset.operator.node.RespReply;
 import io.redisreplicaset.operator.node.TestNodeClient;
 import io.redisreplicaset.operator.topology.model.Action;
@@ -24,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
@@ -142,27 +145,20 @@ final class NodeLinkIT {
 
     @Test
     @Order(5)
-    void the_brief_keep_alives_of_a_real_master_update_its_polled_status() throws IOException {
+    void the_keep_alives_of_a_real_master_match_their_template() throws IOException {
         Duration timeout = ofSeconds(20);
-        try (NodeConnection watch = TestNodeClient.open(node.port(), RealNode.SET_PASSWORD);
-                NodeConnection polls = TestNodeClient.open(node.port(), RealNode.SET_PASSWORD)) {
-            watch.call(timeout, List.of("REPLICASET", "WATCH", "BRIEF"));
-
-            await().atMost(ofSeconds(60)).untilAsserted(() -> {
-                RespReply reply = polls.call(timeout, NodeCommand.STATUS.words());
-                NodeStatus polled =
-                        ((NodeStatusReader.Reading.Parsed) NodeStatusReader.read(reply, SET_ID, "cache-0")).status();
+        try (NodeConnection watch = TestNodeClient.open(node.port(), RealNode.SET_PASSWORD)) {
+            watch.call(timeout, List.of("REPLICASET", "WATCH"));
+            AtomicBoolean hasMatched = new AtomicBoolean();
+            await().atMost(ofSeconds(60)).until(() -> {
                 var push = (RespReply.Sequence) watch.poll(timeout, timeout).orElseThrow();
-
-                assertThat(KeepAliveBase.of(polled, reply)
-                                .orElseThrow()
-                                .updatedBy(push.elements().getLast()))
-                        .hasValueSatisfying(pushed -> {
-                            assertThat(pushed.position()).isEqualTo(polled.position());
-                            assertThat(pushed.memory()).isEqualTo(polled.memory());
-                            assertThat(pushed.timing().servingMillis())
-                                    .isGreaterThan(polled.timing().servingMillis());
-                        });
+                var template = new KeepAliveTemplate(push.elements().getLast(), POLL.toMillis());
+                PushFilter peek = (input, from, to) -> {
+                    hasMatched.set(template.match(input, from, to).isPresent());
+                    return false;
+                };
+                watch.skipPushes(peek, timeout, timeout);
+                return hasMatched.get();
             });
         }
     }

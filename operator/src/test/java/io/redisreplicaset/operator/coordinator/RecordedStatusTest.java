@@ -84,10 +84,6 @@ final class RecordedStatusTest {
     }
 
     private static ReplicationReport replication(String release) throws IOException {
-        return parse(recorded(release)).replication();
-    }
-
-    static NodeStatus parse(byte[] reply) throws IOException {
-        return ((Reading.Parsed) NodeStatusReader.read(TestNodeClient.reply(reply), "2f6c0f3e", "cache-1")).status();
+        return NodeStatusReader.reread(TestNodeClient.reply(recorded(release))).replication();
     }
 }

@@ -11,7 +11,6 @@ import io.redisreplicaset.operator.topology.model.Observation;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -25,9 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Which keep-alive pushes a link accepts without a poll. RESP is written with spaces in place of CRLF.
+/// Which keep-alive pushes a link accepts without parsing them. RESP is written with spaces in place of CRLF.
 final class RepeatedStatusTest {
-    private static final String BRIEF = "*7 :77 :99123 :13 :-1 :999 :91 *1 :500 ";
+    private static final String ALIVE = "*3 $10 replicaset $5 alive ";
 
     private final ScriptedClock clock = ScriptedClock.at(Instant.parse("2026-01-01T00:00:00Z"));
     private final AtomicInteger requests = new AtomicInteger();
@@ -49,9 +48,7 @@ final class RepeatedStatusTest {
         Address address = new Address(node.getInetAddress().getHostAddress(), node.getLocalPort());
         Duration poll = Duration.ofMillis(500);
         link = new NodeLink("cache-1", address, runtime, poll, Duration.ofMinutes(1), clock, () -> {});
-        becomeQuiet(new String(RecordedStatusTest.recorded("0.4"), US_ASCII)
-                .replace(" ", "_")
-                .replace("\r\n", " "));
+        becomeQuiet(new String(RecordedStatusTest.recorded("0.3"), US_ASCII).replace("\r\n", " "));
     }
 
     @AfterEach
@@ -63,104 +60,95 @@ final class RepeatedStatusTest {
     @Test
     void a_repeat_with_other_counters_reads_as_if_it_had_been_parsed() throws IOException {
         String next = status.replace(":1234567890", ":99")
-                .replace("heardMasterMs :12 ", "heardMasterMs :13 ")
                 .replace(":12 ", ":500 ")
-                .replace("backlogSeconds :90", "backlogSeconds :91")
-                .replace("usedMemory :1000", "usedMemory :999");
+                .replace("usedMemory :1000", "usedMemory :0");
 
-        assertThat(accepts(BRIEF, 1000)).isTrue();
+        assertThat(accepts(ALIVE + next, 1000)).isTrue();
 
-        var expected = RecordedStatusTest.parse(wire(next));
+        var expected = NodeStatusReader.reread(TestNodeClient.reply(wire(next)));
         assertThat(link.status()).isEqualTo(new Observation.Known<>(expected, clock.instant()));
     }
 
     @ParameterizedTest
     @CsvSource({
+        "$5 alive, $4 role",
         "promisedEpoch :4, promisedEpoch :5",
         "synced :1, synced :0",
         "busyMs :0, busyMs :7",
+        "servingMs :-1, servingMs :1",
         "cache-1, cache-2",
         ":1 :12 :4, :0 :12 :4",
         ":1 :12 :4, :1 :501 :4",
         ":1 :12 :4, :1 :-1 :4",
+        ":1 :12 :4, :1 : :4",
+        ":1 :12 :4, :1 :18446744073709551617 :4",
         ":1 :12 :4, :1 :12 :5"
     })
     void any_other_difference_needs_the_full_handling(String before, String after) {
         var cached = link.status();
 
-        assertThat(accepts(status.replace(before, after), 1000)).isFalse();
+        assertThat(accepts((ALIVE + status).replace(before, after), 1000)).isFalse();
         assertThat(link.status()).isEqualTo(cached);
     }
 
-    @ParameterizedTest
-    @CsvSource({":77, :78", ":500, :501", ":500, +500", ":999, +999", "*1, *0", "*7, *6"})
-    void a_brief_keep_alive_with_another_digest_a_silent_peer_or_a_bad_field_is_declined(String before, String after) {
-        assertThat(accepts(BRIEF.replace(before, after), 1000)).isFalse();
-    }
-
     @Test
-    void a_whole_keep_alive_becomes_the_base_of_the_brief_ones() {
-        assertThat(accepts(status.replace(":77", ":78"), 1000)).isTrue();
-
-        assertThat(accepts(BRIEF, 0)).isFalse();
-        assertThat(accepts(BRIEF.replace(":77", ":78"), 1000)).isTrue();
-    }
-
-    @Test
-    void a_release_without_a_digest_is_confirmed_by_whole_keep_alives() throws IOException {
-        becomeQuiet(new String(RecordedStatusTest.recorded("0.3"), US_ASCII).replace("\r\n", " "));
-
-        assertThat(link.supportsBriefKeepAlives()).isFalse();
-        assertThat(accepts(status, 1000)).isTrue();
+    void only_exactly_one_push_is_accepted() {
+        String push = ALIVE + status;
+        for (int length = 0; length < push.length(); length++) {
+            assertThat(accepts(push.substring(0, length), 0)).isFalse();
+        }
+        assertThat(accepts(push + "*", 0)).isFalse();
+        assertThat(accepts(push, 0)).isTrue();
     }
 
     @Test
     void a_late_repeat_is_declined() {
-        assertThat(accepts(BRIEF, 1399)).isTrue();
-        assertThat(accepts(BRIEF, 1400)).isFalse();
+        assertThat(accepts(ALIVE + status, 1399)).isTrue();
+        assertThat(accepts(ALIVE + status, 1400)).isFalse();
     }
 
     @Test
     void a_repeat_that_may_be_older_than_a_poll_is_declined() {
         link.pollStatus();
 
-        assertThat(accepts(BRIEF, 50)).isFalse();
-        assertThat(accepts(BRIEF, 1000)).isTrue();
+        assertThat(accepts(ALIVE + status, 50)).isFalse();
+        assertThat(accepts(ALIVE + status, 1000)).isTrue();
     }
 
     @Test
     void a_command_ends_the_repeats() {
         link.run(NodeCommand.fence(runtime.setId(), "me", new Action.Fence("cache-1", 4)));
 
-        assertThat(accepts(BRIEF, 1000)).isFalse();
+        assertThat(accepts(ALIVE + status, 1000)).isFalse();
     }
 
     @Test
     void a_poll_that_finds_a_silent_peer_ends_the_repeats() {
-        status = status.replace(":12 ", ":900 ");
+        String healthy = status;
+        status = healthy.replace(":12 ", ":900 ");
         link.pollStatus();
 
-        assertThat(accepts(BRIEF, 1000)).isFalse();
+        assertThat(accepts(ALIVE + healthy, 1000)).isFalse();
     }
 
     @Test
     void the_last_push_before_the_periodic_poll_triggers_it() throws IOException {
         int before = requests.get();
         for (int second = 2; second < 29; second++) {
-            assertThat(accepts(BRIEF, 1000)).isTrue();
+            assertThat(accepts(ALIVE + status, 1000)).isTrue();
         }
-        assertThat(accepts(BRIEF, 1000)).isFalse();
+        assertThat(accepts(ALIVE + status, 1000)).isFalse();
 
         link.onKeepAlive(TestNodeClient.reply(wire(status)));
 
         assertThat(requests).hasValue(before + 1);
-        assertThat(accepts(BRIEF, 1000)).isTrue();
+        assertThat(accepts(ALIVE + status, 1000)).isTrue();
     }
 
     @Test
     void a_repeat_is_a_masters_last_sign_of_life() throws IOException {
         becomeQuiet(asMaster());
-        assertThat(accepts(BRIEF, 1000)).isTrue();
+        assertThat(accepts(ALIVE + status, 1000)).isTrue();
         Instant lastSign = clock.instant();
 
         status = "-LOADING ";
@@ -171,15 +159,10 @@ final class RepeatedStatusTest {
     }
 
     @Test
-    void the_keep_alive_that_ends_a_memory_hold_is_declined() throws IOException {
+    void the_pushes_of_a_full_master_are_all_parsed() throws IOException {
         becomeQuiet(asMaster().replace("memoryFull :0", "memoryFull :1"));
 
-        status = status.replace("memoryFull :1", "memoryFull :0");
-        clock.advance(Duration.ofSeconds(30));
-        link.pollStatus();
-
-        assertThat(accepts(BRIEF, 1000)).isTrue();
-        assertThat(accepts(BRIEF.replace(":999", ":1"), 1000)).isFalse();
+        assertThat(link.expectsRepeats()).isFalse();
     }
 
     private String asMaster() {
@@ -197,11 +180,8 @@ final class RepeatedStatusTest {
 
     private boolean accepts(String push, long afterMillis) {
         clock.advance(Duration.ofMillis(afterMillis));
-        try {
-            return link.onRepeat(TestNodeClient.reply(wire(push)), clock.instant());
-        } catch (IOException invalid) {
-            throw new UncheckedIOException(invalid);
-        }
+        byte[] bytes = wire(push);
+        return link.onRepeat(bytes, 0, bytes.length, clock.instant());
     }
 
     private static byte[] wire(String text) {

@@ -19,19 +19,6 @@ final class RespReaderTest {
     }
 
     @Test
-    void only_exactly_one_buffered_reply_is_skipped() throws IOException {
-        byte[] input = "*2\r\n$5\r\nalive\r\n:12\r\n*".getBytes(StandardCharsets.US_ASCII);
-        for (int length = 1; length <= input.length; length++) {
-            RespReader reader = new RespReader(new ByteArrayInputStream(input, 0, length));
-            reader.awaitReply();
-            boolean isOneReply = length == input.length - 1;
-
-            assertThat(reader.skip(_ -> true)).isEqualTo(isOneReply);
-            assertThat(reader.remainder().readAllBytes()).hasSize(isOneReply ? 0 : length);
-        }
-    }
-
-    @Test
     void says_that_the_node_has_gone() {
         assertThatThrownBy(() -> read(""))
                 .isInstanceOf(EOFException.class)

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
@@ -69,8 +68,8 @@ final class SkippedPushesTest {
             for (int round = 0; round < 50; round++) {
                 Iterator<String> pushes = List.of("same", "same", "news").iterator();
                 push(pushes.next());
-                Predicate<RespReply> filter = reply -> {
-                    boolean isSame = reply.equals(new RespReply.Text("same"));
+                PushFilter filter = (input, from, to) -> {
+                    boolean isSame = new String(input, from, to - from, US_ASCII).equals("+same\r\n");
                     if (isSame) {
                         push(pushes.next());
                     }
@@ -85,9 +84,9 @@ final class SkippedPushesTest {
 
         @Test
         void silence_before_or_after_a_push_ends_the_wait() throws IOException {
-            connection.skipPushes(_ -> true, SOON, NEVER);
+            connection.skipPushes((_, _, _) -> true, SOON, NEVER);
             push("same");
-            connection.skipPushes(_ -> true, NEVER, SOON);
+            connection.skipPushes((_, _, _) -> true, NEVER, SOON);
 
             assertThat(connection.poll(SOON, NEVER)).isEmpty();
         }
@@ -96,11 +95,11 @@ final class SkippedPushesTest {
         void the_buffer_grows_until_a_push_fits() throws IOException {
             String large = "x".repeat(2200);
             push(large);
-            connection.skipPushes(_ -> true, NEVER, SOON);
+            connection.skipPushes((_, from, to) -> to - from > large.length(), NEVER, SOON);
             assertThat(connection.poll(NEVER, NEVER)).contains(new RespReply.Text(large));
 
             push(large);
-            connection.skipPushes(_ -> true, NEVER, SOON);
+            connection.skipPushes((_, from, to) -> to - from > large.length(), NEVER, SOON);
             assertThat(connection.poll(SOON, NEVER)).isEmpty();
         }
 
@@ -109,7 +108,7 @@ final class SkippedPushesTest {
             node.close();
 
             assertThatIOException().isThrownBy(() -> {
-                connection.skipPushes(_ -> true, NEVER, NEVER);
+                connection.skipPushes((_, _, _) -> true, NEVER, NEVER);
                 connection.poll(NEVER, NEVER);
             });
         }
@@ -117,7 +116,7 @@ final class SkippedPushesTest {
         @Test
         void closing_the_connection_ends_the_wait() {
             push("same");
-            Predicate<RespReply> closing = _ -> {
+            PushFilter closing = (_, _, _) -> {
                 connection.close();
                 return true;
             };
@@ -128,7 +127,7 @@ final class SkippedPushesTest {
         @Test
         void a_bug_in_the_filter_reaches_the_caller() {
             push("same");
-            Predicate<RespReply> faulty = _ -> {
+            PushFilter faulty = (_, _, _) -> {
                 throw new IllegalStateException("a bug");
             };
 

@@ -84,8 +84,7 @@ final class MemberMachine {
         this.pubSub = pubSub;
         this.holdsReplies = config.holdsReplies();
         this.waitsForDisk = config.waitsForDisk();
-        this.watchers =
-                new StatusWatchers(env.clock(), env.log(), diagnostics.busy(), this::takeSnapshot, this::publishStatus);
+        this.watchers = new StatusWatchers(env.clock(), env.log(), this::writeStatus, this::publishStatus);
         this.serving = new ServingClock(holdsReplies);
     }
 
@@ -202,7 +201,7 @@ final class MemberMachine {
         String diskError = promises.lastError().isEmpty() ? ports().saves().lastError() : promises.lastError();
         MembershipStatus status = membership().status(nowNanos);
         scratch.clear();
-        MemberStatus.Brief brief = MemberStatus.write(
+        MemberStatus.write(
                 scratch,
                 status,
                 new MemberStatus.Timing(membership().heardMaster(nowNanos), serving.servingMillis(status, nowNanos)),
@@ -224,7 +223,6 @@ final class MemberMachine {
                 source());
         var taken = new StatusSnapshot(
                 scratch,
-                brief,
                 status.setId(),
                 heartbeatAnswer(),
                 ports().replication().link());

@@ -33,22 +33,7 @@ final class MemberStatus {
     /// long it has been serving as the new one.
     record Timing(HeardMaster heardMaster, long servingMillis) {}
 
-    /// What a keep-alive carries in place of a status in which only counters have changed.
-    record Brief(long digest, long offset, Timing timing, long usedBytes, long backlogSeconds, List<PeerStatus> peers) {
-        void write(RespWriter push) {
-            push.array(7);
-            push.integer(digest);
-            push.integer(offset);
-            push.integer(timing.heardMaster().agoMillis());
-            push.integer(timing.servingMillis());
-            push.integer(usedBytes);
-            push.integer(backlogSeconds);
-            push.array(peers.size());
-            peers.forEach(peer -> push.integer(peer.heardMillis()));
-        }
-    }
-
-    static Brief write(
+    static void write(
             RespWriter reply,
             MembershipStatus status,
             Timing timing,
@@ -61,7 +46,6 @@ final class MemberStatus {
             DiskReport disk,
             Optional<SourceReport> source) {
         MapWriter fields = new MapWriter(reply);
-        StatusDigest digest = new StatusDigest(reply);
         fields.text("setId", status.setId());
         fields.text("nodeId", status.nodeId());
         fields.text("name", status.name());
@@ -76,11 +60,11 @@ final class MemberStatus {
         fields.texts("voters", status.voters());
         fields.integer("writeQuorum", status.writeQuorum());
         fields.integer("committedEpoch", status.committedEpoch());
-        digest.counter(fields, "committedOffset", status.committedOffset());
+        fields.integer("committedOffset", status.committedOffset());
         fields.text("replid", replication.replicationId());
         fields.text("replid2", replication.secondReplicationId());
         fields.integer("secondOffset", replication.secondOffset());
-        digest.counter(fields, "offset", status.offset());
+        fields.integer("offset", status.offset());
         fields.flag("intact", status.intact());
         fields.flag("empty", !dataset.holdsData());
         fields.flag("loading", dataset.state().isLoading());
@@ -117,9 +101,9 @@ final class MemberStatus {
         fields.integer("diskUsedPercent", disk.space().usedPercent());
         fields.integer("savedPercent", disk.savedPercent());
         fields.integer("heardMasterEpoch", timing.heardMaster().epoch());
-        digest.counter(fields, "heardMasterMs", timing.heardMaster().agoMillis());
-        digest.counter(fields, "servingMs", timing.servingMillis());
-        digest.counter(fields, "usedMemory", memoryUse.usedBytes());
+        fields.integer("heardMasterMs", timing.heardMaster().agoMillis());
+        fields.integer("servingMs", timing.servingMillis());
+        fields.integer("usedMemory", memoryUse.usedBytes());
         fields.integer("maxMemory", memoryUse.maxBytes());
         fields.integer("configuredMaxMemory", memoryUse.configuredBytes());
         fields.integer("memoryLimit", memoryUse.containerLimitBytes());
@@ -127,10 +111,10 @@ final class MemberStatus {
         certificates(fields, diagnostics.identity().certificates());
         fields.texts("runtimeSettings", diagnostics.runtimeChanges().settings());
         fields.texts("runtimeUsers", diagnostics.runtimeChanges().users());
-        replicas(fields.field("replicas"), digest, replication);
-        peers(fields.field("peers"), digest, status.peers());
+        replicas(fields.field("replicas"), replication);
+        peers(fields.field("peers"), status.peers());
         fullSyncs(fields.field("fullSyncs"), diagnostics.stats().fullSyncLog().syncs());
-        digest.counter(fields, "backlogSeconds", backlog.reachSeconds());
+        fields.integer("backlogSeconds", backlog.reachSeconds());
         fields.text("backlogError", backlog.diskError());
         fields.text("throttledBy", backlog.throttledBy());
         fields.integer("dirMaxSize", settings.getLong(Directives.DIR_MAX_BYTES));
@@ -138,11 +122,7 @@ final class MemberStatus {
             fields.integer("shard", settings.getLong(Directives.REPLICASET_SHARD));
         }
         source.ifPresent(report -> report.write(fields));
-        var brief = new Brief(
-                digest.value(), status.offset(), timing, memoryUse.usedBytes(), backlog.reachSeconds(), status.peers());
-        fields.integer("digest", brief.digest());
         fields.end();
-        return brief;
     }
 
     private static int loadedPercent(DatasetState datasetState, LoadProgress loadProgress) {
@@ -156,7 +136,7 @@ final class MemberStatus {
         fields.texts("tlsAuthorities", certificates.authorities());
     }
 
-    private static void replicas(RespWriter reply, StatusDigest digest, MemberReplication replication) {
+    private static void replicas(RespWriter reply, MemberReplication replication) {
         List<MemberReplication.AttachedReplica> attached = new ArrayList<>();
         replication.attachedReplicas().forEach(attached::add);
         reply.array(attached.size());
@@ -164,7 +144,7 @@ final class MemberStatus {
             reply.array(3);
             reply.bulk(replica.nodeId());
             reply.bulk(replica.address());
-            digest.counter(replica.ackedOffset());
+            reply.integer(replica.ackedOffset());
         }
     }
 
@@ -179,7 +159,7 @@ final class MemberStatus {
         }
     }
 
-    private static void peers(RespWriter reply, StatusDigest digest, List<PeerStatus> peers) {
+    private static void peers(RespWriter reply, List<PeerStatus> peers) {
         reply.array(peers.size());
         for (PeerStatus peer : peers) {
             reply.array(8);
@@ -187,7 +167,7 @@ final class MemberStatus {
             reply.bulk(peer.address().host() + ":" + peer.address().port());
             reply.bulk(peer.nodeId());
             reply.integer(peer.connected() ? 1 : 0);
-            digest.counter(peer.heardMillis());
+            reply.integer(peer.heardMillis());
             reply.integer(peer.promisedEpoch());
             reply.bulk(peer.role());
             reply.integer(peer.epoch());

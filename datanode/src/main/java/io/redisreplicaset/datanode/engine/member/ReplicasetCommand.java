@@ -127,7 +127,11 @@ final class ReplicasetCommand implements MembershipControl {
                 in.reply().ok();
             }
             case "storage" -> storage(commands, in);
-            case "watch" -> watch(in);
+            case "watch" -> {
+                require(in, 2, 2);
+                in.reply().ok();
+                machine.watchers().add(in.client());
+            }
             case "source" -> {
                 require(in, 5, 6);
                 source().run(in, epoch(in, 3));
@@ -248,17 +252,6 @@ final class ReplicasetCommand implements MembershipControl {
         replyWhenPersisted(in, "This node is replicating but can't acknowledge writes yet", Optional::empty);
     }
 
-    private void watch(Invocation in) {
-        boolean isBrief = in.request().count() == 3 && in.request().is(2, "brief");
-        require(in, 2, isBrief ? 3 : 2);
-        in.reply().ok();
-        if (isBrief) {
-            machine.watchers().registerBrief(in.client());
-        } else {
-            machine.watchers().add(in.client());
-        }
-    }
-
     private void storage(CoordinatorCommands commands, Invocation in) {
         require(in, 4, 4);
         machine.applyOrThrow(commands.expect(in.text(2)));
@@ -349,8 +342,8 @@ final class ReplicasetCommand implements MembershipControl {
                 "    Briefly pause a shard's writes, to back up all shards at one instant.",
                 "YIELD",
                 "    Stop accepting writes. Sent at cut-over by a set that imports from this one.",
-                "WATCH [BRIEF]",
-                "    Push the status at every change. BRIEF shortens the keep-alives.",
+                "WATCH",
+                "    Push the status at every change.",
                 "HEARTBEAT <setId> <nodeId> <name> <promisedEpoch>",
                 "    Internal: check that a peer is alive.",
                 "CLIENT <setId> <epoch> [plain|tls|certified]",

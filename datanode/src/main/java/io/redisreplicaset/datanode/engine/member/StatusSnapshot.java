@@ -13,13 +13,12 @@ import java.util.Arrays;
 final class StatusSnapshot {
     private final byte[] encodedFields;
     private final int fieldCount;
-    private final MemberStatus.Brief brief;
     private final String setId;
     private final HeartbeatAnswer heartbeat;
     private final LinkReport link;
 
     /// @param map the status map in RESP2; its values are the same in RESP3
-    StatusSnapshot(RespWriter map, MemberStatus.Brief brief, String setId, HeartbeatAnswer heartbeat, LinkReport link) {
+    StatusSnapshot(RespWriter map, String setId, HeartbeatAnswer heartbeat, LinkReport link) {
         byte[] bytes = map.buffer();
         int headerEnd = 1;
         while (bytes[headerEnd] != '\r') {
@@ -27,7 +26,6 @@ final class StatusSnapshot {
         }
         this.fieldCount = Integer.parseInt(new String(bytes, 1, headerEnd - 1, StandardCharsets.US_ASCII)) / 2;
         this.encodedFields = Arrays.copyOfRange(bytes, headerEnd + 2, map.length());
-        this.brief = brief;
         this.setId = setId;
         this.heartbeat = heartbeat;
         this.link = link;
@@ -35,16 +33,6 @@ final class StatusSnapshot {
 
     String setId() {
         return setId;
-    }
-
-    MemberStatus.Brief brief() {
-        return brief;
-    }
-
-    /// Whether the node is neither busy nor stalled. The digest does not cover that.
-    boolean isIdle(BusyClock clock, long nowNanos) {
-        Activity activity = Activity.of(clock, link, nowNanos);
-        return activity.busyMillis() == 0 && activity.stalledMillis() == 0;
     }
 
     void writeStatus(RespWriter reply, BusyClock clock, long nowNanos) {

@@ -3,13 +3,10 @@ package io.redisreplicaset.datanode.engine.member;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
-import io.redisreplicaset.datanode.engine.state.BusyClock;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.LongFunction;
+import java.util.function.Consumer;
 
 /// REPLICASET WATCH: pushes the status to watching clients on every change and at least once per second, so that
 /// silence indicates a failure.
@@ -18,28 +15,21 @@ final class StatusWatchers {
     private static final long MAX_PENDING_BYTES = 1024 * 1024;
 
     private static final long ALIVE_NANOS = 1_000_000_000L;
-    private static final String ALIVE = "alive";
-    private static final long NO_DIGEST = -1;
 
     private final Clock clock;
     private final NodeLog log;
-    private final BusyClock busy;
-    private final LongFunction<StatusSnapshot> status;
+    private final Consumer<RespWriter> status;
     private final Runnable publish;
     private final List<Client> watchers = new ArrayList<>();
     private final RespWriter scratch = new RespWriter(2048);
     private long lastPushNanos;
 
-    /// The watchers that accept brief keep-alives, each with the digest of its last push.
-    private final Map<Client, Long> lastDigests = new HashMap<>();
-
-    /// @param status refreshes the cached copy of the node's status at the given time, and returns it
+    /// @param status refreshes the cached copy of the node's status, and writes it to a reply
     /// @param publish refreshes the cached copy without sending it
-    StatusWatchers(Clock clock, NodeLog log, BusyClock busy, LongFunction<StatusSnapshot> status, Runnable publish) {
+    StatusWatchers(Clock clock, NodeLog log, Consumer<RespWriter> status, Runnable publish) {
         this.publish = publish;
         this.clock = clock;
         this.log = log;
-        this.busy = busy;
         this.status = status;
     }
 
@@ -56,14 +46,7 @@ final class StatusWatchers {
         }
     }
 
-    /// Like [#register], and shortens the client's keep-alives while only counters change.
-    void registerBrief(Client client) {
-        register(client);
-        lastDigests.put(client, NO_DIGEST);
-    }
-
     void remove(Client client) {
-        lastDigests.remove(client);
         watchers.remove(client);
     }
 
@@ -79,7 +62,7 @@ final class StatusWatchers {
 
     void keepAlive(long nowNanos) {
         if (!watchers.isEmpty() && nowNanos - lastPushNanos > ALIVE_NANOS) {
-            push(ALIVE);
+            push("alive");
         }
     }
 
@@ -100,15 +83,7 @@ final class StatusWatchers {
         scratch.clear();
         scratch.protocol(watcher.protocol());
         writeHeader(scratch, event);
-        long nowNanos = clock.nanos();
-        StatusSnapshot snapshot = status.apply(nowNanos);
-        long digest = snapshot.brief().digest();
-        Long lastDigest = lastDigests.replace(watcher, digest);
-        if (event.equals(ALIVE) && lastDigest != null && lastDigest == digest && snapshot.isIdle(busy, nowNanos)) {
-            snapshot.brief().write(scratch);
-        } else {
-            snapshot.writeStatus(scratch, busy, nowNanos);
-        }
+        status.accept(scratch);
         watcher.pushes().deliver(scratch.buffer(), 0, scratch.length());
     }
 }

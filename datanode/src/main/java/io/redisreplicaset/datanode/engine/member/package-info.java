@@ -17,7 +17,7 @@
 /// | [StatusSnapshot], [Activity] | a thread-safe copy of the status; its busy and stalled fields |
 /// | [BusyResponder] | answers the operator and the peers while the main thread is busy |
 /// | [MemberBusy] | membership handling during and after a long command |
-/// | [StatusWatchers], [StatusDigest] | REPLICASET WATCH; detects that only counters have changed |
+/// | [StatusWatchers] | REPLICASET WATCH |
 /// | [ShardControl] | the hooks for cluster mode |
 /// | `BacklogHold` | keeps brief backlog problems in the status for a minute |
 @NullMarked

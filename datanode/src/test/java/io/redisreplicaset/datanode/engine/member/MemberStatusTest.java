@@ -53,7 +53,7 @@ final class MemberStatusTest {
         replication.link = new LinkReport("up", -1, "");
         replication.attached.add(new AttachedReplica("disk-2", "10.0.0.3:6379", 1234567890000L));
         core.diagnostics().stats().fullSyncLog().began("disk-2", PsyncVerdict.Reason.FALLEN_BEHIND, 5000, 0);
-        MemberStatus.Brief brief = MemberStatus.write(
+        MemberStatus.write(
                 reply,
                 MEMBER,
                 new MemberStatus.Timing(new HeardMaster(3, 12), -1),
@@ -67,12 +67,9 @@ final class MemberStatusTest {
                 Optional.empty());
         RespWriter whole = new RespWriter();
         HeartbeatAnswer heartbeat = new HeartbeatAnswer("disk-1", "cache-1", 4, "replica", 3, 0);
-        new StatusSnapshot(reply, brief, MEMBER.setId(), heartbeat, replication.link)
+        new StatusSnapshot(reply, MEMBER.setId(), heartbeat, replication.link)
                 .writeStatus(whole, core.diagnostics().busy(), 0);
-        return new String(whole.toBytes(), StandardCharsets.UTF_8)
-                .replace("\r", "")
-                // The digest covers the version and the memory limit, which vary.
-                .replace("digest\n:" + brief.digest(), "digest\n:77");
+        return new String(whole.toBytes(), StandardCharsets.UTF_8).replace("\r", "");
     }
 
     private static String bulk(String text) {

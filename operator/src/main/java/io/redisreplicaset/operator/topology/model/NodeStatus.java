@@ -84,11 +84,7 @@ public record NodeStatus(
     /// @param intact whether the node is certain to still have every write that it acknowledged; a crash can make
     ///     this false
     /// @param loadedPercent loading progress in steps of 10; 100 when fully loaded
-    public record History(Marker marker, long offset, boolean intact, boolean empty, int loadedPercent) {
-        public History withOffset(long other) {
-            return new History(marker, other, intact, empty, loadedPercent);
-        }
-    }
+    public record History(Marker marker, long offset, boolean intact, boolean empty, int loadedPercent) {}
 
     /// Whether the data node accepts, pauses or rejects client writes.
     ///
@@ -178,43 +174,36 @@ public record NodeStatus(
     }
 
     public NodeStatus with(Activity other) {
-        return with(history, peers, timing, memory, other, replication);
+        return with(memory, other);
     }
 
     public NodeStatus with(Memory other) {
-        return with(history, peers, timing, other, activity, replication);
+        return with(other, activity);
     }
 
-    /// Replaces the parts that change constantly on a healthy data node.
-    public NodeStatus with(
-            History newHistory,
-            List<PeerReport> newPeers,
-            Timing newTiming,
-            Memory newMemory,
-            Activity newActivity,
-            ReplicationReport newReplication) {
+    private NodeStatus with(Memory newMemory, Activity newActivity) {
         return new NodeStatus(
                 nodeId,
                 runId,
                 role,
                 epoch,
                 promise,
-                newHistory,
+                history,
                 writes,
                 link,
                 disk,
                 shuttingDown,
                 priority,
-                newPeers,
+                peers,
                 certificates,
                 source,
-                newTiming,
+                timing,
                 newMemory,
                 newActivity,
                 durability,
                 runtimeChanges,
                 shard,
-                newReplication);
+                replication);
     }
 
     public HistoryPosition position() {

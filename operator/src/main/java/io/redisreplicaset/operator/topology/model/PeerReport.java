@@ -5,8 +5,4 @@ package io.redisreplicaset.operator.topology.model;
 /// @param nodeId empty until the peer has replied
 /// @param heardMillis time since the peer's last reply; -1 if it has never replied
 public record PeerReport(
-        String name, String address, String nodeId, boolean connected, long heardMillis, long promisedEpoch) {
-    public PeerReport withHeardMillis(long millis) {
-        return new PeerReport(name, address, nodeId, connected, millis, promisedEpoch);
-    }
-}
+        String name, String address, String nodeId, boolean connected, long heardMillis, long promisedEpoch) {}

@@ -37,11 +37,10 @@ public record ReplicationReport(List<FullSync> fullSyncs, Optional<Backlog> back
         return backlog.map(Backlog::throttledBy).orElse("");
     }
 
-    /// Replaces the one figure that changes constantly.
-    public ReplicationReport withReach(long seconds) {
+    /// Returns the report without the one figure that changes constantly.
+    public ReplicationReport withoutReach() {
         return new ReplicationReport(
                 fullSyncs,
-                backlog.map(
-                        known -> new Backlog(seconds, known.diskError(), known.throttledBy(), known.dirMaxBytes())));
+                backlog.map(known -> new Backlog(0, known.diskError(), known.throttledBy(), known.dirMaxBytes())));
     }
 }
