@@ -24,7 +24,7 @@ public abstract class PartBenchmark {
 
     static final long MEMORY_BYTES = 1L << 30;
 
-    /// @param line words between single blanks, where `VALUE` stands for 64 bytes
+    /// @param line space-separated arguments, where `VALUE` stands for 64 bytes
     static Request request(String line) {
         return Request.of(line.replace("VALUE", "x".repeat(64)).split(" ", -1));
     }

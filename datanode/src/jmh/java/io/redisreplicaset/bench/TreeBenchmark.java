@@ -9,7 +9,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
 
-/// A tree of random numbers, as the scores of a sorted set: what ZRANK, ZRANGE and ZADD ask of it.
+/// The B-tree operations behind ZRANK, ZRANGE and ZADD, on random scores.
 public class TreeBenchmark extends PartBenchmark {
     /// The tree never reads a record, so all entries can name the same one.
     private static final int RECORD = 1;

@@ -230,12 +230,12 @@ final class ArchitectureTest {
             .importPackages(ROOT);
 
     @Test
-    void packages_import_only_what_the_table_allows() {
+    void packages_import_only_their_allowed_dependencies() {
         assertThat(forbiddenBy(MAY_IMPORT, ArchitectureTest::topPackage)).isEmpty();
     }
 
     @Test
-    void packages_of_the_engine_import_only_what_is_below_them() {
+    void engine_subpackages_import_only_lower_layers() {
         assertThat(forbiddenBy(ENGINE_MAY_IMPORT, ArchitectureTest::enginePackage))
                 .isEmpty();
     }
@@ -289,7 +289,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void only_wiring_classes_see_all_of_the_engines_state() {
+    void only_wiring_classes_depend_on_engine_core() {
         assertThat(OURS.get(EngineCore.class).getDirectDependenciesToSelf())
                 .extracting(use -> use.getOriginClass().getSimpleName())
                 .containsOnly(
@@ -383,7 +383,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void the_two_halves_of_replication_do_not_see_each_other() {
+    void the_master_and_replica_packages_do_not_depend_on_each_other() {
         noClasses()
                 .that()
                 .resideInAPackage(ROOT + ".replication.master..")
@@ -412,7 +412,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void no_class_has_a_name_that_says_nothing() {
+    void no_class_name_ends_in_utils_helper_manager_or_impl() {
         noClasses()
                 .should()
                 .haveSimpleNameEndingWith("Utils")
@@ -426,7 +426,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void every_package_is_null_marked() {
+    void every_package_is_annotated_null_marked() {
         classes()
                 .should(new NullMarkedPackage())
                 .because("null is only where @Nullable says so")

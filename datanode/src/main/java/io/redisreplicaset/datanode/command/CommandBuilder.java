@@ -160,8 +160,8 @@ public final class CommandBuilder {
 
     /// Declares that the command's flags depend on the script or function that it runs. For example, EVAL of a
     /// `no-writes` script counts as read-only.
-    public CommandBuilder declaredBy(Declaration itsDeclaration) {
-        declaration = itsDeclaration;
+    public CommandBuilder declaredBy(Declaration declaration) {
+        this.declaration = declaration;
         return this;
     }
 
@@ -176,9 +176,9 @@ public final class CommandBuilder {
 
     /// Sets the argument syntax for COMMAND DOCS.
     ///
-    /// @param itsSyntax for example `key [member...]`; the class `Argument` describes the notation
-    public CommandBuilder arguments(String itsSyntax) {
-        syntax = itsSyntax;
+    /// @param syntax for example `key [member...]`; the class `Argument` describes the notation
+    public CommandBuilder arguments(String syntax) {
+        this.syntax = syntax;
         return this;
     }
 
@@ -236,10 +236,10 @@ public final class CommandBuilder {
         return build(name, group, null);
     }
 
-    private Command build(String fullName, CommandGroup itsGroup, @Nullable CommandHandler handler) {
+    private Command build(String fullName, CommandGroup commandGroup, @Nullable CommandHandler handler) {
         // A command that only holds subcommands gets no default ACL category. If XINFO were in `@stream`, for example,
         // a rule for `@stream` would apply to every XINFO subcommand, whatever its own categories.
-        Set<Category> usual = handler == null ? Set.of() : itsGroup.categories();
+        Set<Category> usual = handler == null ? Set.of() : commandGroup.categories();
         CommandSpec spec = new CommandSpec(
                 fullName,
                 arity,
@@ -247,7 +247,7 @@ public final class CommandBuilder {
                 keys,
                 elementAt,
                 new CommandSpec.Details(
-                        itsGroup,
+                        commandGroup,
                         categories == null ? usual : categories,
                         channels,
                         offHeapAt,

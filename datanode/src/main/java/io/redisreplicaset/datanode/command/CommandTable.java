@@ -69,8 +69,8 @@ public final class CommandTable {
         byName.forEach(this::place);
     }
 
-    private void place(String itsName, Command command) {
-        byte[] name = itsName.getBytes(StandardCharsets.UTF_8);
+    private void place(String commandName, Command command) {
+        byte[] name = commandName.getBytes(StandardCharsets.UTF_8);
         int slot = hash(name, 0, name.length) & (slots.length - 1);
         while (slots[slot] != null) {
             slot = (slot + 1) & (slots.length - 1);

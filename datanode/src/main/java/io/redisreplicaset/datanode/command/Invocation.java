@@ -72,17 +72,12 @@ public final class Invocation {
 
     /// Resets this object for the next command; one instance is reused for all commands.
     public void begin(
-            Client itsClient,
-            CommandSpec itsSpec,
-            Request itsRequest,
-            RespWriter itsReply,
-            long unixMillis,
-            long monotonicNanos) {
-        client = itsClient;
-        spec = itsSpec;
-        request = itsRequest;
-        reply = itsReply;
-        database = node.keyspace().database(itsClient.database());
+            Client client, CommandSpec spec, Request request, RespWriter reply, long unixMillis, long monotonicNanos) {
+        this.client = client;
+        this.spec = spec;
+        this.request = request;
+        this.reply = reply;
+        database = node.keyspace().database(client.database());
         nowMillis = unixMillis;
         nowNanos = monotonicNanos;
         isInTransaction = false;

@@ -56,13 +56,13 @@ public interface NodeControl {
     void crash();
 
     /// DEBUG SET-ACTIVE-EXPIRE: enables or disables active expiry.
-    void activeExpiry(boolean wanted);
+    void activeExpiry(boolean enabled);
 
     /// DEBUG PAUSE-CRON: pauses or resumes periodic tasks.
-    void pauseTicks(boolean wanted);
+    void pauseTicks(boolean enabled);
 
     /// DEBUG SET-SKIP-CHECKSUM-VALIDATION: accepts RDB files and RESTORE payloads with wrong checksums.
-    void skipChecksums(boolean wanted);
+    void skipChecksums(boolean enabled);
 
     boolean skipsChecksums();
 

@@ -28,7 +28,7 @@ public interface ScriptControl {
     void run(Invocation in, ScriptCode code, List<byte[]> keys, List<byte[]> arguments);
 
     /// DEBUG SET-DISABLE-DENY-SCRIPTS: lets scripts call DEBUG and CLIENT LIST, which are normally denied.
-    void allowDebug(boolean wanted);
+    void allowDebug(boolean enabled);
 
     /// Null if no script or function is running.
     @Nullable

@@ -93,8 +93,8 @@ public final class MemberSettings {
     /// @throws ConfigException if the change is not safe; the message says what to do instead
     public void check(Settings.Change change, long defaultMaxBytes) throws ConfigException {
         Directive<?> directive = change.directive();
-        Settings wanted = configured.copy();
-        if (change.hasValueOf(wanted.apply(change))) {
+        Settings requested = configured.copy();
+        if (change.hasValueOf(requested.apply(change))) {
             return;
         }
         requireChangeable(directive);
@@ -103,7 +103,7 @@ public final class MemberSettings {
             throw new ConfigException(
                     "it is for tests, and a member of a set needs enable-debug-command in spec.config for it");
         }
-        checkBounds(directive, wanted, defaultMaxBytes);
+        checkBounds(directive, requested, defaultMaxBytes);
     }
 
     /// Checks that clients may change the directive with CONFIG SET.
@@ -117,55 +117,57 @@ public final class MemberSettings {
         }
     }
 
-    private void checkBounds(Directive<?> directive, Settings wanted, long defaultMaxBytes) throws ConfigException {
+    private void checkBounds(Directive<?> directive, Settings requested, long defaultMaxBytes) throws ConfigException {
         long maxBytes = orElse(maxMemory(), defaultMaxBytes);
         if (directive.equals(MAX_MEMORY)) {
-            requireAtMost(maxBytes, orElse(wanted.getLong(MAX_MEMORY), defaultMaxBytes));
+            requireAtMost(maxBytes, orElse(requested.getLong(MAX_MEMORY), defaultMaxBytes));
         } else if (directive.equals(REPL_BACKLOG_BYTES)) {
-            requireAtMost(maxBytes / 2, wanted.getLong(REPL_BACKLOG_BYTES));
+            requireAtMost(maxBytes / 2, requested.getLong(REPL_BACKLOG_BYTES));
         } else if (directive.equals(REPL_PING_PERIOD_SECONDS)) {
-            requireAtMost(configured.getLong(REPL_PING_PERIOD_SECONDS), wanted.getLong(REPL_PING_PERIOD_SECONDS));
+            requireAtMost(configured.getLong(REPL_PING_PERIOD_SECONDS), requested.getLong(REPL_PING_PERIOD_SECONDS));
         } else if (directive.equals(REPL_TIMEOUT_SECONDS)) {
-            requireAtLeast(configured.getLong(REPL_TIMEOUT_SECONDS), wanted.getLong(REPL_TIMEOUT_SECONDS));
+            requireAtLeast(configured.getLong(REPL_TIMEOUT_SECONDS), requested.getLong(REPL_TIMEOUT_SECONDS));
         } else if (directive.equals(REPL_DISKLESS_SYNC_DELAY_SECONDS)) {
             requireAtMost(
                     Math.max(
                             configured.getLong(REPL_DISKLESS_SYNC_DELAY_SECONDS),
                             REPL_DISKLESS_SYNC_DELAY_SECONDS.defaultValue()),
-                    wanted.getLong(REPL_DISKLESS_SYNC_DELAY_SECONDS));
+                    requested.getLong(REPL_DISKLESS_SYNC_DELAY_SECONDS));
         } else if (directive.equals(OUTPUT_LIMITS)) {
             requireNoTighter(
                     configured.get(OUTPUT_LIMITS).replica(),
-                    wanted.get(OUTPUT_LIMITS).replica());
+                    requested.get(OUTPUT_LIMITS).replica());
         }
     }
 
-    private static void requireNoTighter(OutputLimits.Limit floor, OutputLimits.Limit wanted) throws ConfigException {
-        boolean isHardTighter = orElse(wanted.hardBytes(), Long.MAX_VALUE) < orElse(floor.hardBytes(), Long.MAX_VALUE);
-        boolean isSoftTighter = wanted.softBytes() != 0
-                && (wanted.softBytes() < orElse(floor.softBytes(), Long.MAX_VALUE)
-                        || wanted.softSeconds() < floor.softSeconds());
+    private static void requireNoTighter(OutputLimits.Limit floor, OutputLimits.Limit requested)
+            throws ConfigException {
+        boolean isHardTighter =
+                orElse(requested.hardBytes(), Long.MAX_VALUE) < orElse(floor.hardBytes(), Long.MAX_VALUE);
+        boolean isSoftTighter = requested.softBytes() != 0
+                && (requested.softBytes() < orElse(floor.softBytes(), Long.MAX_VALUE)
+                        || requested.softSeconds() < floor.softSeconds());
         if (isHardTighter || isSoftTighter) {
             throw new ConfigException(
                     "clients can only raise the limits for replicas on a member of a set. " + USE_SPEC_CONFIG);
         }
     }
 
-    private static void requireAtMost(long limit, long wanted) throws ConfigException {
-        if (wanted > limit) {
-            throw outOfBounds("at most " + limit, wanted);
+    private static void requireAtMost(long limit, long requested) throws ConfigException {
+        if (requested > limit) {
+            throw outOfBounds("at most " + limit, requested);
         }
     }
 
-    private static void requireAtLeast(long limit, long wanted) throws ConfigException {
-        if (wanted < limit) {
-            throw outOfBounds("at least " + limit, wanted);
+    private static void requireAtLeast(long limit, long requested) throws ConfigException {
+        if (requested < limit) {
+            throw outOfBounds("at least " + limit, requested);
         }
     }
 
-    private static ConfigException outOfBounds(String bound, long wanted) {
+    private static ConfigException outOfBounds(String bound, long requested) {
         return new ConfigException(
-                "expected " + bound + " on a member of a set, got " + wanted + ". " + USE_SPEC_CONFIG);
+                "expected " + bound + " on a member of a set, got " + requested + ". " + USE_SPEC_CONFIG);
     }
 
     private static long orElse(long bytes, long ifZero) {

@@ -191,9 +191,9 @@ public final class ConfigChanges implements ConfigControl {
                 memoryUse.bufferLimits().valueBytes());
     }
 
-    private static void requireFits(long wanted, long max) throws ConfigException {
-        if (wanted > max) {
-            throw new ConfigException("the memory limit allows at most " + max + " bytes, got " + wanted);
+    private static void requireFits(long requested, long max) throws ConfigException {
+        if (requested > max) {
+            throw new ConfigException("the memory limit allows at most " + max + " bytes, got " + requested);
         }
     }
 

@@ -55,8 +55,8 @@ final class Cron {
         this.nextTickNanos = env.clock().nanos();
     }
 
-    void pause(boolean wanted) {
-        isPaused = wanted;
+    void pause(boolean enabled) {
+        isPaused = enabled;
     }
 
     void runIfDue(long nowNanos) {
@@ -66,7 +66,7 @@ final class Cron {
             tick(nowNanos);
             stats.eventLoop().tickNanos += env.clock().nanos() - nowNanos;
         } else if (expireCycle.untilNextNanos(nowNanos) == 0) {
-            expireCycle.sweep(nowNanos);
+            expireCycle.runCycle(nowNanos);
         }
         if (wantsToEvict()) {
             eviction.evictIfNeeded();
@@ -87,7 +87,7 @@ final class Cron {
         hasTicked = true;
         eviction.evictIfNeeded();
         reclaimer.tick(nowNanos);
-        expireCycle.sweep(nowNanos);
+        expireCycle.runCycle(nowNanos);
         for (EventLoopTask part : tasks) {
             part.tick(nowNanos);
         }

@@ -58,18 +58,18 @@ record EngineControl(
     }
 
     @Override
-    public void activeExpiry(boolean wanted) {
-        expiry.sweeps(wanted);
+    public void activeExpiry(boolean enabled) {
+        expiry.activeExpiryEnabled(enabled);
     }
 
     @Override
-    public void pauseTicks(boolean wanted) {
-        cron.pause(wanted);
+    public void pauseTicks(boolean enabled) {
+        cron.pause(enabled);
     }
 
     @Override
-    public void skipChecksums(boolean wanted) {
-        dataset.state().skipChecksums(wanted);
+    public void skipChecksums(boolean enabled) {
+        dataset.state().skipChecksums(enabled);
     }
 
     @Override

@@ -33,12 +33,12 @@ public final class AccessClock {
     /// Selects LRU or LFU tracking, and applies the LFU settings.
     ///
     /// @param usesLfu true for LFU, false for LRU
-    /// @param itsLogFactor `lfu-log-factor`
-    /// @param itsDecayMinutes `lfu-decay-time`; 0 for no decay
-    public void configure(boolean usesLfu, long itsLogFactor, long itsDecayMinutes) {
+    /// @param logFactor `lfu-log-factor`
+    /// @param decayMinutes `lfu-decay-time`; 0 for no decay
+    public void configure(boolean usesLfu, long logFactor, long decayMinutes) {
         isLfu = usesLfu;
-        logFactor = itsLogFactor;
-        decayMinutes = itsDecayMinutes;
+        this.logFactor = logFactor;
+        this.decayMinutes = decayMinutes;
     }
 
     public boolean isLfu() {

@@ -55,10 +55,10 @@ public final class Database {
 
     /// Rebinds this database to its new contents after a flush, swap or load.
     ///
-    /// @param itsLocallyExpiring how many of the new keys a writable replica must expire itself
-    void refresh(Databases databases, int itsLocallyExpiring, SlotCounts itsSlotCounts) {
-        slotCounts = itsSlotCounts;
-        locallyExpiring = itsLocallyExpiring;
+    /// @param locallyExpiring how many of the new keys a writable replica must expire itself
+    void refresh(Databases databases, int locallyExpiring, SlotCounts slotCounts) {
+        this.slotCounts = slotCounts;
+        this.locallyExpiring = locallyExpiring;
         hasRemovedKeys = false;
         table = databases.table(index);
         expiring.refresh(databases.expiring(index));

@@ -38,24 +38,24 @@ public final class StoredKey {
         this.data = data;
     }
 
-    /// Reuses this object for a different key, which is stored at `itsRecord`.
-    StoredKey of(int itsRecord) {
+    /// Reuses this object for a different key, which is stored at `newRecord`.
+    StoredKey of(int newRecord) {
         isHashed = false;
-        return at(itsRecord);
+        return at(newRecord);
     }
 
-    /// Reuses this object for a different key, which is stored at `itsRecord`. Passing the key's hash code avoids
+    /// Reuses this object for a different key, which is stored at `newRecord`. Passing the key's hash code avoids
     /// computing it again.
-    StoredKey of(int itsRecord, int itsHash) {
-        hash = itsHash;
+    StoredKey of(int newRecord, int keyHash) {
+        hash = keyHash;
         isHashed = true;
-        return at(itsRecord);
+        return at(newRecord);
     }
 
     /// Refreshes this object after its key has moved in memory or the key's header has changed.
-    StoredKey at(int itsRecord) {
-        record = itsRecord;
-        at = data.at(itsRecord);
+    StoredKey at(int newRecord) {
+        record = newRecord;
+        at = data.at(newRecord);
         header = data.getLong(at);
         return this;
     }

@@ -34,7 +34,7 @@ public final class LoginChallenge {
 
     /// Whether the caller's proof is valid. Compares in constant time.
     public boolean verify(byte[] proof) {
-        String wanted = InternalPassword.proof(key, "caller", address, callerNonce, nodeNonce);
-        return MessageDigest.isEqual(wanted.getBytes(StandardCharsets.US_ASCII), proof);
+        String expected = InternalPassword.proof(key, "caller", address, callerNonce, nodeNonce);
+        return MessageDigest.isEqual(expected.getBytes(StandardCharsets.US_ASCII), proof);
     }
 }

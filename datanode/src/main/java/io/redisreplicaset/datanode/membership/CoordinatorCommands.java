@@ -21,8 +21,8 @@ public final class CoordinatorCommands {
         this.node = node;
     }
 
-    /// Handles `REPLICASET FENCE`, the operator's request for a vote in election term `newEpoch`. From then on,
-    /// this node refuses to be a master or replica in any earlier term.
+    /// Handles `REPLICASET FENCE`, the operator's request for a vote in epoch `newEpoch`. From then on, this node
+    /// refuses to be a master or replica in any earlier epoch.
     public Outcome fence(String setId, long newEpoch, String coordinator, long nowNanos) {
         Optional<Refused> refusal =
                 node.config.refusalOf(setId).or(() -> node.promises.refusalToPromise(newEpoch, coordinator));
@@ -55,8 +55,8 @@ public final class CoordinatorCommands {
         return node.promises.refusalToPromise(promisedEpoch, coordinator);
     }
 
-    /// Handles `REPLICASET PROMOTE`, which makes this node the master for election term `newEpoch`. The same
-    /// operator process must first have obtained this node's vote for that term with `REPLICASET FENCE`.
+    /// Handles `REPLICASET PROMOTE`, which makes this node the master for epoch `newEpoch`. The same operator
+    /// process must first have obtained this node's vote for that epoch with `REPLICASET FENCE`.
     public Outcome promote(String setId, long newEpoch, String coordinator, int writeQuorum, List<String> voters) {
         Optional<Refused> refusal = node.config
                 .refusalOf(setId)

@@ -4,8 +4,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 
-/// The epoch marker: the entry that a new master writes to the replication stream to begin its epoch (election term).
-/// `rootEpoch` is the epoch in which the data set started empty.
+/// The epoch marker: the entry that a new master writes to the replication stream to begin its epoch. `rootEpoch` is
+/// the epoch in which the data set started empty.
 ///
 /// The marker is an ordinary `PUBLISH` on [#CHANNEL], so a plain Redis replica forwards it unchanged. RDB files store
 /// it in the aux field [#SNAPSHOT_FIELD].

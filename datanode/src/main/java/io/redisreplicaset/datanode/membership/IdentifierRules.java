@@ -15,8 +15,8 @@ public final class IdentifierRules {
     /// that are joining or leaving get heartbeats too.
     public static final int MAX_PEERS = 63;
 
-    /// The largest increase of the epoch (election term) that a node accepts at once. Epochs never decrease, so a
-    /// bogus one near `Long.MAX_VALUE` would make further elections impossible.
+    /// The largest increase of the epoch that a node accepts at once. Epochs never decrease, so a bogus one near
+    /// `Long.MAX_VALUE` would make further elections impossible.
     ///
     /// Real jumps are far smaller: a node would have to miss ten elections per second for three years. Reaching
     /// `Long.MAX_VALUE` within this limit takes nine billion jumps, each with a disk write.
@@ -61,8 +61,8 @@ public final class IdentifierRules {
         return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z');
     }
 
-    /// Whether `epoch` exceeds this node's highest known election term by more than real elections could explain.
-    /// See [#MAX_EPOCH_STEP].
+    /// Whether `epoch` exceeds this node's highest known epoch by more than real elections could explain. See
+    /// [#MAX_EPOCH_STEP].
     static boolean isTooFarAhead(long epoch, long promisedEpoch) {
         return epoch - promisedEpoch > MAX_EPOCH_STEP;
     }

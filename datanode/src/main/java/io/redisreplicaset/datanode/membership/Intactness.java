@@ -3,8 +3,8 @@ package io.redisreplicaset.datanode.membership;
 /// Tracks whether this node is *intact*: it can prove that it still holds every possibly committed write that it
 /// acknowledged. Only the votes of intact nodes count in elections.
 ///
-/// A crash may lose recent writes. Those belong to the epoch (election term) saved on disk, or to an earlier one. So
-/// the node is intact again in either of these cases:
+/// A crash may lose recent writes. Those belong to the epoch saved on disk, or to an earlier one. So the node is intact
+/// again in either of these cases:
 ///
 /// - It has replicated up to the start of a *later* epoch. Elections ensure that all committed writes come before that
 ///   point.
@@ -54,8 +54,8 @@ final class Intactness {
             return false;
         }
         boolean isInLaterEpoch = historyEpoch > promisedEpochAtBoot;
-        boolean isWhereTheMasterWas = masterEpoch > 0 && historyEpoch == masterEpoch && offset >= masterOffset;
-        isIntact = isInLaterEpoch || isWhereTheMasterWas;
+        boolean reachedMasterOffset = masterEpoch > 0 && historyEpoch == masterEpoch && offset >= masterOffset;
+        isIntact = isInLaterEpoch || reachedMasterOffset;
         return isIntact;
     }
 }

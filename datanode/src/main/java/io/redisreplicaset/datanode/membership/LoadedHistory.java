@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /// The replication position that a node loaded from disk at startup.
 ///
-/// @param marker identifies the data's epoch (election term); empty if there is no data or it is not from a replica set
+/// @param marker identifies the data's epoch; empty if there is no data or it is not from a replica set
 /// @param everyAckWasOnDisk true if the data came from a complete, undamaged AOF that stored each write before it was
 ///     acknowledged
 public record LoadedHistory(

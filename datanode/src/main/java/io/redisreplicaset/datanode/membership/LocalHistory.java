@@ -4,8 +4,8 @@ import io.redisreplicaset.datanode.membership.Effect.Notify;
 import java.util.List;
 import java.util.Optional;
 
-/// Tracks how up to date this node's data is: its epoch (election term) and replication offset. Also tracks whether the
-/// node may have lost writes that it acknowledged.
+/// Tracks how up to date this node's data is: its epoch and replication offset. Also tracks whether the node may have
+/// lost writes that it acknowledged.
 final class LocalHistory {
     private Optional<HistoryMarker> marker;
     private long offset;
@@ -13,7 +13,7 @@ final class LocalHistory {
     private boolean isLost;
     private boolean wasIntactBeforeRefusal;
 
-    // The epoch (election term) of the latest data that this process knows to be fsynced.
+    // The epoch of the latest data that this process knows to be fsynced.
     private long storedEpoch;
     private long storedOffset;
 
@@ -27,7 +27,7 @@ final class LocalHistory {
         return marker;
     }
 
-    /// The epoch (election term) of the master that wrote this node's latest data; 0 for none.
+    /// The epoch of the master that wrote this node's latest data; 0 for none.
     long epoch() {
         return marker.map(HistoryMarker::epoch).orElse(0L);
     }
@@ -73,7 +73,7 @@ final class LocalHistory {
 
     /// Forgets this node's replication position, after its data was dropped or became inconsistent.
     ///
-    /// @param promisedEpoch the highest epoch (election term) in which the node may have acknowledged writes
+    /// @param promisedEpoch the highest epoch in which the node may have acknowledged writes
     /// @return whether there was a position to forget
     boolean discard(long promisedEpoch, long nowNanos) {
         if (marker.isEmpty() && offset == 0) {
@@ -112,7 +112,7 @@ final class LocalHistory {
         intactness.promoted();
     }
 
-    /// Checks that the replication stream does not go back to an earlier epoch (election term).
+    /// Checks that the replication stream does not go back to an earlier epoch.
     ///
     /// @throws IllegalArgumentException if `next` has a lower epoch than this node's data
     void requireContinuedBy(HistoryMarker next, long atOffset) {
@@ -122,7 +122,7 @@ final class LocalHistory {
         }
     }
 
-    /// Records that this node has applied the replication stream entry that announces an epoch (election term).
+    /// Records that this node has applied the replication stream entry that announces an epoch.
     ///
     /// @throws IllegalArgumentException if that epoch is lower than the epoch of this node's data
     void applyMarker(HistoryMarker applied, long endOffset) {

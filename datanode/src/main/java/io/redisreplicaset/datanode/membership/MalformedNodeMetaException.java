@@ -5,7 +5,7 @@ package io.redisreplicaset.datanode.membership;
 public final class MalformedNodeMetaException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    MalformedNodeMetaException(int line, String wanted, String got) {
-        super("node.meta line " + line + ": expected " + wanted + ", got '" + got + "'");
+    MalformedNodeMetaException(int line, String expected, String got) {
+        super("node.meta line " + line + ": expected " + expected + ", got '" + got + "'");
     }
 }

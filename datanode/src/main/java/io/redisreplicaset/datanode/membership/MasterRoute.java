@@ -12,7 +12,7 @@ public sealed interface MasterRoute {
     /// The master is believed to be at `host:port`. That node must confirm its role before client commands are
     /// forwarded to it.
     ///
-    /// @param epoch the node is accepted only as master of this election term or a later one
+    /// @param epoch the node is accepted only as master of this epoch or a later one
     record There(long epoch, String host, int port) implements MasterRoute {}
 
     /// No master is known: an election is in progress, or this node has just started.
@@ -30,8 +30,7 @@ public sealed interface MasterRoute {
 
     /// Finds the master to forward clients to, when this node is not the master itself.
     ///
-    /// @param newestEpoch the latest election term that this node has taken part in; masters of earlier terms are
-    ///     ignored
+    /// @param newestEpoch the latest epoch that this node has taken part in; masters of earlier epochs are ignored
     /// @param upstream the node that this one replicates from; if that is a replica too, it will reject forwarded
     ///     clients
     static MasterRoute fromElsewhere(long newestEpoch, Optional<Upstream> upstream, List<PeerStatus> peers) {

@@ -301,8 +301,7 @@ public final class NodeMembership {
         return heartbeat(hello.setId(), hello.epoch(), nowNanos);
     }
 
-    /// The epoch (election term) that this node reports to connecting replicas; 0 if it is neither a master nor a
-    /// replica.
+    /// The epoch that this node reports to connecting replicas; 0 if it is neither a master nor a replica.
     public long upstreamEpoch() {
         return node.isMaster() || node.isReplica() ? node.epoch() : 0;
     }
@@ -444,8 +443,7 @@ public final class NodeMembership {
         return node.nodeId();
     }
 
-    /// The replication stream entry that identifies the epoch (election term) of this node's data. Every RDB must
-    /// include it.
+    /// The replication stream entry that identifies the epoch of this node's data. Every RDB must include it.
     public Optional<HistoryMarker> marker() {
         return node.history.marker();
     }

@@ -6,9 +6,9 @@ import java.util.Optional;
 /// crash: see [NodeMetaSlots].
 ///
 /// @param nodeId identifies the disk; generated when the disk is first used
-/// @param promisedEpoch the node refuses any role in an election term below this one; 0 initially
-/// @param promisedTo the operator process that got the node's vote in that term and may promote it; empty if the node
-///     only learned the term from a master
+/// @param promisedEpoch the node refuses any role in an epoch below this one; 0 initially
+/// @param promisedTo the operator process that got the node's vote in that epoch and may promote it; empty if the node
+///     only learned the epoch from a master
 /// @param cleanShutdown present only between a clean shutdown and the next start
 /// @param upstream the node to replicate from, so that a restarted replica can reconnect without the operator
 public record NodeMeta(
@@ -38,8 +38,8 @@ public record NodeMeta(
         return new NodeMeta(setId, nodeId, epoch, coordinator, cleanShutdown, upstream);
     }
 
-    /// Returns a copy that records a master's epoch (election term), if it is higher than the stored one. After a
-    /// crash, the node then knows that it must catch up with that epoch to recover the writes that it acknowledged.
+    /// Returns a copy that records a master's epoch, if it is higher than the stored one. After a crash, the node
+    /// then knows that it must catch up with that epoch to recover the writes that it acknowledged.
     NodeMeta havingSeen(long epoch) {
         return epoch > promisedEpoch ? promising(epoch, "") : this;
     }

@@ -166,13 +166,13 @@ final class NodeMetaText {
             return new Lines(byKey, raw.length);
         }
 
-        <T> T read(String key, String wanted, Function<String, T> reader) {
-            return readOptional(key, wanted, reader)
+        <T> T read(String key, String expected, Function<String, T> reader) {
+            return readOptional(key, expected, reader)
                     .orElseThrow(() ->
                             new MalformedNodeMetaException(count, "a line '" + key + "=…' above the checksum", "none"));
         }
 
-        <T> Optional<T> readOptional(String key, String wanted, Function<String, T> reader) {
+        <T> Optional<T> readOptional(String key, String expected, Function<String, T> reader) {
             Line line = byKey.get(key);
             if (line == null) {
                 return Optional.empty();
@@ -180,7 +180,7 @@ final class NodeMetaText {
             try {
                 return Optional.of(reader.apply(line.value()));
             } catch (IllegalArgumentException | ArithmeticException _) {
-                throw new MalformedNodeMetaException(line.number(), key + " = " + wanted, line.value());
+                throw new MalformedNodeMetaException(line.number(), key + " = " + expected, line.value());
             }
         }
     }

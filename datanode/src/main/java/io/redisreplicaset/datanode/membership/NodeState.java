@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.membership;
 import java.util.List;
 import java.util.Optional;
 
-/// The state that the failover classes share: this node's role, election term, votes, replication position and peers.
+/// The state that the failover classes share: this node's role, epoch, votes, replication position and peers.
 final class NodeState {
     final MembershipConfig config;
     final PromiseStore promises;
@@ -18,8 +18,8 @@ final class NodeState {
     long upstreamCommitOffset;
 
     private Role role = Role.JOINING;
-    /// The current election term. On a master, even one that has stepped down, it is the term in which it was
-    /// promoted. On a replica, it is the term of its upstream.
+    /// The current epoch. On a master, even one that has stepped down, it is the epoch in which it was promoted. On
+    /// a replica, it is the epoch of its upstream.
     private long epoch;
 
     NodeState(MembershipConfig config, NodeMeta onDisk, LoadedHistory loaded, boolean isIntact) {

@@ -16,8 +16,8 @@ final class PromiseStore {
     /// The contents last queued for writing to `node.meta`. A write can be skipped only if it matches both these
     /// and the contents on disk, since the queued write may still complete.
     private NodeMeta submitted;
-    /// The epoch (election term) in which this node may be promoted to master. It is set when the node votes, and
-    /// is 0 before that and after use.
+    /// The epoch in which this node may be promoted to master. It is set when the node votes, and is 0 before that
+    /// and after use.
     ///
     /// Unlike the vote, it deliberately does not survive a restart. The node may have lost the data for which it
     /// was chosen, and a second promotion would create two different replication streams for one epoch.

@@ -4,9 +4,9 @@ import java.util.List;
 
 /// The arguments of `REPLCONF replicaset`, with which a replica identifies itself before PSYNC.
 ///
-/// @param epoch the election term in which the replica was last assigned an upstream
-/// @param historyEpoch the term of its latest data; 0 for none
-/// @param rootEpoch the term in which its data set started empty; 0 for none
+/// @param epoch the epoch in which the replica was last assigned an upstream
+/// @param historyEpoch the epoch of its latest data; 0 for none
+/// @param rootEpoch the epoch in which its data set started empty; 0 for none
 /// @param holdsData whether it has any keys
 public record ReplicaHello(
         String setId, long epoch, String nodeId, long historyEpoch, long rootEpoch, boolean holdsData, String name) {

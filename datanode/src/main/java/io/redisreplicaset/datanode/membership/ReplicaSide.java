@@ -34,8 +34,8 @@ public final class ReplicaSide {
                 node.config.name());
     }
 
-    /// Whether this node may replicate from an upstream that reports this epoch (election term). An outdated or
-    /// implausibly high epoch is refused; the caller must then disconnect and retry later.
+    /// Whether this node may replicate from an upstream that reports this epoch. An outdated or implausibly high
+    /// epoch is refused; the caller must then disconnect and retry later.
     public boolean upstreamAnswered(long upstreamEpoch) {
         boolean mayFollow = node.isReplica()
                 && upstreamEpoch >= node.promises.promisedEpoch()
@@ -53,8 +53,8 @@ public final class ReplicaSide {
 
     /// Returns the `REPLCONF replicaset-ack` to send, or empty if this replica must not acknowledge writes yet.
     ///
-    /// The ack names the epoch (election term) of the *applied data*, which may be older than the master's. It may
-    /// be sent only once `node.meta` on disk has that epoch and no longer claims a clean shutdown.
+    /// The ack names the epoch of the *applied data*, which may be older than the master's. It may be sent only
+    /// once `node.meta` on disk has that epoch and no longer claims a clean shutdown.
     public Optional<Ack> ack() {
         NodeMeta durable = node.promises.durable();
         boolean mayAck = node.isReplica()
@@ -81,8 +81,7 @@ public final class ReplicaSide {
         node.upstreamCommitOffset = offset;
     }
 
-    /// Validates a replication stream entry that announces an epoch (election term). Call it before applying the
-    /// entry.
+    /// Validates a replication stream entry that announces an epoch. Call it before applying the entry.
     ///
     /// @throws IllegalArgumentException if the entry is from another replica set or an older epoch; it must not be
     ///     applied
@@ -91,8 +90,8 @@ public final class ReplicaSide {
         node.history.requireContinuedBy(next, node.history.offset());
     }
 
-    /// Records that this replica has applied the special PUBLISH that announces an epoch (election term), and is
-    /// now at `endOffset`. The announcement may also come from the RDB of a full sync.
+    /// Records that this replica has applied the special PUBLISH that announces an epoch, and is now at
+    /// `endOffset`. The announcement may also come from the RDB of a full sync.
     ///
     /// An implausibly high epoch must be forged, so it is treated as an ordinary PUBLISH. Failing instead would let
     /// an attacker stop replication.
@@ -143,8 +142,8 @@ public final class ReplicaSide {
         return node.catchUp.check();
     }
 
-    /// The upstream's last reply stands in for a master that is not heard: a sub-replica may not reach it, and one
-    /// that was just promoted has answered only in its previous role.
+    /// Without heartbeats from the master, uses the upstream's last reply as the catch-up target. A sub-replica may not
+    /// reach the master, and a newly promoted master has so far replied only in its previous role.
     private void targetUpstreamWithoutMaster(long nowNanos) {
         HeardMaster heard = node.peers.heardMaster(nowNanos);
         if (heard.epoch() < node.epoch()

@@ -42,8 +42,8 @@ final class PagePrefaulter {
         to = Math.max(to, from);
         int next = free.nextSetBit(to);
         if (span >= FIRST_SPAN && next >= 0 && next - span <= SPANS) {
-            // Prefault even gaps that are smaller than a huge page. Each snapshot leaves such gaps behind, and the next
-            // one fills them with its copy-on-write copies.
+            // Also prefault free ranges smaller than a huge page. A finished snapshot frees many of them, and the next
+            // snapshot reuses them for copy-on-write.
             int stretchEnd = (next / HUGE_PAGE_SPANS + 1) * HUGE_PAGE_SPANS;
             to = next + free.get(next, stretchEnd).nextClearBit(0);
             addresses.prefault((long) next << Spans.SHIFT, (long) (to - next) << Spans.SHIFT);

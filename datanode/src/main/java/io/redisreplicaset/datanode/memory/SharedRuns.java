@@ -43,7 +43,8 @@ final class SharedRuns {
 
     SharedBytes share(int reference, MemorySegment bytes) {
         if (!allocator.isRun(reference)) {
-            throw new IllegalStateException("only a run can be shared, got " + bytes.byteSize() + " bytes");
+            throw new IllegalStateException(
+                    "only a large allocation can be shared, got " + bytes.byteSize() + " bytes");
         }
         byReference.computeIfAbsent(reference, _ -> new Run()).handles++;
         return new SharedBytes(bytes, () -> released.add(reference));

@@ -156,7 +156,7 @@ public final class ReplyParser {
     private RespValue verbatim() {
         byte[] bytes = bulk().bytes();
         if (bytes.length < VERBATIM_KIND_BYTES || bytes[VERBATIM_KIND_BYTES - 1] != ':') {
-            throw new RespProtocolException("expected a kind and ':' before the text, got '"
+            throw new RespProtocolException("expected a format and ':' in a verbatim string, got '"
                     + new String(bytes, 0, Math.min(bytes.length, VERBATIM_KIND_BYTES), StandardCharsets.UTF_8) + "'");
         }
         return new RespValue.Bulk(Arrays.copyOfRange(bytes, VERBATIM_KIND_BYTES, bytes.length));
@@ -204,7 +204,7 @@ public final class ReplyParser {
 
     private long readLong(int from, int lineEnd) {
         if (!DecimalText.isLong(buffer, from, lineEnd - from)) {
-            throw new RespProtocolException("expected a whole number, got '"
+            throw new RespProtocolException("expected an integer, got '"
                     + new String(buffer, from, lineEnd - from, StandardCharsets.UTF_8) + "'");
         }
         return DecimalText.parse(buffer, from, lineEnd - from);

@@ -88,8 +88,8 @@ final class RedisLibrary {
         machine.globals().set("__redis__err__handler", new NativeFunction(RedisLibrary::asTable));
     }
 
-    void begin(ScriptHost itsHost) {
-        host = itsHost;
+    void begin(ScriptHost host) {
+        this.host = host;
         protocol = 2;
     }
 

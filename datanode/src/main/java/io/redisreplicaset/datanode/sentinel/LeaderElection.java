@@ -77,7 +77,7 @@ final class LeaderElection {
             return;
         }
         Failover own = group.failover;
-        Vote wanted =
+        Vote requested =
                 own != null && own.wantsVotes() ? new Vote(self.id, own.epoch) : new Vote(Vote.NO_LEADER, self.epoch);
         long periodMillis = self.millis(SentinelTimer.ASK_PERIOD);
         boolean isRecent = self.since(master.sdownChangedAt) < periodMillis;
@@ -92,8 +92,8 @@ final class LeaderElection {
                         "is-master-down-by-addr",
                         address.host(),
                         Integer.toString(address.port()),
-                        Long.toString(wanted.epoch()),
-                        wanted.leader());
+                        Long.toString(requested.epoch()),
+                        requested.leader());
             }
         }
     }
@@ -120,19 +120,20 @@ final class LeaderElection {
     /// for that failover to finish.
     ///
     /// @return whether this call granted the vote
-    boolean grant(Vote wanted) {
-        if (!self.advanceEpoch(wanted.epoch(), group) || wanted.epoch() <= Math.max(vote.epoch(), group.configEpoch)) {
+    boolean grant(Vote requested) {
+        if (!self.advanceEpoch(requested.epoch(), group)
+                || requested.epoch() <= Math.max(vote.epoch(), group.configEpoch)) {
             return false;
         }
         Vote before = vote;
-        vote = wanted;
+        vote = requested;
         if (!self.save()) {
             // Undo the vote, because it could not be saved. A restart would forget it, and this Sentinel could then
             // vote twice in one epoch.
             vote = before;
             return false;
         }
-        group.warn("+vote-for-leader", wanted.leader() + " " + wanted.epoch());
+        group.warn("+vote-for-leader", requested.leader() + " " + requested.epoch());
         delayCandidacy(2 * group.failoverTimeoutMillis());
         return true;
     }

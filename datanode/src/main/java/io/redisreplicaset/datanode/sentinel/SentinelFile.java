@@ -81,7 +81,7 @@ public final class SentinelFile {
         boolean isOfMaster = option.scope == Option.Scope.MASTER;
         String value = exactly(isOfMaster ? 2 : 1, words).getLast();
         if (!option.accepts(value, self.disk)) {
-            throw new SentinelException("ERR wanted " + option.wanted() + ", got '" + value + "'");
+            throw new SentinelException("ERR expected " + option.wanted() + ", got '" + value + "'");
         }
         (isOfMaster ? self.group(words.getFirst()).options : self.options).set(option, value);
     }
@@ -104,7 +104,7 @@ public final class SentinelFile {
 
     private static List<String> exactly(int count, List<String> words) {
         if (words.size() != count) {
-            throw new SentinelException("ERR wanted " + count + " arguments, got " + words.size());
+            throw new SentinelException("ERR expected " + count + " arguments, got " + words.size());
         }
         return words;
     }
@@ -115,12 +115,12 @@ public final class SentinelFile {
 
     private static Address address(List<String> words) {
         return Address.parse(words.get(1), words.get(2))
-                .orElseThrow(() -> new SentinelException("ERR wanted a host and a port"));
+                .orElseThrow(() -> new SentinelException("ERR expected a host and a port"));
     }
 
     private static String id(String word) {
         if (!Hello.isId(word)) {
-            throw new SentinelException("ERR wanted an id of 40 letters and digits, got '" + word + "'");
+            throw new SentinelException("ERR expected an id of 40 letters and digits, got '" + word + "'");
         }
         return word;
     }
@@ -130,7 +130,7 @@ public final class SentinelFile {
         long epoch = Fields.natural(word);
         if (epoch < 0 || epoch > SentinelContext.LAST_EPOCH) {
             throw new SentinelException(
-                    "ERR wanted an epoch from 0 to " + SentinelContext.LAST_EPOCH + ", got '" + word + "'");
+                    "ERR expected an epoch from 0 to " + SentinelContext.LAST_EPOCH + ", got '" + word + "'");
         }
         self.epoch = Math.max(self.epoch, epoch);
         return epoch;

@@ -246,8 +246,8 @@ final class DataNode {
 
     /// Returns the event-loop tasks in the order in which they run: persistence and replication, then communication
     /// with the other nodes, then monitoring. Later tasks thus see the changes of the same iteration.
-    private List<EventLoopTask> tasksInRunOrder(List<EventLoopTask> ofData, OomScore score) {
-        List<EventLoopTask> parts = new ArrayList<>(ofData);
+    private List<EventLoopTask> tasksInRunOrder(List<EventLoopTask> dataTasks, OomScore score) {
+        List<EventLoopTask> parts = new ArrayList<>(dataTasks);
         membership.ifPresent(present -> parts.addAll(List.of(present.member(), present.peers(), present.masterPort())));
         sentinelPort.ifPresent(parts::add);
         sentinel.ifPresent(parts::add);
@@ -421,7 +421,7 @@ final class DataNode {
         public void loaded(RdbMetadata facts) {
             replication.start();
             try {
-                membership.ifPresent(present -> present.boot(facts, loading.isVouchedFor()));
+                membership.ifPresent(present -> present.boot(facts, loading.isKnownComplete()));
             } catch (IllegalArgumentException refused) {
                 // The data directory was written by another replica set or by a newer release. Exit without changing
                 // it, so that an administrator can inspect it.

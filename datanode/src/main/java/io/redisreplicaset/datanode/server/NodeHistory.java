@@ -21,8 +21,8 @@ record NodeHistory(Replication replication, Optional<ReplicaSetMember> member) i
     }
 
     @Override
-    public boolean vouches() {
-        return member.filter(ReplicaSetMember::vouchesForLog).isPresent();
+    public boolean coversAllAcks() {
+        return member.filter(ReplicaSetMember::aofHoldsAllAcks).isPresent();
     }
 
     @Override

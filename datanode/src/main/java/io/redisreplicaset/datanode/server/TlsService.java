@@ -89,10 +89,10 @@ final class TlsService implements InfoSource {
     private static void requireOneSwitch(Settings settings) throws ConfigException {
         boolean isMember = !settings.get(Directives.REPLICASET_ID).isEmpty();
         if (isMember && settings.isOn(Directives.TLS_REPLICATION)) {
-            throw new ConfigException("tls-replication: wanted no in a set, where replicaset-tls decides, got yes");
+            throw new ConfigException("tls-replication: expected no in a set, where replicaset-tls decides, got yes");
         }
         if (!isMember && ReplicaSetTlsMode.of(settings) != ReplicaSetTlsMode.NO) {
-            throw new ConfigException("replicaset-tls: wanted no on a node without replicaset-id, got "
+            throw new ConfigException("replicaset-tls: expected no on a node without replicaset-id, got "
                     + settings.get(Directives.REPLICASET_TLS));
         }
     }

@@ -38,7 +38,7 @@ final class MigrationTarget {
     private Optional<MigrationFailure> refusal(Migration migration, long neededBytes, boolean isSource) {
         SlotRecord record = state.record();
         if (isSource || record.pending().isPresent()) {
-            return Optional.of(MigrationFailure.of("the target takes part in another migration"));
+            return Optional.of(MigrationFailure.of("the target is busy with another migration"));
         }
         SlotSet importable = olderSlots(record, migration).minus(record.owners().slotsOf(record.shard()));
         if (!importable.containsAll(migration.slots())) {

@@ -40,10 +40,11 @@ public record SourceAccess(String token, String host, int port, String user, Str
         UnaryOperator<String> field = name -> values.getOrDefault(name, "");
         String port = field.apply("port");
         if (!port.matches("[1-9][0-9]{0,4}") || Integer.parseInt(port) > 65_535) {
-            throw new IllegalArgumentException("port: wanted 1 to 65535, got '" + port + "'");
+            throw new IllegalArgumentException("port: expected 1 to 65535, got '" + port + "'");
         }
         if (!field.apply("host").matches("[!-~]{1,255}")) {
-            throw new IllegalArgumentException("host: wanted a name or an address, got '" + field.apply("host") + "'");
+            throw new IllegalArgumentException(
+                    "host: expected a name or an address, got '" + field.apply("host") + "'");
         }
         Optional<Tls> tls = Optional.ofNullable(values.get("tls-name"))
                 .map(name -> new Tls(name, field.apply("tls-ca"), field.apply("tls-cert"), field.apply("tls-key")));

@@ -56,7 +56,7 @@ public record SourceInfo(
         }
         SourcePosition end = position(fields, "master_replid", "master_repl_offset", 0)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "INFO replication: wanted master_replid and master_repl_offset, got an answer without them"));
+                        "INFO replication: expected master_replid and master_repl_offset, got an answer without them"));
         boolean yields = SourceStage.YIELDED.word().equals(fields.get("source_stage"));
         return new SourceInfo(
                 "master".equals(fields.get("role")),

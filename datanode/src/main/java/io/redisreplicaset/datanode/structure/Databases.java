@@ -56,13 +56,13 @@ public final class Databases {
                         new SamplingIndex(memory, SamplingIndex.create(memory))));
     }
 
-    private void set(int database, Contents itsContents) {
-        contents[database] = itsContents;
+    private void set(int database, Contents newContents) {
+        contents[database] = newContents;
         long entry = entry(list, database);
         memory.willWrite(entry, ENTRY);
-        memory.putInt(entry, itsContents.table().root());
-        memory.putInt(entry + EXPIRING, itsContents.expiring().root());
-        memory.putInt(entry + EXPIRING_HASHES, itsContents.expiringHashes().root());
+        memory.putInt(entry, newContents.table().root());
+        memory.putInt(entry + EXPIRING, newContents.expiring().root());
+        memory.putInt(entry + EXPIRING_HASHES, newContents.expiringHashes().root());
     }
 
     private static long entry(long list, int database) {

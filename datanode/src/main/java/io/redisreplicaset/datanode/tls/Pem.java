@@ -42,7 +42,7 @@ record Pem(String label, String encryption, String base64) {
             }
         }
         if (!label.isEmpty()) {
-            throw new GeneralSecurityException("wanted the line END " + label + ", got the end of the file");
+            throw new GeneralSecurityException("expected the line END " + label + ", got the end of the file");
         }
         return blocks;
     }
@@ -57,7 +57,7 @@ record Pem(String label, String encryption, String base64) {
             }
         }
         if (all.isEmpty()) {
-            throw new GeneralSecurityException("wanted a certificate in PEM form, got none");
+            throw new GeneralSecurityException("expected a certificate in PEM form, got none");
         }
         return List.copyOf(all);
     }
@@ -66,7 +66,7 @@ record Pem(String label, String encryption, String base64) {
         try {
             return Base64.getDecoder().decode(base64);
         } catch (IllegalArgumentException damaged) {
-            throw new GeneralSecurityException("wanted base64 in the block " + label + ", got other text", damaged);
+            throw new GeneralSecurityException("expected base64 in the block " + label + ", got other text", damaged);
         }
     }
 

@@ -39,7 +39,7 @@ final class PrivateKeys {
         Pem block = Pem.blocks(text).stream()
                 .filter(each -> each.label().endsWith("PRIVATE KEY"))
                 .findFirst()
-                .orElseThrow(() -> new GeneralSecurityException("wanted a private key in PEM form, got none"));
+                .orElseThrow(() -> new GeneralSecurityException("expected a private key in PEM form, got none"));
         byte[] plain = decrypted(block, password);
         byte[] pkcs8 = switch (block.label()) {
             case "PRIVATE KEY", "ENCRYPTED PRIVATE KEY" -> plain;
@@ -50,7 +50,8 @@ final class PrivateKeys {
             key = KeyFactory.getInstance(certified.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
         } catch (InvalidKeySpecException other) {
             throw new GeneralSecurityException(
-                    "wanted an " + certified.getAlgorithm() + " key as in the certificate, got something else", other);
+                    "expected an " + certified.getAlgorithm() + " key as in the certificate, got something else",
+                    other);
         }
         if (!belongTogether(key, certified)) {
             throw new GeneralSecurityException("the private key does not match the certificate");
@@ -84,7 +85,7 @@ final class PrivateKeys {
             return bytes;
         }
         if (password.isEmpty()) {
-            throw new GeneralSecurityException("wanted a password for the encrypted key, got none");
+            throw new GeneralSecurityException("expected a password for the encrypted key, got none");
         }
         try {
             return isPkcs8 ? decryptPkcs8(bytes, password) : decryptTraditional(bytes, block.encryption(), password);

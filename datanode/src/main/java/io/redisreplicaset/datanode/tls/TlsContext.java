@@ -116,7 +116,7 @@ public final class TlsContext {
         }
         enabledVersions.removeIf(version -> !named.contains(version.toLowerCase(Locale.ROOT)));
         if (enabledVersions.isEmpty() || !named.stream().allMatch(word -> word.matches("tlsv1(\\.[123])?"))) {
-            throw new ConfigException("tls-protocols: wanted TLSv1.2, TLSv1.3 or both, got '" + text + "'");
+            throw new ConfigException("tls-protocols: expected TLSv1.2, TLSv1.3 or both, got '" + text + "'");
         }
         return enabledVersions;
     }
@@ -126,7 +126,7 @@ public final class TlsContext {
         List<String> older = CipherList.ofTls12(options.get(Directives.TLS_CIPHERS), offered);
         if (modern.isEmpty() || older.isEmpty()) {
             Directive<String> empty = modern.isEmpty() ? Directives.TLS_CIPHERSUITES : Directives.TLS_CIPHERS;
-            throw new ConfigException(empty.name() + ": wanted at least one cipher with AES or ChaCha20 and forward"
+            throw new ConfigException(empty.name() + ": expected at least one cipher with AES or ChaCha20 and forward"
                     + " secrecy, got '" + options.get(empty) + "'");
         }
         List<String> all = new ArrayList<>(modern);

@@ -71,7 +71,7 @@ record TlsFiles(TlsOptions options, Map<Directive<String>, String> texts) {
 
     private static String bounded(String text) throws IOException {
         if (text.length() > MAX_BYTES) {
-            throw new IOException("wanted at most " + MAX_BYTES + " bytes, got more");
+            throw new IOException("expected at most " + MAX_BYTES + " bytes, got more");
         }
         return text;
     }

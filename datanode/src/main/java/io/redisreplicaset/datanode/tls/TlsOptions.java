@@ -28,7 +28,7 @@ public final class TlsOptions {
 
     private void require(Directive<String> file, String purpose) throws ConfigException {
         if (get(file).isEmpty()) {
-            throw new ConfigException(file.name() + ": wanted a file for " + purpose + ", got none");
+            throw new ConfigException(file.name() + ": expected a file for " + purpose + ", got none");
         }
     }
 

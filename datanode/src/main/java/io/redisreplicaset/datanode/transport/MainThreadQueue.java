@@ -27,9 +27,9 @@ public final class MainThreadQueue {
 
     /// Queues an event, and wakes the main thread if necessary.
     ///
-    /// @param itsBytes the size of the client input in the event
-    public void put(Runnable event, int itsBytes) throws InterruptedException {
-        if (add(event, itsBytes)) {
+    /// @param inputBytes the size of the client input in the event
+    public void put(Runnable event, int inputBytes) throws InterruptedException {
+        if (add(event, inputBytes)) {
             wakeMainThread.run();
         }
     }
@@ -43,19 +43,19 @@ public final class MainThreadQueue {
     }
 
     /// Waits for capacity, adds the event, and returns whether the queue was empty.
-    private synchronized boolean add(Runnable event, int itsBytes) throws InterruptedException {
+    private synchronized boolean add(Runnable event, int inputBytes) throws InterruptedException {
         while (bytes >= MAX_BYTES && !isClosed) {
             wait();
         }
-        return append(event, itsBytes);
+        return append(event, inputBytes);
     }
 
-    private synchronized boolean append(Runnable event, int itsBytes) {
+    private synchronized boolean append(Runnable event, int inputBytes) {
         if (isClosed) {
             return false;
         }
         arriving.add(event);
-        bytes += EVENT_BYTES + itsBytes;
+        bytes += EVENT_BYTES + inputBytes;
         return arriving.size() == 1;
     }
 

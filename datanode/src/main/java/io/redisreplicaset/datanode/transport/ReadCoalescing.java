@@ -12,7 +12,7 @@ public final class ReadCoalescing {
     static final int FREQUENT_WITHIN_READS = 24;
 
     /// Pauses resume after this many reads without a frequent connection.
-    static final int CALM_READS = 4;
+    static final int RESUME_AFTER_READS = 4;
 
     /// An iteration that has run this many commands is efficient enough.
     static final int FULL_BATCH_COMMANDS = 16;
@@ -41,7 +41,7 @@ public final class ReadCoalescing {
     boolean beginIteration(long commands) {
         boolean mayPause = reads > readsBeforeIteration
                 && commands - commandsBeforeIteration < FULL_BATCH_COMMANDS
-                && reads - lastFrequentRead >= CALM_READS;
+                && reads - lastFrequentRead >= RESUME_AFTER_READS;
         readsBeforeIteration = reads;
         commandsBeforeIteration = commands;
         return mayPause;

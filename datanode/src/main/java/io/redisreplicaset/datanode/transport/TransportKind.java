@@ -33,7 +33,8 @@ public enum TransportKind {
             case "io_uring" -> require(IoUring.isAvailable(), IO_URING, requested, IoUring.unavailabilityCause());
             case "nio" -> NIO;
             default ->
-                throw new IllegalArgumentException("transport: wanted auto, epoll, io_uring or nio, got " + requested);
+                throw new IllegalArgumentException(
+                        "transport: expected auto, epoll, io_uring or nio, got " + requested);
         };
     }
 

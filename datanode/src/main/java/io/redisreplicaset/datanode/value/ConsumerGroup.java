@@ -78,8 +78,8 @@ public final class ConsumerGroup extends GroupReader {
 
     /// Removes a consumer and its pending entries.
     public void remove(ConsumerReader consumer) {
-        OptionalTree its = pendingOf(consumer.record);
-        while (!its.freeIncrementally(CollectionValue.STEP_SIZE, this::forget)) {
+        OptionalTree consumerPending = pendingOf(consumer.record);
+        while (!consumerPending.freeIncrementally(CollectionValue.STEP_SIZE, this::forget)) {
             // Each call frees some of the consumer's pending entries, so repeat until none is left.
         }
         consumers.remove(ConsumerReader.NAMED.seekTo(memory, consumer.name()));

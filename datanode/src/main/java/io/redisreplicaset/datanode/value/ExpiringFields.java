@@ -265,13 +265,13 @@ final class ExpiringFields {
     ///
     /// @param max the maximum number to remove
     void removeBefore(long millis, int max, Predicate<byte[]> removed) {
-        boolean goesOn = true;
+        boolean shouldContinue = true;
         if (isListpack()) {
             Listpack listpack = listpack();
             long over = Math.min(max, before(millis));
             int count = 0;
-            for (int at = listpack.first(); count < over && goesOn; count++) {
-                goesOn = removed.test(listpack.bytes(at));
+            for (int at = listpack.first(); count < over && shouldContinue; count++) {
+                shouldContinue = removed.test(listpack.bytes(at));
                 at = listpack.next(listpack.next(listpack.next(at)));
             }
             if (count > 0) {
@@ -281,12 +281,12 @@ final class ExpiringFields {
         } else {
             ElementTable table = table();
             OptionalTree tree = tree();
-            for (int i = 0; i < max && goesOn; i++) {
+            for (int i = 0; i < max && shouldContinue; i++) {
                 int record = tree.first();
                 if (record == 0 || timeOf(record) >= millis) {
                     break;
                 }
-                goesOn = removed.test(ElementRecord.element(memory, memory.at(record)));
+                shouldContinue = removed.test(ElementRecord.element(memory, memory.at(record)));
                 tree.removeFirst();
                 table.detach(record);
                 memory.free(record);

@@ -58,9 +58,9 @@ public final class StreamRestorer {
     /// Sets the stream's metadata after all stream nodes are loaded.
     ///
     /// @param added the entries-added counter, or [GroupReader#UNKNOWN]
-    public boolean metadata(StreamId itsLast, StreamId highestDeleted, long added) {
-        boolean isPossible = !hasNode || !itsLast.isBefore(last);
-        stream.setMetadata(itsLast, highestDeleted, added == GroupReader.UNKNOWN ? length : added);
+    public boolean metadata(StreamId lastId, StreamId highestDeleted, long added) {
+        boolean isPossible = !hasNode || !lastId.isBefore(last);
+        stream.setMetadata(lastId, highestDeleted, added == GroupReader.UNKNOWN ? length : added);
         stream.setLength(length);
         return isPossible;
     }
@@ -68,13 +68,13 @@ public final class StreamRestorer {
     /// Adds a consumer group. The following pending entries and consumers belong to it.
     ///
     /// @param isCounted whether the RDB has the entries-read counter; if not, it is estimated
-    public boolean group(byte[] name, StreamId itsLast, boolean isCounted, long read) {
+    public boolean group(byte[] name, StreamId lastId, boolean isCounted, long read) {
         if (stream.group(name) != null || orphans != 0) {
             return false;
         }
         memory.reserveForElement(name.length);
         ConsumerGroup added = stream.addGroup(name);
-        added.delivered(itsLast, isCounted ? read : stream.reader().addedUpTo(itsLast));
+        added.delivered(lastId, isCounted ? read : stream.reader().addedUpTo(lastId));
         group = added;
         consumer = null;
         return true;

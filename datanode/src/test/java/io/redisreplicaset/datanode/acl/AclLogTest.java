@@ -12,7 +12,7 @@ final class AclLogTest {
     }
 
     @Test
-    void counts_what_happens_again_within_a_minute() {
+    void identical_denials_within_a_minute_share_one_entry() {
         add("get", 0);
         add("set", 1);
         add("get", 60_000);
@@ -23,7 +23,7 @@ final class AclLogTest {
     }
 
     @Test
-    void forgets_the_oldest() {
+    void a_full_log_drops_its_oldest_entries() {
         for (int i = 0; i < 5; i++) {
             add("get" + i, i);
         }

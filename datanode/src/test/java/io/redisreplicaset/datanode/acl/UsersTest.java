@@ -38,7 +38,7 @@ final class UsersTest {
     }
 
     @Test
-    void the_default_user_may_do_all_and_a_new_one_nothing() throws RuleException {
+    void the_default_user_has_all_permissions_and_a_new_user_has_none() throws RuleException {
         assertThat(users.defaultUser().isUnrestricted()).isTrue();
         assertThat(users.defaultUser().line()).isEqualTo("user default on nopass sanitize-payload ~* &* +@all");
         assertThat(user().isUnrestricted()).isFalse();
@@ -69,7 +69,7 @@ final class UsersTest {
     }
 
     @Test
-    void requirepass_is_the_password_of_the_default_user_and_leaves_its_rights() throws RuleException {
+    void requirepass_sets_the_password_of_the_default_user_and_keeps_its_permissions() throws RuleException {
         users.set("default", List.of("-flushall"));
 
         users.requirePassword("pässword");
@@ -83,7 +83,7 @@ final class UsersTest {
     }
 
     @Test
-    void a_key_is_open_for_what_a_rule_says_and_no_more() throws RuleException {
+    void read_and_write_key_patterns_grant_only_that_kind_of_access() throws RuleException {
         User ann = user("+@all", "%R~in:*", "%W~out:*");
 
         assertThat(refusal(ann, "copy in:1 out:1")).isNull();
@@ -96,7 +96,7 @@ final class UsersTest {
     }
 
     @Test
-    void selectors_do_not_add_up() throws RuleException {
+    void permissions_of_different_selectors_are_not_combined() throws RuleException {
         User ann = user("(+get", "~a)", "(+set ~b)");
 
         assertThat(refusal(ann, "get a")).isNull();
@@ -105,7 +105,7 @@ final class UsersTest {
     }
 
     @Test
-    void a_pattern_of_channels_must_be_the_very_one_of_a_rule() throws RuleException {
+    void psubscribe_requires_a_pattern_that_equals_an_allowed_channel_pattern() throws RuleException {
         User ann = user("+@pubsub", "&news:*");
 
         assertThat(refusal(ann, "subscribe news:1 news:2")).isNull();
@@ -116,7 +116,7 @@ final class UsersTest {
     }
 
     @Test
-    void rules_lead_to_the_same_user_again() throws RuleException {
+    void the_listed_rules_of_a_user_recreate_an_identical_user() throws RuleException {
         User ann =
                 user("on", ">x", "+@all", "-@dangerous", "+info", "-config|set", "~a*", "%R~b", "&c", "(+select|0 &*)");
         String[] words = ann.line().split(" ");
@@ -128,7 +128,7 @@ final class UsersTest {
     }
 
     @Test
-    void the_user_of_the_set_is_out_of_reach() {
+    void the_internal_user_cannot_be_looked_up_modified_or_deleted() {
         assertThat(users.find("replicaset")).isNull();
         assertThatExceptionOfType(RuleException.class).isThrownBy(() -> users.set("replicaset", List.of("on")));
         assertThatExceptionOfType(RuleException.class).isThrownBy(() -> users.requireRemovable("replicaset"));
@@ -163,7 +163,7 @@ final class UsersTest {
     }
 
     @Test
-    void users_grow_only_within_their_budget_and_can_always_shrink() throws RuleException {
+    void setuser_fails_above_the_acl_memory_limit_but_can_always_remove_rules() throws RuleException {
         List<String> pattern = List.of("~" + "x".repeat(1000));
         users.set("ann", pattern, 6000);
 

@@ -25,7 +25,7 @@ final class CheckCommandTest {
     }
 
     @Test
-    void lists_every_finding_and_not_only_the_first() {
+    void reports_every_incompatibility_in_an_rdb_file() {
         CheckRun run = CheckRun.of(FIXTURES + "redis-8.8-new-types.rdb");
 
         assertThat(run.exitCode()).isEqualTo(1);
@@ -39,12 +39,12 @@ final class CheckCommandTest {
     }
 
     @Test
-    void a_snapshot_that_carries_over_exits_with_zero() {
+    void a_compatible_rdb_file_exits_with_zero() {
         assertThat(CheckRun.of(FIXTURES + "function.rdb").exitCode()).isZero();
     }
 
     @Test
-    void names_a_library_that_does_not_load() throws IOException {
+    void reports_a_function_library_that_fails_to_load() throws IOException {
         String source = HexFormat.of().formatHex("#!lua name=a\nnext_api()".getBytes(UTF_8));
 
         assertThat(check("F5 17" + source + "FF 0000000000000000").lines().getFirst())

@@ -20,7 +20,7 @@ final class CommandTableTest {
     }
 
     @Test
-    void finds_each_command_in_any_case() {
+    void command_lookup_is_case_insensitive() {
         CommandTable table = EngineUnderTest.everyCommand();
 
         for (CommandSpec spec : table.all()) {
@@ -32,7 +32,7 @@ final class CommandTableTest {
     }
 
     @Test
-    void finds_nothing_that_only_looks_like_a_command() {
+    void lookup_rejects_prefixes_and_near_matches_of_command_names() {
         CommandTable table = EngineUnderTest.everyCommand();
 
         for (String name : new String[] {"", "ge", "gett", "g\u00EBt", "GET ", "\u0000get", "config|get", "get\r\n"}) {
@@ -43,7 +43,7 @@ final class CommandTableTest {
     }
 
     @Test
-    void folds_letters_alone() {
+    void case_folding_applies_only_to_letters() {
         // Some non-letters, such as _ and DEL, differ by the same bit as a lower-case and an upper-case letter.
         CommandTable table = new CommandTable().add(spec("a_b")).add(spec("c@d"));
 
@@ -86,7 +86,7 @@ final class CommandTableTest {
     }
 
     @Test
-    void grows_with_its_commands() {
+    void finds_every_command_after_a_thousand_are_registered() {
         CommandTable table = new CommandTable();
         for (int i = 0; i < 1000; i++) {
             table.add(spec("command" + i));
@@ -100,7 +100,7 @@ final class CommandTableTest {
     }
 
     @Test
-    void refuses_two_commands_of_one_name() {
+    void rejects_a_duplicate_command_name() {
         CommandTable table = new CommandTable().add(spec("get"));
 
         assertThatThrownBy(() -> table.add(spec("get")))
@@ -109,7 +109,7 @@ final class CommandTableTest {
     }
 
     @Test
-    void knows_how_many_arguments_a_command_takes() {
+    void checks_exact_and_minimum_arity() {
         CommandSpec exactly =
                 define(CommandGroup.GENERIC, "x", 3, "1.0.0", "").container().spec();
         CommandSpec atLeast =
@@ -124,7 +124,7 @@ final class CommandTableTest {
     }
 
     @Test
-    void names_subcommands_with_their_family() {
+    void a_subcommand_inherits_the_name_prefix_and_group_of_its_parent() {
         Command family = define(CommandGroup.SERVER, "config", -2, "2.0.0", "Settings.")
                 .sub(
                         CommandBuilder.named("get", -3, "2.0.0", "Reads them.").flags(CommandFlag.ADMIN),
@@ -142,7 +142,7 @@ final class CommandTableTest {
     }
 
     @Test
-    void a_command_is_known_by_the_name_that_it_was_made_with_whatever_it_is_called_now() {
+    void has_by_any_name_matches_the_original_name_of_a_renamed_command() {
         CommandTable hidden = new CommandTable().add(spec("sentinel"));
         CommandTable disguised = new CommandTable().add(spec("get"));
 

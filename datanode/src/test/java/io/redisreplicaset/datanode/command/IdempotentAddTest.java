@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What a transcript cannot show of `XADD … IDMP`: time, memory and replication.
+/// Expiry, memory use and replication of `XADD … IDMP`, which the recorded transcripts do not cover.
 final class IdempotentAddTest {
     private static final String ADD = "XADD s IDMP p a * f v";
 
@@ -18,7 +18,7 @@ final class IdempotentAddTest {
     private final ClientUnderTest client = node.client();
 
     @Test
-    void an_id_expires_after_the_configured_duration() {
+    void an_idempotency_id_expires_after_stream_idmp_duration() {
         client.send("CONFIG SET stream-idmp-duration 5 stream-idmp-maxsize 7");
         String id = client.send(ADD);
         node.advanceTime(4999);
@@ -30,7 +30,7 @@ final class IdempotentAddTest {
     }
 
     @Test
-    void producers_that_come_and_go_do_not_accumulate() {
+    void expired_producers_do_not_increase_memory_usage() {
         client.send("XADD s MAXLEN 0 IDMP p10 a * f v");
         String bytes = client.send("MEMORY USAGE s");
         for (int i = 11; i < 50; i++) {
@@ -42,7 +42,7 @@ final class IdempotentAddTest {
     }
 
     @Test
-    void a_replica_gets_the_limits_of_its_master_and_not_its_own() {
+    void a_replica_uses_the_idempotency_limits_of_its_master() {
         client.sendPipeline("CONFIG SET stream-idmp-maxsize 2", ADD, "XCFGSET s IDMP-DURATION 9", ADD, ADD);
         client.sendPipeline("XADD s IDMPAUTO p MAXLEN 2 DELREF * f v", "XADD s KEEPREF IDMP p b MAXLEN ~ 1 * f v");
 
@@ -52,7 +52,7 @@ final class IdempotentAddTest {
     }
 
     @Test
-    void a_redis_master_decides_what_is_a_duplicate() {
+    void a_replica_applies_xadd_from_its_master_without_deduplicating() {
         node.dependencies.isReplica = true;
         node.fromUpstream("XADD", "s", "IDMP", "p", "a", "9000000000000-0", "f", "v");
         node.fromUpstream("XADD", "s", "IDMP", "p", "a", "9000000000000-1", "f", "v");

@@ -76,7 +76,7 @@ final class LargeReplyTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> a_reply_that_is_too_large_changes_nothing() {
+    Stream<DynamicTest> a_command_whose_reply_exceeds_the_limit_changes_no_data() {
         return CASES.stream()
                 .map(one ->
                         DynamicTest.dynamicTest(one.request.substring(0, Math.min(30, one.request.length())), () -> {
@@ -104,7 +104,7 @@ final class LargeReplyTest {
     }
 
     @Test
-    void a_script_changes_nothing_by_a_command_whose_reply_is_too_large() {
+    void a_command_in_a_script_whose_reply_exceeds_the_limit_changes_no_data() {
         client.send(LARGE_SET);
         String before = state(node);
         node.takePropagated();
@@ -118,7 +118,7 @@ final class LargeReplyTest {
     }
 
     @Test
-    void a_suppressed_reply_has_the_same_limit() {
+    void the_reply_size_limit_also_applies_with_client_reply_off() {
         client.send(LARGE_STRING);
         client.send("CLIENT REPLY OFF");
 
@@ -128,7 +128,7 @@ final class LargeReplyTest {
     }
 
     @Test
-    void a_transaction_that_turns_replies_on_may_exceed_the_reply_limit() {
+    void client_reply_on_inside_a_transaction_still_enforces_the_reply_limit() {
         client.send("SET", "k", "x".repeat(MAX_BYTES / 3 * 2));
 
         String replies = client.sendPipeline("GET k", "CLIENT REPLY OFF", "MULTI", "GET k", "CLIENT REPLY ON", "EXEC");
@@ -137,7 +137,7 @@ final class LargeReplyTest {
     }
 
     @Test
-    void a_transaction_continues_after_a_reply_that_reaches_the_limit() {
+    void a_transaction_continues_after_one_of_its_replies_hits_the_size_limit() {
         for (int length = MAX_BYTES - 40; length < MAX_BYTES; length++) {
             client.send("SET", "large", "x".repeat(length));
             client.sendPipeline("MULTI", "GET large", "SET a 1 EX 100", "INCR n", "HGETDEL none FIELDS 1 f");
@@ -171,7 +171,7 @@ final class LargeReplyTest {
     }
 
     @Test
-    void a_consumer_gets_as_many_entries_as_it_can_be_sent_and_then_the_rest() {
+    void xreadgroup_returns_the_entries_that_fit_in_a_reply_and_the_rest_on_the_next_call() {
         addEntries("k");
 
         List<String> ids = ids(client.send("XREADGROUP GROUP g c STREAMS k >"));
@@ -184,7 +184,7 @@ final class LargeReplyTest {
     }
 
     @Test
-    void a_consumer_that_has_waited_gets_no_more_than_it_can_be_sent() {
+    void a_blocked_xreadgroup_returns_only_the_entries_that_fit_in_a_reply() {
         client.send("XGROUP CREATE k g 0 MKSTREAM");
         client.send("XREADGROUP GROUP g c BLOCK 0 STREAMS k >");
         ClientUnderTest writer = node.client();
@@ -200,7 +200,7 @@ final class LargeReplyTest {
     }
 
     @Test
-    void a_consumer_later_gets_the_entries_of_a_second_stream_that_did_not_fit() {
+    void xreadgroup_on_two_streams_delivers_what_did_not_fit_on_later_calls() {
         addEntries("k");
         addEntries("l");
 
@@ -214,7 +214,7 @@ final class LargeReplyTest {
     }
 
     @Test
-    void a_stream_that_is_named_twice_is_delivered_once() {
+    void xreadgroup_with_a_duplicate_stream_key_delivers_each_entry_once() {
         addEntries("k");
 
         assertThat(ids(client.send("XREADGROUP GROUP g c COUNT 3 STREAMS k k > >")))
@@ -241,7 +241,7 @@ final class LargeReplyTest {
     }
 
     @Test
-    void an_entry_that_is_not_sent_is_not_claimed() {
+    void xclaim_claims_only_the_entries_that_fit_in_its_reply() {
         addEntries("k");
         client.send("XREADGROUP GROUP g other STREAMS k >");
         client.send("XREADGROUP GROUP g other STREAMS k >");

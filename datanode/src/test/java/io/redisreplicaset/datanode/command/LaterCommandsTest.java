@@ -21,7 +21,7 @@ final class LaterCommandsTest {
     }
 
     @Test
-    void a_replica_knows_the_lag_of_a_group() {
+    void xinfo_groups_on_a_replica_reports_entries_read_and_lag() {
         givenTwoOfThreeEntriesDelivered();
 
         assertThat(node.replica().client().send("XINFO GROUPS s")).contains("\"entries-read\", :2, \"lag\", :1");
@@ -39,7 +39,7 @@ final class LaterCommandsTest {
     }
 
     @Test
-    void released_entries_are_claimed_first_and_in_the_order_of_their_release() {
+    void entries_released_by_xnack_are_claimed_first_in_release_order() {
         givenTwoOfThreeEntriesDelivered();
         client.send("XNACK s g FAIL IDS 1 3 FORCE");
         node.clock.advanceMillis(1);
@@ -50,7 +50,7 @@ final class LaterCommandsTest {
     }
 
     @Test
-    void a_release_wakes_a_blocked_claim() {
+    void xnack_wakes_a_blocked_xreadgroup_claim() {
         givenTwoOfThreeEntriesDelivered();
         client.sendPipeline("XDEL s 3", "XREADGROUP GROUP g d BLOCK 0 CLAIM 1000 STREAMS s >");
         node.client().send("XNACK s g FAIL IDS 1 2");
@@ -60,7 +60,7 @@ final class LaterCommandsTest {
     }
 
     @Test
-    void claim_delivers_the_longest_idle_entries_first_and_then_new_ones() {
+    void xreadgroup_claim_delivers_the_longest_idle_entries_before_new_ones() {
         givenTwoOfThreeEntriesDelivered();
         node.clock.advanceMillis(10);
         client.send("XCLAIM s g c 0 1");
@@ -72,7 +72,7 @@ final class LaterCommandsTest {
     }
 
     @Test
-    void a_blocked_claim_times_out_when_an_entry_becomes_idle() {
+    void a_blocked_xreadgroup_claim_returns_nil_when_a_pending_entry_reaches_the_idle_time() {
         givenTwoOfThreeEntriesDelivered();
         client.send("XDEL s 3");
         node.clock.advanceMillis(600);
@@ -87,7 +87,7 @@ final class LaterCommandsTest {
     }
 
     @Test
-    void maxage_kills_only_older_clients() {
+    void client_kill_maxage_kills_only_older_clients() {
         node.clock.advanceMillis(5000);
 
         assertThat(node.client().send("CLIENT KILL MAXAGE 6")).isEqualTo(":0");
@@ -96,7 +96,7 @@ final class LaterCommandsTest {
     }
 
     @Test
-    void a_replica_has_the_same_released_entries_even_if_one_was_deleted() {
+    void xnack_of_a_deleted_entry_leaves_master_and_replica_identical() {
         givenTwoOfThreeEntriesDelivered();
         client.sendPipeline("XDEL s 1", "XNACK s g SILENT IDS 2 1 2");
 
@@ -107,7 +107,7 @@ final class LaterCommandsTest {
     }
 
     @Test
-    void every_condition_on_a_value_requires_read_permission() {
+    void set_ifne_and_delex_ifeq_require_read_permission() {
         client.sendPipeline("ACL SETUSER writer on nopass +@all %W~*", "AUTH writer any", "SET a b");
 
         assertThat(client.send("SET a c IFNE b")).startsWith("-NOPERM");
@@ -116,7 +116,7 @@ final class LaterCommandsTest {
     }
 
     @Test
-    void a_replica_accepts_the_combined_conditions_that_redis_propagates() {
+    void a_replica_accepts_a_replicated_set_with_several_conditions() {
         node.dependencies.isReplica = true;
 
         node.fromUpstream("SET", "a", "1", "IFNE", "2", "IFNE", "3", "NX");

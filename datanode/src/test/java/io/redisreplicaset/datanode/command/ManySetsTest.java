@@ -31,13 +31,13 @@ final class ManySetsTest {
         "SDIFFSTORE result all %s, 19999",
         "ZDIFFSTORE result 100001 all %s, 19999"
     })
-    void a_member_is_not_looked_for_in_each_of_them(String request, int size) {
+    void set_operations_on_very_many_keys_return_the_right_cardinality(String request, int size) {
         assertThat(clientOfSets().send(request.replace("%s", "s ".repeat(SETS).strip())))
                 .isEqualTo(":" + size);
     }
 
     @Test
-    void common_members_are_counted_no_further_than_the_limit() {
+    void zintercard_on_very_many_keys_stops_at_its_limit() {
         assertThat(clientOfSets().send("ZINTERCARD " + SETS + " all".repeat(SETS) + " LIMIT 1"))
                 .isEqualTo(":1");
     }

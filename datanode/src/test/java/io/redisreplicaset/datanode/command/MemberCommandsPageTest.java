@@ -38,7 +38,7 @@ final class MemberCommandsPageTest {
     private final List<Row> rows = MemberCommandsPage.rows();
 
     @Test
-    void every_command_subcommand_lua_function_and_runtime_setting_has_one_decision(@TempDir Path directory) {
+    void every_command_lua_function_and_runtime_setting_is_documented_exactly_once(@TempDir Path directory) {
         WiredNode node = WiredNode.member(directory, "kv-0", "enable-debug-command yes");
         node.promote(1);
         Set<String> reachable = new TreeSet<>();
@@ -61,14 +61,14 @@ final class MemberCommandsPageTest {
     }
 
     @Test
-    void the_checklist_hides_no_restriction_from_the_page() {
+    void the_checklist_lists_only_unrestricted_commands() {
         assertThat(MemberCommandsPage.rows(MemberCommandsPage.CHECKLIST))
                 .extracting(Row::decision)
                 .containsOnly(Decision.UNCHANGED);
     }
 
     @Test
-    void every_row_gives_a_reason_and_every_limit_an_example() {
+    void every_row_has_a_reason_and_every_limited_command_has_a_rejected_example() {
         assertThat(rows).allSatisfy(row -> assertThat(row.reason()).endsWith("."));
         assertThat(rows).filteredOn(row -> row.decision() == Decision.LIMITED).allSatisfy(row -> {
             for (String name : row.names()) {
@@ -80,7 +80,7 @@ final class MemberCommandsPageTest {
     }
 
     @Test
-    void a_setting_that_the_page_does_not_restrict_is_accepted() {
+    void settings_documented_as_unrestricted_are_accepted() {
         Settings settings = new Settings();
         MemberSettings member = new MemberSettings(settings);
         List<String> open = Stream.of(Decision.ADAPTED, Decision.UNCHANGED)

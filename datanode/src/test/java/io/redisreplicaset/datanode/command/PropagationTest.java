@@ -81,10 +81,10 @@ final class PropagationTest {
     @Test
     void the_replication_stream_begins_with_select() {
         EngineUnderTest fresh = new EngineUnderTest();
-        ClientUnderTest itsClient = fresh.client();
+        ClientUnderTest freshClient = fresh.client();
 
-        itsClient.send("SELECT 3");
-        itsClient.sendPipeline("MULTI", "SET a 1", "SET b 1", "EXEC");
+        freshClient.send("SELECT 3");
+        freshClient.sendPipeline("MULTI", "SET a 1", "SET b 1", "EXEC");
 
         assertThat(fresh.takePropagated()).containsExactly("SELECT 3", "MULTI", "SET a 1", "SET b 1", "EXEC");
     }
@@ -103,7 +103,7 @@ final class PropagationTest {
 
     /// Redis propagates the condition too, but a replica with another version or clock might evaluate it differently.
     @Test
-    void propagates_an_expiry_without_its_condition() {
+    void expire_is_propagated_without_its_gt_lt_or_xx_option() {
         long now = node.clock.unixMillis();
 
         assertThat(after("SET a 1 EX 100", "EXPIRE a 200 GT", "EXPIRE a 50 LT XX", "EXPIRE a 60 LT"))
@@ -114,12 +114,12 @@ final class PropagationTest {
     }
 
     @Test
-    void copies_a_request_as_it_came_and_tidies_up_one_that_came_as_a_line() {
+    void propagation_preserves_the_case_of_the_command_name() {
         assertThat(after("sEt a 1")).containsExactly("sEt a 1");
     }
 
     @Test
-    void a_writable_replica_propagates_nothing() {
+    void a_writable_replica_does_not_propagate_local_writes() {
         node.dependencies.isReplica = true;
         client.send("CONFIG SET replica-read-only no");
 
@@ -146,7 +146,7 @@ final class PropagationTest {
     }
 
     @Test
-    void moves_what_a_client_waits_for_only_with_what_it_changed() {
+    void the_last_write_offset_of_a_client_advances_only_with_its_own_writes() {
         client.send("SET a 1");
         long afterWrite = node.core.writePath().stream().offset();
         node.client().send("SET b 1");

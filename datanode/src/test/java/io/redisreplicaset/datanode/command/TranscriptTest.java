@@ -76,7 +76,7 @@ final class TranscriptTest {
     private static final List<String> NOT_PROPAGATED = List.of("DEBUG POPULATE", "CONFIG SET hll-sparse-max-bytes");
 
     @TestFactory
-    Stream<DynamicContainer> answers_as_redis_does() {
+    Stream<DynamicContainer> replies_match_the_recorded_redis_transcripts() {
         return FILES.stream()
                 .map(file -> DynamicContainer.dynamicContainer(
                         file,

@@ -12,7 +12,7 @@ final class BytesOrPercentTest {
     }
 
     @Test
-    void is_a_number_of_bytes_or_a_part_of_all() throws ConfigException {
+    void parses_a_byte_size_or_a_percentage() throws ConfigException {
         assertThat(parse("3mb").bytesOf(100)).isEqualTo(3 * 1024 * 1024);
         assertThat(parse("7%").bytesOf(200)).isEqualTo(14);
         assertThat(parse("0%").isNone()).isTrue();
@@ -20,7 +20,7 @@ final class BytesOrPercentTest {
     }
 
     @Test
-    void refuses_more_than_all_and_what_is_neither() {
+    void rejects_malformed_values_and_percentages_above_100() {
         assertThatThrownBy(() -> parse("101%")).hasMessage("percentage argument must be less or equal to 100");
         for (String word : List.of("", "%", "-1%", "a%", "3 pounds")) {
             assertThatThrownBy(() -> parse(word)).hasMessage("argument must be a memory or percent value");

@@ -26,7 +26,7 @@ final class ConfigRewriterTest {
     }
 
     @Test
-    void changes_a_value_in_its_place() throws ConfigException {
+    void updates_a_changed_value_in_place() throws ConfigException {
         String[] file = {"# before", "hz 20", "# behind"};
         Settings settings = settings(file);
         settings.set(Directives.HZ, 30L);
@@ -35,7 +35,7 @@ final class ConfigRewriterTest {
     }
 
     @Test
-    void keeps_the_line_of_a_value_that_is_the_default_again() throws ConfigException {
+    void keeps_the_line_of_a_setting_that_was_reset_to_its_default() throws ConfigException {
         String[] file = {"hz 20"};
         Settings settings = settings(file);
         settings.set(Directives.HZ, 10L);
@@ -44,7 +44,7 @@ final class ConfigRewriterTest {
     }
 
     @Test
-    void adds_what_the_file_did_not_have_behind_a_signature() throws ConfigException {
+    void appends_new_settings_after_the_generated_by_comment() throws ConfigException {
         Settings settings = settings("hz 20");
         settings.set(Directives.TIMEOUT_SECONDS, 5L);
         settings.set(Directives.REQUIRE_PASS, "a b");
@@ -54,7 +54,7 @@ final class ConfigRewriterTest {
     }
 
     @Test
-    void signs_only_once() throws ConfigException {
+    void adds_the_generated_by_comment_only_once() throws ConfigException {
         Settings settings = settings("hz 20");
         settings.set(Directives.TIMEOUT_SECONDS, 5L);
         List<String> once = ConfigRewriter.rewrite(List.of("hz 20"), settings);
@@ -70,7 +70,7 @@ final class ConfigRewriterTest {
     }
 
     @Test
-    void keeps_the_name_that_the_file_uses() throws ConfigException {
+    void keeps_the_directive_alias_used_in_the_file() throws ConfigException {
         String[] file = {"slave-read-only no", "SLAVEOF 10.0.0.1 6379"};
 
         assertThat(ConfigRewriter.rewrite(List.of(file), settings(file)))
@@ -78,7 +78,7 @@ final class ConfigRewriterTest {
     }
 
     @Test
-    void drops_a_second_line_of_the_same_thing() throws ConfigException {
+    void removes_duplicate_directives() throws ConfigException {
         String[] file = {"hz 20", "# between", "hz 30", "slave-priority 1", "replica-priority 2"};
 
         assertThat(ConfigRewriter.rewrite(List.of(file), settings(file)))
@@ -86,7 +86,7 @@ final class ConfigRewriterTest {
     }
 
     @Test
-    void writes_save_points_one_a_line() throws ConfigException {
+    void writes_one_line_per_save_point() throws ConfigException {
         String[] file = {"save 900 1", "# between", "save 300 10", "port 1"};
 
         assertThat(ConfigRewriter.rewrite(List.of(file), settings(file)))
@@ -94,7 +94,7 @@ final class ConfigRewriterTest {
     }
 
     @Test
-    void writes_that_there_are_no_save_points() throws ConfigException {
+    void writes_an_empty_save_directive_when_there_are_no_save_points() throws ConfigException {
         String[] file = {"port 1"};
         Settings settings = settings(file);
         settings.set(Directives.SAVE, List.of());
@@ -103,7 +103,7 @@ final class ConfigRewriterTest {
     }
 
     @Test
-    void drops_the_upstream_of_one_that_became_a_master() throws ConfigException {
+    void removes_replicaof_after_promotion() throws ConfigException {
         String[] file = {"# my master", "replicaof 10.0.0.1 6379"};
         Settings settings = settings(file);
         settings.set(Directives.REPLICA_OF, UpstreamAddress.NONE);
@@ -112,7 +112,7 @@ final class ConfigRewriterTest {
     }
 
     @Test
-    void adds_the_upstream_of_one_that_became_a_replica() throws ConfigException {
+    void adds_replicaof_after_becoming_a_replica() throws ConfigException {
         Settings settings = settings();
         settings.set(Directives.REPLICA_OF, new UpstreamAddress("10.0.0.1", 6379));
 
@@ -120,7 +120,7 @@ final class ConfigRewriterTest {
     }
 
     @Test
-    void writes_a_file_that_is_read_back_the_same() throws ConfigException {
+    void the_rewritten_file_parses_to_the_same_settings() throws ConfigException {
         Settings settings = settings("port 7000", "bind 127.0.0.1 ::1", "save 60 5", "dir '/a b'");
         settings.set(Directives.REQUIRE_PASS, "pa ss\"w\\o#rd\n\u2713");
         settings.set(Directives.NOTIFY_EVENTS, "g$K");
@@ -140,13 +140,13 @@ final class ConfigRewriterTest {
     }
 
     @Test
-    void refuses_a_file_that_can_not_be_read() {
+    void rejects_a_file_with_a_syntax_error() {
         assertThatThrownBy(() -> ConfigRewriter.rewrite(List.of("dir \"a"), new Settings()))
                 .isInstanceOf(ConfigException.class);
     }
 
     @Test
-    void users_take_the_place_of_those_before() throws ConfigException {
+    void user_lines_replace_the_previous_user_lines_in_place() throws ConfigException {
         List<String> file = List.of("# mine", "user ann on", "hz 20", "USER bob on", "# end");
 
         assertThat(ConfigRewriter.withUsers(file, List.of("user eve on", "user ann off", "user max on")))

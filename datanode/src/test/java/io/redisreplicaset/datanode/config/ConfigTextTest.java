@@ -15,7 +15,7 @@ final class ConfigTextTest {
     }
 
     @Test
-    void reads_names_and_words() throws ConfigException {
+    void parses_directive_names_and_arguments() throws ConfigException {
         List<ConfigText.Line> lines = parse("port 6379\n  save 900 1\t\n\"dir\" \"/a b\" '' \n");
 
         assertThat(lines).hasSize(3);
@@ -27,17 +27,17 @@ final class ConfigTextTest {
     }
 
     @Test
-    void passes_over_comments_and_blank_lines() throws ConfigException {
+    void skips_comments_and_blank_lines() throws ConfigException {
         assertThat(parse("# port 1\n\n   \n\t# port 2\n#\n")).isEmpty();
     }
 
     @Test
-    void takes_a_hash_behind_a_word_for_a_word() throws ConfigException {
+    void a_hash_sign_after_a_directive_does_not_start_a_comment() throws ConfigException {
         assertThat(parse("requirepass a#b # c").getFirst().arguments()).containsExactly("a#b", "#", "c");
     }
 
     @Test
-    void knows_where_a_line_stands() throws ConfigException {
+    void a_location_includes_the_file_name_and_line_number() throws ConfigException {
         ConfigText.Line line = parse("# comment\n\nport  6379").getFirst();
 
         assertThat(line.number()).isEqualTo(3);
@@ -45,21 +45,21 @@ final class ConfigTextTest {
     }
 
     @Test
-    void the_command_line_has_no_lines() {
+    void a_command_line_location_has_no_line_number() {
         ConfigText.Line line = new ConfigText.Line("command line", 0, List.of("port", "6379"));
 
         assertThat(line.location()).isEqualTo("command line: 'port \"6379\"'");
     }
 
     @Test
-    void says_which_line_has_quotes_that_are_not_closed() {
+    void reports_the_line_with_unbalanced_quotes() {
         assertThatThrownBy(() -> parse("port 1\ndir \"a"))
                 .isInstanceOf(ConfigException.class)
                 .hasMessage("redis.conf line 2: 'dir ...': unbalanced quotes in request");
     }
 
     @Test
-    void quotes_only_what_needs_it() {
+    void quotes_only_empty_values_and_values_with_special_characters() {
         assertThat(ConfigText.quoted("6379")).isEqualTo("6379");
         assertThat(ConfigText.quoted("/var/lib")).isEqualTo("/var/lib");
         assertThat(ConfigText.quoted("")).isEqualTo("\"\"");
@@ -71,7 +71,7 @@ final class ConfigTextTest {
     }
 
     @RepeatedTest(200)
-    void reads_back_any_value_that_it_has_quoted() throws ConfigException {
+    void any_quoted_value_parses_back_unchanged() throws ConfigException {
         long seed = TestSeed.next();
         SplittableRandom random = new SplittableRandom(seed);
         StringBuilder value = new StringBuilder();

@@ -34,7 +34,7 @@ final class DirectivesTest {
     }
 
     @Test
-    void names_and_defaults_are_the_committed_ones() throws IOException {
+    void names_and_defaults_match_the_checked_in_list() throws IOException {
         List<String> actual = Directives.all().entrySet().stream()
                 .map(each -> described(each.getKey(), each.getValue()))
                 .toList();
@@ -43,7 +43,7 @@ final class DirectivesTest {
     }
 
     @Test
-    void are_found_in_any_case_and_by_their_old_name() {
+    void lookup_is_case_insensitive_and_accepts_aliases() {
         assertThat(Directives.find("MaxClients")).isSameAs(Directives.MAX_CLIENTS);
         assertThat(Directives.find("slave-read-only")).isSameAs(Directives.REPLICA_READ_ONLY);
         assertThat(Directives.find("SLAVEOF")).isSameAs(Directives.REPLICA_OF);
@@ -52,7 +52,7 @@ final class DirectivesTest {
     }
 
     @Test
-    void of_replicas_have_the_old_name_too_where_redis_has_one() {
+    void replica_directives_have_the_same_slave_aliases_as_in_redis() {
         Directives.all().forEach((name, directive) -> {
             boolean isOfReplicas = name.startsWith("replica-") || name.startsWith("min-replicas-");
             if (isOfReplicas && !WITHOUT_OLD_NAME.contains(name)) {
@@ -64,7 +64,7 @@ final class DirectivesTest {
     }
 
     @Test
-    void have_defaults_that_can_be_given_as_well() throws ConfigException {
+    void every_default_value_parses_back_unchanged() throws ConfigException {
         for (Map.Entry<String, Directive<?>> each : Directives.all().entrySet()) {
             String shown = Settings.renderDefault(each.getValue());
             Settings settings = new Settings();
@@ -76,7 +76,7 @@ final class DirectivesTest {
     }
 
     @Test
-    void hide_every_password() {
+    void password_directives_are_marked_secret() {
         assertThat(Directives.REQUIRE_PASS.isSecret()).isTrue();
         assertThat(Directives.MASTER_AUTH.isSecret()).isTrue();
         assertThat(Directives.MASTER_USER.isSecret()).isFalse();

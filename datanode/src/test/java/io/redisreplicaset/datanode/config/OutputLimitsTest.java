@@ -13,14 +13,14 @@ final class OutputLimitsTest {
     private final OutputLimits.Type type = new OutputLimits.Type();
 
     @Test
-    void name_a_class_and_its_limits() throws ConfigException {
+    void parses_a_client_class_with_its_limits() throws ConfigException {
         OutputLimits limits = type.parse(List.of("normal", "1mb", "512kb", "30"));
 
         assertThat(limits.normal()).isEqualTo(new Limit(1024 * 1024, 512 * 1024, 30));
     }
 
     @Test
-    void keep_the_default_of_a_class_that_is_not_named() throws ConfigException {
+    void omitted_client_classes_keep_their_defaults() throws ConfigException {
         OutputLimits limits = type.parse(List.of("pubsub 1 2 3"));
 
         assertThat(limits.pubsub()).isEqualTo(new Limit(1, 2, 3));
@@ -29,7 +29,7 @@ final class OutputLimitsTest {
     }
 
     @Test
-    void name_several_classes_of_which_the_last_word_counts() throws ConfigException {
+    void the_last_limits_given_for_a_client_class_win() throws ConfigException {
         OutputLimits limits =
                 type.parse(List.of("replica", "1", "1", "1", "SLAVE", "2", "2", "2", "normal", "3", "3", "3"));
 
@@ -38,7 +38,7 @@ final class OutputLimitsTest {
     }
 
     @Test
-    void are_shown_as_redis_shows_them_and_read_back() throws ConfigException {
+    void limits_render_in_the_redis_format_and_parse_back() throws ConfigException {
         String shown = type.render(OutputLimits.DEFAULT);
 
         assertThat(shown).isEqualTo("normal 0 0 0 slave 268435456 67108864 60 pubsub 33554432 8388608 60");
@@ -47,7 +47,7 @@ final class OutputLimitsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "normal", "normal 1 2", "normal 1 2 3 4"})
-    void refuse_words_that_are_not_four(String words) {
+    void rejects_a_wrong_number_of_arguments(String words) {
         assertThatThrownBy(() -> type.parse(List.of(words)))
                 .isInstanceOf(ConfigException.class)
                 .hasMessage("Wrong number of arguments in buffer limit configuration.");
@@ -55,14 +55,14 @@ final class OutputLimitsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"master 1 2 3", "foo 1 2 3"})
-    void reject_an_invalid_class(String words) {
+    void rejects_an_invalid_client_class(String words) {
         assertThatThrownBy(() -> type.parse(List.of(words)))
                 .hasMessage("Invalid client class specified in buffer limit configuration.");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"normal x 2 3", "normal 1 x 3", "normal 1 2 x", "normal 1 2 -3", "normal -1 2 3"})
-    void reject_invalid_limits(String words) {
+    void rejects_invalid_limits(String words) {
         assertThatThrownBy(() -> type.parse(List.of(words)))
                 .hasMessage("Error in hard, soft or soft_seconds setting in buffer limit configuration.");
     }

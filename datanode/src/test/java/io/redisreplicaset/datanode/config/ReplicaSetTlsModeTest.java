@@ -17,7 +17,7 @@ final class ReplicaSetTlsModeTest {
             required,  yes,      tls,       false
             required,  yes,      certified, true
             """)
-    void a_forwarded_client_is_accepted_if_it_could_have_connected_directly(
+    void a_proxied_client_must_meet_the_same_tls_requirements_as_a_direct_one(
             String mode, String authClients, String arrival, boolean isTaken) {
         Settings settings = new Settings();
         settings.set(Directives.REPLICASET_TLS, mode);

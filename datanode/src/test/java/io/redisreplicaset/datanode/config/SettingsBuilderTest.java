@@ -18,12 +18,12 @@ final class SettingsBuilderTest {
     }
 
     @Test
-    void lets_a_later_line_win() throws ConfigException {
+    void a_later_directive_overrides_an_earlier_one() throws ConfigException {
         assertThat(with("port 1", "hz 20", "port 2").getLong(Directives.PORT)).isEqualTo(2);
     }
 
     @Test
-    void takes_old_names() throws ConfigException {
+    void accepts_slave_aliases() throws ConfigException {
         Settings settings = with("slaveof 10.0.0.1 6379", "slave-priority 5");
 
         assertThat(settings.get(Directives.REPLICA_OF)).isEqualTo(new UpstreamAddress("10.0.0.1", 6379));
@@ -31,19 +31,19 @@ final class SettingsBuilderTest {
     }
 
     @Test
-    void gathers_save_points_over_several_lines() throws ConfigException {
+    void save_points_accumulate_across_lines() throws ConfigException {
         assertThat(with("save 900 1", "save 60 100 10 5").get(Directives.SAVE))
                 .containsExactly(new SavePoint(900, 1), new SavePoint(60, 100), new SavePoint(10, 5));
     }
 
     @Test
-    void lets_an_empty_save_take_back_what_came_before() throws ConfigException {
+    void an_empty_save_directive_clears_earlier_save_points() throws ConfigException {
         assertThat(with("save 900 1", "save \"\"").get(Directives.SAVE)).isEmpty();
         assertThat(with("save 60 1").get(Directives.SAVE)).containsExactly(new SavePoint(60, 1));
     }
 
     @Test
-    void gathers_output_limits_over_several_lines() throws ConfigException {
+    void output_buffer_limits_accumulate_across_lines() throws ConfigException {
         OutputLimits limits = with("client-output-buffer-limit normal 1 2 3", "client-output-buffer-limit pubsub 4 5 6")
                 .get(Directives.OUTPUT_LIMITS);
 
@@ -53,7 +53,7 @@ final class SettingsBuilderTest {
     }
 
     @Test
-    void says_which_line_is_wrong_and_why() {
+    void an_error_includes_the_line_number_and_reason() {
         assertThatThrownBy(() -> with("port 1", "hz 1000"))
                 .isInstanceOf(ConfigException.class)
                 .hasMessage("redis.conf line 2: 'hz 1000': argument must be between 1 and 500 inclusive");
@@ -65,7 +65,7 @@ final class SettingsBuilderTest {
     }
 
     @Test
-    void says_what_it_lacks_where_a_line_asks_for_it() {
+    void enabling_an_unsupported_feature_fails_with_an_explanation() {
         assertThatThrownBy(() -> with("cluster-enabled yes"))
                 .hasMessageEndingWith("use a RedisShardedSet for cluster mode");
         assertThatThrownBy(() -> with("syslog-enabled yes")).hasMessageEndingWith("no syslog, use logfile");
@@ -73,14 +73,14 @@ final class SettingsBuilderTest {
     }
 
     @Test
-    void does_not_show_a_password_that_is_wrong() {
+    void an_error_redacts_the_password() {
         assertThatThrownBy(() -> with("requirepass secret word"))
                 .isInstanceOf(ConfigException.class)
                 .hasMessage("redis.conf line 1: 'requirepass (redacted)': wrong number of arguments");
     }
 
     @Test
-    void gathers_new_names_of_commands_which_are_no_settings() throws ConfigException {
+    void rename_command_lines_are_collected_separately_from_settings() throws ConfigException {
         with("rename-command CONFIG secretCONFIG", "rename-command FLUSHALL \"\"");
 
         assertThat(builder.renamedCommands()).isEqualTo(Map.of("config", "secretconfig", "flushall", ""));
@@ -89,7 +89,7 @@ final class SettingsBuilderTest {
     }
 
     @Test
-    void warns_of_what_has_no_effect() throws ConfigException {
+    void warns_about_directives_without_effect() throws ConfigException {
         with("activerehashing no", "lazyfree-lazy-user-flush yes", "list-compress-depth 1");
 
         assertThat(builder.warnings())

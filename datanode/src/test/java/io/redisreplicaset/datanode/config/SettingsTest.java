@@ -10,13 +10,13 @@ final class SettingsTest {
     private final Settings settings = new Settings();
 
     @Test
-    void are_the_defaults_where_nothing_was_given() {
+    void an_unset_directive_has_its_default_value() {
         assertThat(settings.getLong(Directives.HZ)).isEqualTo(10);
         assertThat(settings.isDefault(Directives.HZ)).isTrue();
     }
 
     @Test
-    void are_what_was_given() {
+    void a_set_value_overrides_the_default() {
         settings.set(Directives.HZ, 20L);
         settings.set(Directives.REPLICA_READ_ONLY, false);
 
@@ -27,21 +27,21 @@ final class SettingsTest {
     }
 
     @Test
-    void know_a_default_that_was_given() {
+    void a_value_explicitly_set_to_the_default_counts_as_default() {
         settings.set(Directives.HZ, 10L);
 
         assertThat(settings.isDefault(Directives.HZ)).isTrue();
     }
 
     @Test
-    void do_not_change_while_words_are_only_checked() throws ConfigException {
+    void validating_a_value_does_not_apply_it() throws ConfigException {
         settings.check(Directives.HZ, List.of("20"));
 
         assertThat(settings.getLong(Directives.HZ)).isEqualTo(10);
     }
 
     @Test
-    void can_be_taken_back() throws ConfigException {
+    void an_applied_change_can_be_undone() throws ConfigException {
         Settings.Change undo = settings.apply(settings.check(Directives.HZ, List.of("20")));
         Settings.Change undoAgain = settings.apply(settings.check(Directives.HZ, List.of("30")));
 
@@ -52,7 +52,7 @@ final class SettingsTest {
     }
 
     @Test
-    void want_one_word_where_one_is_meant() {
+    void a_single_value_directive_rejects_other_argument_counts() {
         assertThatThrownBy(() -> settings.check(Directives.HZ, List.of()))
                 .isInstanceOf(ConfigException.class)
                 .hasMessage("wrong number of arguments");

@@ -14,14 +14,14 @@ final class SignalOptionsTest {
     }
 
     @Test
-    void are_words_of_shutdown_in_any_order() throws ConfigException {
+    void parses_shutdown_options_in_any_order() throws ConfigException {
         assertThat(shown("nosave force NOW")).isEqualTo("nosave now force");
         assertThat(shown("nosave", "force")).isEqualTo("nosave force");
         assertThat(shown("default")).isEqualTo("default");
     }
 
     @Test
-    void refuse_what_shutdown_does_not_know_or_could_not_follow() {
+    void rejects_unknown_or_conflicting_shutdown_options() {
         assertThatThrownBy(() -> shown("later"))
                 .hasMessage("argument(s) must be one of the following: default, save, nosave, now, force");
         assertThatThrownBy(this::shown).hasMessageStartingWith("argument(s) must be");

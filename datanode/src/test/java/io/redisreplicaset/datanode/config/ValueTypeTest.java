@@ -19,7 +19,7 @@ final class ValueTypeTest {
     }
 
     @Test
-    void yes_and_no_are_read_in_any_case() throws ConfigException {
+    void yes_and_no_are_case_insensitive() throws ConfigException {
         ValueType.YesNo type = new ValueType.YesNo();
 
         assertThat(type.parse(List.of("yes"))).isTrue();
@@ -30,12 +30,12 @@ final class ValueTypeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "y", "true", "1", "yes "})
-    void yes_and_no_are_nothing_else(String word) {
+    void a_boolean_rejects_anything_but_yes_and_no(String word) {
         refuses(new ValueType.YesNo(), word, "argument must be 'yes' or 'no'");
     }
 
     @Test
-    void a_whole_number_has_bounds() throws ConfigException {
+    void an_integer_out_of_range_is_rejected() throws ConfigException {
         ValueType.IntegerRange type = new ValueType.IntegerRange(-1, 500);
 
         assertThat(type.parse(List.of("-1"))).isEqualTo(-1);
@@ -46,7 +46,7 @@ final class ValueTypeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "1.5", "+1", "007", " 1", "1 ", "0x10", "9223372036854775808", "\u0661"})
-    void a_whole_number_is_written_in_one_way(String word) {
+    void a_malformed_integer_is_rejected(String word) {
         refuses(new ValueType.IntegerRange(0, Long.MAX_VALUE), word, "argument couldn't be parsed into an integer");
     }
 
@@ -65,7 +65,7 @@ final class ValueTypeTest {
         "3gb,3221225472",
         "9223372036854775807,9223372036854775807"
     })
-    void a_number_of_bytes_has_units(String word, long bytes) throws ConfigException {
+    void a_memory_value_accepts_unit_suffixes(String word, long bytes) throws ConfigException {
         assertThat(new ValueType.Memory(0, Long.MAX_VALUE).parse(List.of(word))).isEqualTo(bytes);
     }
 
@@ -83,12 +83,12 @@ final class ValueTypeTest {
                 "9223372036854775808",
                 "9223372036854775807k"
             })
-    void a_number_of_bytes_is_nothing_else(String word) {
+    void a_malformed_memory_value_is_rejected(String word) {
         refuses(new ValueType.Memory(0, Long.MAX_VALUE), word, "argument must be a memory value");
     }
 
     @Test
-    void a_number_of_bytes_has_bounds_and_is_shown_as_a_number() {
+    void a_memory_value_is_range_checked_and_rendered_in_bytes() {
         ValueType.Memory type = new ValueType.Memory(1024, 2048);
 
         refuses(type, "1023", "argument must be between 1024 and 2048 inclusive");
@@ -97,12 +97,12 @@ final class ValueTypeTest {
     }
 
     @Test
-    void a_number_that_has_no_choice_is_named() {
+    void the_error_for_a_fixed_setting_names_the_only_supported_value() {
         refuses(new ValueType.Memory(0, 0), "100mb", "this release supports only 0, got 104857600");
     }
 
     @Test
-    void a_choice_is_one_of_its_words() throws ConfigException {
+    void an_enum_accepts_only_its_listed_values() throws ConfigException {
         ValueType.Choice type = new ValueType.Choice(List.of("debug", "notice"));
 
         assertThat(type.parse(List.of("NOTICE"))).isEqualTo("notice");
@@ -110,7 +110,7 @@ final class ValueTypeTest {
     }
 
     @Test
-    void words_come_apart_or_in_one_string() throws ConfigException {
+    void a_list_accepts_separate_arguments_or_one_space_separated_string() throws ConfigException {
         ValueType.Words type = new ValueType.Words();
 
         assertThat(type.parse(List.of("a", "b"))).containsExactly("a", "b");
@@ -136,7 +136,7 @@ final class ValueTypeTest {
                 "$g,g$",
                 "Kg$,g$K"
             })
-    void classes_of_events_are_shown_in_one_order(String given, String shown) throws ConfigException {
+    void keyspace_event_flags_render_in_canonical_order(String given, String shown) throws ConfigException {
         assertThat(new EventClasses().parse(List.of(given))).isEqualTo(shown);
         assertThat(new EventClasses().parse(List.of(shown))).isEqualTo(shown);
     }
@@ -148,7 +148,7 @@ final class ValueTypeTest {
     }
 
     @Test
-    void an_upstream_is_a_host_and_a_port() throws ConfigException {
+    void parses_and_renders_a_replicaof_address() throws ConfigException {
         UpstreamAddress.Type type = new UpstreamAddress.Type();
 
         assertThat(type.parse(List.of("10.0.0.1", "6379"))).isEqualTo(new UpstreamAddress("10.0.0.1", 6379));
@@ -162,7 +162,7 @@ final class ValueTypeTest {
     }
 
     @Test
-    void an_upstream_without_a_port_is_refused() {
+    void a_replicaof_address_with_a_missing_or_invalid_port_is_rejected() {
         UpstreamAddress.Type type = new UpstreamAddress.Type();
 
         refuses(type, "host", "wrong number of arguments");
@@ -173,7 +173,7 @@ final class ValueTypeTest {
     }
 
     @Test
-    void save_points_are_pairs() throws ConfigException {
+    void save_points_parse_as_pairs_of_seconds_and_changes() throws ConfigException {
         SavePoint.ListType type = new SavePoint.ListType();
 
         assertThat(type.parse(List.of("900", "1", "60 1000")))
@@ -186,12 +186,12 @@ final class ValueTypeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"900", "900 1 60", "0 1", "-1 1", "1 -1", "a 1", "1 a", "1.5 1"})
-    void save_points_are_nothing_else(String words) {
+    void malformed_save_points_are_rejected(String words) {
         refuses(new SavePoint.ListType(), words, "Invalid save parameters");
     }
 
     @Test
-    void there_are_not_endlessly_many_save_points() throws ConfigException {
+    void more_than_64_save_points_are_rejected() throws ConfigException {
         assertThat(new SavePoint.ListType().parse(List.of("1 1 ".repeat(64)))).hasSize(64);
         refuses(new SavePoint.ListType(), "1 1 ".repeat(65), "Invalid save parameters");
     }

@@ -32,7 +32,7 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void do_what_a_new_value_asks_for() {
+    void config_set_calls_the_listener_of_a_changed_setting() {
         node.config.onChange(Directives.HZ, () -> reactions.add("hz is " + value(Directives.HZ)));
 
         set("hz", "30", "timeout", "5");
@@ -41,7 +41,7 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void a_replica_of_a_set_stays_read_only() {
+    void a_managed_node_rejects_disabling_replica_read_only() {
         ClientUnderTest client = new EngineUnderTest(true).client();
 
         assertThat(client.send("CONFIG SET replica-read-only no"))
@@ -51,7 +51,7 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void a_member_names_the_alternative_to_a_protected_setting() {
+    void a_managed_node_rejects_setting_dir_or_dbfilename_and_suggests_an_alternative() {
         ClientUnderTest client = new EngineUnderTest(true).client();
 
         for (String name : List.of("dir", "dbfilename")) {
@@ -61,7 +61,7 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void react_only_when_all_values_are_there() {
+    void listeners_run_after_all_values_are_applied() {
         node.config.onChange(Directives.HZ, () -> reactions.add("timeout is " + value(Directives.TIMEOUT_SECONDS)));
 
         set("hz", "30", "timeout", "5");
@@ -70,7 +70,7 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void change_nothing_where_one_value_is_wrong() {
+    void one_invalid_value_leaves_all_settings_unchanged() {
         node.config.onChange(Directives.HZ, () -> reactions.add("reacted"));
 
         assertThatThrownBy(() -> set("hz", "30", "timeout", "never"))
@@ -83,7 +83,7 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void take_everything_back_where_a_reaction_fails() {
+    void a_failing_listener_rolls_back_all_settings() {
         node.config.onChange(Directives.HZ, () -> reactions.add("hz " + value(Directives.HZ)));
         node.config.onChange(Directives.TIMEOUT_SECONDS, () -> {
             if (node.core.env().settings().getLong(Directives.TIMEOUT_SECONDS) == 5) {
@@ -101,7 +101,7 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void take_back_only_what_was_done() {
+    void a_rollback_skips_listeners_that_never_ran() {
         node.config.onChange(Directives.HZ, () -> reactions.add("hz"));
         node.config.onChange(Directives.TIMEOUT_SECONDS, ConfigChangesTest::refuse);
 
@@ -112,7 +112,7 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void leave_the_passwords_of_the_default_user_where_a_reaction_fails() {
+    void a_rollback_of_requirepass_keeps_the_passwords_of_the_default_user() {
         node.client().send("ACL SETUSER default >secret");
         node.config.onChange(Directives.TIMEOUT_SECONDS, ConfigChangesTest::refuse);
 
@@ -127,7 +127,7 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void do_what_is_followed_at_once_and_again_when_one_of_the_values_changes() throws ConfigException {
+    void apply_and_watch_runs_the_listener_immediately_and_on_each_change() throws ConfigException {
         node.config.applyAndWatch(
                 () -> reactions.add(value(Directives.HZ) + " " + value(Directives.TIMEOUT_SECONDS)),
                 Directives.HZ,
@@ -140,14 +140,14 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void reject_a_second_listener_for_a_setting() {
+    void a_second_listener_for_a_setting_is_rejected() {
         assertThatThrownBy(() -> node.config.onChange(Directives.MAX_MEMORY, () -> {}))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("maxmemory");
     }
 
     @Test
-    void put_the_settings_of_the_start_in_force() {
+    void startup_settings_take_effect() {
         EngineUnderTest strict = new EngineUnderTest(
                 "requirepass secret", "latency-monitor-threshold 10", "hash-max-listpack-entries 1");
         ClientUnderTest client = strict.client();
@@ -160,21 +160,21 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void refuse_the_same_thing_twice_under_either_name() {
+    void config_set_rejects_a_setting_together_with_its_alias() {
         assertThatThrownBy(() -> set("replica-read-only", "no", "slave-read-only", "no"))
                 .hasMessage(
                         "ERR CONFIG SET failed (possibly related to argument 'slave-read-only') - duplicate parameter");
     }
 
     @Test
-    void refuse_what_is_set_at_the_start_alone() {
+    void config_set_rejects_immutable_settings() {
         assertThatThrownBy(() -> set("daemonize", "yes"))
                 .hasMessage("ERR CONFIG SET failed (possibly related to argument 'daemonize')"
                         + " - can't set immutable config");
     }
 
     @Test
-    void refuse_what_is_protected_unless_that_is_lifted() {
+    void protected_settings_require_enable_protected_configs() {
         assertThatThrownBy(() -> set("dir", "/tmp"))
                 .hasMessage("ERR CONFIG SET failed (possibly related to argument 'dir') - can't set protected config");
 
@@ -184,7 +184,7 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void are_in_force_at_once() {
+    void config_set_takes_effect_immediately() {
         ClientUnderTest client = node.client();
 
         set("repl-backlog-size", "1mb", "replicaset-quorum-timeout", "100");
@@ -196,7 +196,7 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void show_a_backlog_as_large_as_it_really_is() {
+    void a_backlog_size_below_the_minimum_is_raised_to_16kb() {
         set("repl-backlog-size", "1");
 
         assertThat(value(Directives.REPL_BACKLOG_BYTES)).isEqualTo("16384");
@@ -204,7 +204,7 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void keep_the_output_limits_of_classes_that_are_not_named() {
+    void setting_one_output_buffer_class_keeps_the_limits_of_the_others() {
         set("client-output-buffer-limit", "pubsub 1 2 3");
         set("client-output-buffer-limit", "normal 4 5 6");
 
@@ -212,7 +212,7 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void rewrite_the_file_that_the_node_was_started_with() {
+    void config_rewrite_updates_the_startup_file() {
         node.dependencies.fileLines = List.of("# mine", "hz 20");
         set("hz", "30", "timeout", "5");
 
@@ -224,7 +224,7 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void say_that_there_is_no_file() {
+    void config_rewrite_fails_without_a_config_file() {
         EngineCore core = new EngineCore(
                 new Settings(),
                 new VirtualClock(),
@@ -238,7 +238,7 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void say_that_the_file_can_not_be_read() {
+    void config_rewrite_reports_an_io_error() {
         node.dependencies.fileIsBroken = true;
 
         assertThat(node.client().send("CONFIG REWRITE")).isEqualTo("-ERR Rewriting config file: disk on fire");
@@ -246,7 +246,7 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void say_that_the_file_has_become_nonsense() {
+    void config_rewrite_fails_on_a_malformed_file_and_leaves_it_unchanged() {
         node.dependencies.fileLines = List.of("dir \"half");
 
         assertThat(node.client().send("CONFIG REWRITE")).startsWith("-ERR Rewriting config file: ");
@@ -266,7 +266,7 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void an_alias_does_not_get_around_the_limits_of_a_member() {
+    void an_alias_cannot_change_a_setting_reserved_for_the_operator() {
         ClientUnderTest client = new EngineUnderTest(true).client();
 
         for (String name : List.of("primaryauth", "primaryuser")) {
@@ -277,7 +277,7 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void names_of_other_versions_match_no_pattern() {
+    void config_get_returns_settings_of_other_versions_only_by_exact_name() {
         assertThat(node.client().send("CONFIG GET *")).doesNotContain("primaryauth", "lookahead");
         assertThat(node.client().send("CONFIG GET lookahead")).contains("16");
     }

@@ -15,7 +15,7 @@ final class EngineTest {
     private final ClientUnderTest client = node.client();
 
     @Test
-    void what_is_no_request_is_answered_and_closed() {
+    void a_protocol_error_is_sent_and_closes_the_connection() {
         node.engine.beginBurst(client.client());
         node.engine.protocolError(client.client(), "invalid multibulk length");
         node.engine.endBurst(client.client());
@@ -26,7 +26,7 @@ final class EngineTest {
     }
 
     @Test
-    void a_ttl_does_not_begin_before_a_slow_request_of_the_same_pipeline() {
+    void a_ttl_starts_after_an_earlier_slow_command_of_the_same_pipeline() {
         node.engine.beginBurst(client.client());
         node.clock.advanceMillis(1_000);
         node.engine.run(client.client(), Request.of("KEYS", "*"));
@@ -37,7 +37,7 @@ final class EngineTest {
     }
 
     @Test
-    void large_replies_leave_before_the_burst_is_over() {
+    void large_replies_are_flushed_before_the_pipeline_ends() {
         client.send("SET large " + "x".repeat(700_000));
         node.engine.beginBurst(client.client());
         for (int i = 0; i < 2; i++) {
@@ -51,7 +51,7 @@ final class EngineTest {
     }
 
     @Test
-    void replies_are_counted_however_they_leave() {
+    void net_output_bytes_includes_replies_flushed_early() {
         client.send("SET large " + "x".repeat(700_000));
         long before = node.core.diagnostics().stats().netOutputBytes;
 
@@ -62,7 +62,7 @@ final class EngineTest {
     }
 
     @Test
-    void a_pause_holds_requests_and_what_stands_behind_them() {
+    void client_pause_all_blocks_a_pipeline_until_the_timeout() {
         ClientUnderTest other = node.client();
         client.send("CLIENT PAUSE 1000 ALL");
 
@@ -88,7 +88,7 @@ final class EngineTest {
     }
 
     @Test
-    void a_pause_for_writes_lets_reads_through() {
+    void client_pause_write_blocks_writes_but_not_reads() {
         client.send("CLIENT PAUSE 1000 WRITE");
 
         assertThat(client.send("GET a")).isEqualTo("nil");
@@ -99,7 +99,7 @@ final class EngineTest {
     }
 
     @Test
-    void a_request_that_is_held_is_judged_again_when_it_runs() {
+    void a_paused_write_gets_readonly_if_the_node_became_a_replica() {
         client.send("CLIENT PAUSE 1000 WRITE");
         client.send("SET a 1");
         node.dependencies.isReplica = true;
@@ -110,7 +110,7 @@ final class EngineTest {
     }
 
     @Test
-    void a_client_that_goes_while_it_waits_is_forgotten() {
+    void a_paused_write_is_dropped_when_its_client_disconnects() {
         client.send("CLIENT PAUSE 1000 ALL");
         ClientUnderTest other = node.client();
         other.send("SET a 1");
@@ -124,7 +124,7 @@ final class EngineTest {
     }
 
     @Test
-    void a_client_that_goes_is_no_subscriber_and_watches_nothing() {
+    void a_disconnect_removes_subscriptions_and_watches() {
         client.send("SUBSCRIBE c");
         ClientUnderTest other = node.client();
         other.send("WATCH a");
@@ -138,7 +138,7 @@ final class EngineTest {
     }
 
     @Test
-    void the_end_of_the_process_holds_writes_until_it_is_taken_back() {
+    void a_shutdown_blocks_writes_until_it_is_aborted() {
         node.core.clientState().pause().holdWrites(WritePauseReason.SHUTDOWN, true);
         assertThat(client.send("SET a 1")).isEmpty();
         node.advanceTime(100_000);
@@ -151,7 +151,7 @@ final class EngineTest {
     }
 
     @Test
-    void an_idle_client_is_closed_when_that_is_wanted() {
+    void the_idle_timeout_closes_idle_clients_except_subscribers() {
         client.send("CONFIG SET timeout 10");
         ClientUnderTest subscriber = node.client();
         subscriber.send("SUBSCRIBE c");
@@ -167,7 +167,7 @@ final class EngineTest {
     }
 
     @Test
-    void a_monitor_is_never_idle() {
+    void the_idle_timeout_does_not_close_a_monitor() {
         client.send("CONFIG SET timeout 10");
         client.send("MONITOR");
 
@@ -177,7 +177,7 @@ final class EngineTest {
     }
 
     @Test
-    void a_client_that_has_waited_for_a_key_is_idle_only_from_its_answer_on() {
+    void the_idle_timeout_of_a_blocked_client_starts_when_it_is_served() {
         client.send("CONFIG SET timeout 10");
         client.send("BLPOP jobs 0");
         node.advanceTime(12_000);
@@ -191,7 +191,7 @@ final class EngineTest {
     }
 
     @Test
-    void a_client_whose_request_took_long_is_idle_only_from_its_answer_on() {
+    void the_idle_timeout_starts_after_a_slow_command_finishes() {
         client.send("CONFIG SET timeout 10");
         node.engine.beginBurst(client.client());
         node.clock.advanceMillis(12_000);
@@ -204,7 +204,7 @@ final class EngineTest {
     }
 
     @Test
-    void a_client_is_not_idle_while_it_takes_a_large_reply() {
+    void a_client_reading_a_large_reply_does_not_time_out() {
         client.send("CONFIG SET timeout 10");
         for (int left = 3; left > 0; left--) {
             client.connection.pendingBytes = left * 1_000_000L;
@@ -224,7 +224,7 @@ final class EngineTest {
     }
 
     @Test
-    void parts_have_their_ticks_hz_times_a_second() {
+    void periodic_tasks_run_hz_times_per_second() {
         client.send("CONFIG SET hz 50");
         node.advanceTime(100);
         node.dependencies.recordedCalls.clear();
@@ -249,7 +249,7 @@ final class EngineTest {
     }
 
     @Test
-    void clients_are_dropped_and_blocked_ones_get_an_error() {
+    void dropping_clients_spares_replicas_and_the_operator_and_sends_blocked_clients_an_error() {
         ClientUnderTest waiting = node.client();
         ClientUnderTest replica = node.client();
         replica.client().kind(Client.Kind.REPLICA);
@@ -271,7 +271,7 @@ final class EngineTest {
     }
 
     @Test
-    void clients_in_wait_get_an_error_on_demotion() {
+    void a_client_blocked_in_wait_gets_an_error_on_demotion() {
         client.send("SET a 1");
         client.send("WAIT 1 0");
 
@@ -282,7 +282,7 @@ final class EngineTest {
     }
 
     @Test
-    void the_error_of_a_blocked_client_does_not_overtake_a_held_reply() {
+    void a_client_in_wait_with_an_uncommitted_reply_is_closed_without_the_unblocked_error() {
         node.core.writePath().replyGate().on(true);
         client.sendPipeline("SET a 1", "WAIT 1 0");
 
@@ -294,7 +294,7 @@ final class EngineTest {
     }
 
     @Test
-    void an_empty_line_from_a_replica_is_a_sign_of_life() {
+    void an_empty_line_from_a_replica_counts_as_a_keepalive() {
         client.client().kind(Client.Kind.REPLICA);
 
         client.send(new byte[0][]);
@@ -303,7 +303,7 @@ final class EngineTest {
     }
 
     @Test
-    void a_table_that_grew_is_rehashed_while_idle() {
+    void all_keys_remain_after_the_table_grows_and_periodic_tasks_run() {
         for (int i = 0; i < 5000; i++) {
             client.send("SET k" + i + " v");
         }
@@ -314,7 +314,7 @@ final class EngineTest {
     }
 
     @Test
-    void a_message_to_oneself_follows_the_reply_of_publish() {
+    void a_subscribed_publisher_gets_the_publish_reply_before_its_own_message() {
         client.send("HELLO 3");
 
         assertThat(client.sendPipeline("SUBSCRIBE c", "PUBLISH c m", "PING"))
@@ -322,7 +322,7 @@ final class EngineTest {
     }
 
     @Test
-    void every_run_has_an_id_of_its_own() {
+    void each_start_generates_a_new_run_id() {
         assertThat(node.core.diagnostics().identity().runId()).matches("[0-9a-f]{40}");
         assertThat(new EngineUnderTest(new java.util.Random(2))
                         .core
@@ -333,7 +333,7 @@ final class EngineTest {
     }
 
     @Test
-    void a_scan_of_long_keys_gathers_only_some_of_them() {
+    void scan_limits_its_reply_size_when_keys_are_long() {
         EngineUnderTest tested = new EngineUnderTest();
         ClientUnderTest tester = tested.client();
         for (int i = 0; i < 40; i++) {

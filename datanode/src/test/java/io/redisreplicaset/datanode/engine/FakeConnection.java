@@ -99,8 +99,8 @@ public final class FakeConnection implements Connection {
     }
 
     @Override
-    public void readMore(boolean wanted, StopReason why) {
-        if (wanted) {
+    public void readMore(boolean enabled, StopReason why) {
+        if (enabled) {
             stopped.remove(why);
         } else {
             stopped.add(why);

@@ -66,7 +66,7 @@ final class FieldExpiryTest {
     }
 
     @Test
-    void a_field_is_there_up_to_its_last_millisecond() {
+    void a_field_is_readable_in_the_last_millisecond_of_its_ttl() {
         node.clock.advanceMillis(100);
 
         assertThat(client.send("HGET h a")).isEqualTo("\"1\"");
@@ -82,7 +82,7 @@ final class FieldExpiryTest {
     }
 
     @Test
-    void a_hash_goes_with_the_last_of_its_fields() {
+    void a_hash_is_deleted_when_its_last_field_expires() {
         client.send("HPEXPIRE h 50 FIELDS 1 b");
         node.takePropagated();
 
@@ -111,7 +111,7 @@ final class FieldExpiryTest {
     }
 
     @Test
-    void many_that_make_up_a_whole_hash_go_at_once() {
+    void a_large_hash_whose_fields_all_expired_is_deleted_with_one_del() {
         many("many");
 
         assertThat(later("HLEN many")).isEqualTo(":0");
@@ -152,7 +152,7 @@ final class FieldExpiryTest {
     }
 
     @Test
-    void a_replica_obeys_its_upstream_to_which_the_field_is_there() {
+    void replicated_commands_still_see_an_expired_field() {
         node.dependencies.isReplica = true;
         node.clock.advanceMillis(101);
 
@@ -163,7 +163,7 @@ final class FieldExpiryTest {
     }
 
     @Test
-    void a_replica_does_not_judge_a_time_that_its_upstream_sets() {
+    void a_replica_keeps_a_field_whose_replicated_expiry_time_is_in_the_past() {
         node.dependencies.isReplica = true;
 
         node.fromUpstream("HPEXPIREAT", "h", "1", "FIELDS", "1", "b");
@@ -174,7 +174,7 @@ final class FieldExpiryTest {
     }
 
     @Test
-    void a_replica_that_becomes_a_master_deletes_what_it_hid() {
+    void a_promoted_replica_deletes_expired_fields() {
         node.dependencies.isReplica = true;
         node.advanceTime(101);
 
@@ -185,7 +185,7 @@ final class FieldExpiryTest {
     }
 
     @Test
-    void values_are_propagated_by_classic_commands_and_ttls_separately() {
+    void field_ttl_commands_are_propagated_as_hset_hdel_and_hpexpireat() {
         long now = node.clock.unixMillis();
 
         client.send("HSETEX h EX 10 FIELDS 2 a x c y");
@@ -210,7 +210,7 @@ final class FieldExpiryTest {
     }
 
     @Test
-    void subscribers_receive_field_events() {
+    void field_expiry_sends_keyspace_notifications() {
         client.send("CONFIG SET notify-keyspace-events Ehgx");
         ClientUnderTest listener = node.client();
         listener.send("PSUBSCRIBE *");
@@ -228,7 +228,7 @@ final class FieldExpiryTest {
     }
 
     @Test
-    void field_ttls_move_with_their_hash() {
+    void field_ttls_survive_rename_copy_move_and_swapdb() {
         client.send("RENAME h renamed");
         client.send("COPY renamed copy");
         client.send("MOVE renamed 1");

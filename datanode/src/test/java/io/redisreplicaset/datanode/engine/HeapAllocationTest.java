@@ -32,7 +32,7 @@ final class HeapAllocationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"GET key", "SET key another-value", "GET none", "INCR number", "STRLEN key", "EXISTS key"})
-    void a_hot_command_leaves_none(String command) {
+    void common_string_commands_allocate_almost_no_heap(String command) {
         client.send("SET key value");
         client.send("SET number 1000000");
         Request request = Request.of(command.split(" ", -1));
@@ -53,7 +53,7 @@ final class HeapAllocationTest {
         "220, ZADD zset 1 member; ZADD zset 2 member",
         "640, XADD stream * field value"
     })
-    void a_hot_command_of_another_type_leaves_a_bounded_amount(long maxBytes, String commands) {
+    void common_collection_commands_allocate_a_bounded_amount_of_heap(long maxBytes, String commands) {
         client.sendPipeline("LPUSH list first", "HSET hash field value", "SADD set member", "ZADD zset 0 first");
         Request[] requests = Stream.of(commands.split("; ", -1))
                 .map(command -> Request.of(command.split(" ", -1)))
@@ -64,7 +64,7 @@ final class HeapAllocationTest {
     }
 
     @Test
-    void a_range_of_a_list_leaves_nothing_for_each_element() {
+    void lrange_does_not_allocate_per_element() {
         client.send("RPUSH list" + " element".repeat(100));
         Request request = Request.of("LRANGE", "list", "0", "-1");
         allocatedBy(request);

@@ -13,7 +13,7 @@ final class HostileArgumentsTest {
     /// Unicode case folding takes seconds for a few thousand sigmas. The test detects it with the Kelvin sign,
     /// which Unicode folds to `k`.
     @Test
-    void only_letters_of_ascii_have_another_case() {
+    void case_insensitive_matching_applies_only_to_ascii_letters() {
         String kelvin = Character.toString(0x212A);
 
         assertThat(client.send("CLIENT " + kelvin + "ILL ID 99")).startsWith("-ERR unknown subcommand");
@@ -22,7 +22,7 @@ final class HostileArgumentsTest {
     }
 
     @Test
-    void a_huge_argument_never_becomes_text() {
+    void options_are_limited_to_64kb_but_keys_and_values_are_not() {
         String huge = "x".repeat(100_000);
 
         assertThat(Request.of(huge).text(0).length()).isEqualTo(65_536);
@@ -32,7 +32,7 @@ final class HostileArgumentsTest {
     }
 
     @Test
-    void a_connection_keeps_no_long_names() {
+    void client_names_and_library_info_are_limited_to_1024_bytes() {
         String longest = "x".repeat(1024);
 
         assertThat(client.send("CLIENT SETNAME " + longest)).isEqualTo("+OK");

@@ -46,7 +46,7 @@ final class IsolatedMasterTest {
 
     @ParameterizedTest(name = "quorum: {0}")
     @ValueSource(booleans = {false, true})
-    void a_new_master_holds_commands_until_its_first_quorum(boolean isQuorum) {
+    void a_new_master_delays_commands_until_it_reaches_a_majority(boolean isQuorum) {
         WiredNode node = newMaster(isQuorum);
         ClientUnderTest writer = node.client();
         ClientUnderTest script = node.client();
@@ -67,7 +67,7 @@ final class IsolatedMasterTest {
     }
 
     @Test
-    void a_new_master_without_a_quorum_refuses_after_ten_seconds() {
+    void a_new_master_without_a_majority_returns_noreplicas_after_ten_seconds() {
         WiredNode node = newMaster(true);
         ClientUnderTest writer = node.client();
         node.advance(2500);
@@ -81,7 +81,7 @@ final class IsolatedMasterTest {
     }
 
     @Test
-    void a_reply_of_a_new_master_waits_ten_seconds_for_the_first_commit() {
+    void an_uncommitted_write_on_a_new_master_gets_noquorum_after_ten_seconds() {
         WiredNode node = newMaster(true);
         ClientUnderTest writer = node.client();
         writer.send("SET k v");
@@ -94,7 +94,7 @@ final class IsolatedMasterTest {
     }
 
     @Test
-    void a_new_master_waits_for_min_replicas_to_write() {
+    void a_new_master_delays_writes_until_min_replicas_to_write_is_met() {
         WiredNode node = newMaster(false, "min-replicas-to-write 1");
         ClientUnderTest writer = node.client();
         assertThat(writer.send("SET k v")).isEmpty();
@@ -105,7 +105,7 @@ final class IsolatedMasterTest {
     }
 
     @Test
-    void min_replicas_to_write_applies_once_the_master_is_no_longer_new() {
+    void a_new_master_returns_noreplicas_if_min_replicas_to_write_is_unmet_for_ten_seconds() {
         WiredNode node = newMaster(false, "min-replicas-to-write 1");
         ClientUnderTest writer = node.client();
         writer.send("SET k v");
@@ -119,7 +119,7 @@ final class IsolatedMasterTest {
     }
 
     @Test
-    void a_master_that_was_paused_asks_its_peers_before_it_answers_or_refuses() {
+    void after_a_process_freeze_the_master_delays_commands_until_a_majority_responds() {
         WiredNode node = establishedMaster(true);
         ClientUnderTest reader = node.client();
         ClientUnderTest writer = node.client();
@@ -136,7 +136,7 @@ final class IsolatedMasterTest {
 
     @ParameterizedTest(name = "quorum: {0}")
     @ValueSource(booleans = {false, true})
-    void reads_stop_with_writes_and_are_refused_after_the_grace_period(boolean isQuorum) {
+    void reads_and_writes_are_delayed_and_then_rejected_after_the_grace_period(boolean isQuorum) {
         WiredNode node = establishedMaster(isQuorum);
         ClientUnderTest reader = node.client();
         node.advance(1900);
@@ -157,7 +157,7 @@ final class IsolatedMasterTest {
     }
 
     @Test
-    void a_transaction_that_was_queued_before_the_isolation_reads_nothing() {
+    void exec_of_reads_queued_before_the_isolation_fails_with_masterdown() {
         WiredNode node = establishedMaster(false);
         ClientUnderTest reader = node.client();
         reader.sendPipeline("MULTI", "GET k");
@@ -168,7 +168,7 @@ final class IsolatedMasterTest {
     }
 
     @Test
-    void a_connection_to_the_master_port_is_closed_after_the_refusal() {
+    void a_connection_to_the_master_port_is_closed_after_a_masterdown_error() {
         WiredNode node = establishedMaster(false);
         ClientUnderTest pooled = node.client();
         pooled.connection.asksForMaster = true;
@@ -205,7 +205,7 @@ final class IsolatedMasterTest {
     }
 
     @Test
-    void the_error_of_a_blocked_client_does_not_wait_for_the_uncommitted_write_of_another() {
+    void a_blocked_client_gets_masterdown_despite_an_uncommitted_write_of_another_client() {
         WiredNode node = establishedMaster(true);
         ClientUnderTest consumer = node.client();
         consumer.send("BLPOP jobs 0");
@@ -218,7 +218,7 @@ final class IsolatedMasterTest {
     }
 
     @Test
-    void the_error_of_a_blocked_client_does_not_overtake_its_own_uncommitted_write() {
+    void a_blocked_client_with_an_uncommitted_write_gets_noquorum_first() {
         WiredNode node = establishedMaster(true);
         ClientUnderTest consumer = node.client();
         consumer.sendPipeline("SET k uncommitted", "BLPOP jobs 0");
@@ -232,7 +232,7 @@ final class IsolatedMasterTest {
     }
 
     @Test
-    void a_subscriber_that_returns_gets_no_error_and_is_disconnected_again() {
+    void a_new_subscriber_is_accepted_and_then_disconnected() {
         WiredNode node = establishedMaster(true);
         node.advance(UNTIL_REFUSAL_MILLIS);
         ClientUnderTest subscriber = node.client();
@@ -244,7 +244,7 @@ final class IsolatedMasterTest {
     }
 
     @Test
-    void a_deposed_master_serves_no_reads_until_it_follows_another() {
+    void a_deposed_master_rejects_reads_until_it_replicates_from_the_new_master() {
         WiredNode node = establishedMaster(true);
         node.heartbeatFrom("cache-1", ONE, 2);
         node.advance(1100);

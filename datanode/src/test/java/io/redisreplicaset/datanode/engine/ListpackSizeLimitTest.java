@@ -12,7 +12,7 @@ final class ListpackSizeLimitTest {
             new EngineUnderTest("hash-max-listpack-value 1000000", "stream-node-max-bytes 0").client();
 
     @Test
-    void a_hash_is_a_listpack_up_to_a_megabyte() {
+    void a_hash_converts_from_listpack_to_hashtable_above_one_megabyte() {
         client.send("HSET", "h", "a", VALUE, "b", VALUE);
         assertThat(client.send("OBJECT ENCODING h")).contains("listpack");
 

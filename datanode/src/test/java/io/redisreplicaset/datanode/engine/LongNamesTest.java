@@ -30,7 +30,7 @@ final class LongNamesTest {
     }
 
     @Test
-    void no_command_and_no_script_makes_a_key_whose_name_is_too_long() {
+    void commands_and_scripts_cannot_create_a_key_above_the_key_length_limit() {
         String refusal = "key length is limited to 65536 bytes on a node of this size, got 65537";
 
         assertThat(client.send("SET " + LONGEST + " 1")).isEqualTo("+OK");
@@ -43,7 +43,7 @@ final class LongNamesTest {
     }
 
     @Test
-    void a_longer_key_from_elsewhere_is_read_and_deleted() {
+    void a_replicated_key_above_the_length_limit_can_be_read_and_deleted() {
         node.fromUpstream("SET", "y" + LONGEST, "1");
 
         assertThat(client.send("GET y" + LONGEST)).isEqualTo("\"1\"");
@@ -51,7 +51,7 @@ final class LongNamesTest {
     }
 
     @Test
-    void expired_fields_with_long_names_go_one_by_one() {
+    void expired_fields_with_long_names_are_deleted_one_per_hdel() {
         givenExpiredFields(5, LONGEST);
         List<String> _ = node.takePropagated();
 
@@ -67,7 +67,7 @@ final class LongNamesTest {
     }
 
     @Test
-    void a_sort_that_meets_too_many_expired_fields_is_refused_and_gets_further_each_time() {
+    void sort_over_too_many_expired_fields_fails_with_oom_until_retries_have_deleted_them() {
         client.send("RPUSH l 1");
         givenExpiredFields(40, LONGEST);
 

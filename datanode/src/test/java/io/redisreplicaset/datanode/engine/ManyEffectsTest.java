@@ -50,7 +50,7 @@ final class ManyEffectsTest {
     }
 
     @Test
-    void the_pops_of_a_transaction_count_together() {
+    void spop_calls_in_a_transaction_share_the_propagation_limit() {
         given(600, i -> "SADD s " + i + LONG);
 
         transaction(599, "SPOP s");
@@ -59,7 +59,7 @@ final class ManyEffectsTest {
     }
 
     @Test
-    void a_consumer_gets_no_more_entries_than_can_be_propagated() {
+    void xreadgroup_stops_at_the_propagation_limit() {
         givenStream();
 
         client.send("XREADGROUP GROUP g " + LONG + " COUNT 100 STREAMS x x x x x x > > > > > >");
@@ -68,7 +68,7 @@ final class ManyEffectsTest {
     }
 
     @Test
-    void the_deliveries_of_a_transaction_count_together() {
+    void xreadgroup_calls_in_a_transaction_share_the_propagation_limit() {
         givenStream();
 
         transaction(60, "XREADGROUP GROUP g " + LONG + " COUNT 10 STREAMS x >");
@@ -96,7 +96,7 @@ final class ManyEffectsTest {
     }
 
     @Test
-    void a_search_that_finds_too_much_is_refused_unless_it_wants_few() {
+    void geosearch_with_too_many_matches_fails_with_oom_unless_count_is_small() {
         given(4000, i -> "GEOADD z " + i / 1000.0 + " 0 m" + i);
         String search = "GEOSEARCH z FROMLONLAT 0 0 BYRADIUS 900 km";
 
@@ -106,7 +106,7 @@ final class ManyEffectsTest {
     }
 
     @Test
-    void a_draw_remembers_only_so_much_and_one_of_most_members_needs_no_memory() {
+    void srandmember_fails_with_oom_on_a_large_sample_unless_it_covers_most_of_the_set() {
         given(1200, i -> "SADD s " + i + LONG);
 
         assertThat(client.send("SRANDMEMBER s 390").substring(0, 4)).isEqualTo("-OOM");
@@ -116,7 +116,7 @@ final class ManyEffectsTest {
     }
 
     @Test
-    void more_sets_than_fit_in_the_heap_are_rejected() {
+    void set_operations_on_too_many_keys_fail_with_oom() {
         given(1, _ -> "SADD s a");
         String keys = " s".repeat(5000);
 
@@ -126,7 +126,7 @@ final class ManyEffectsTest {
     }
 
     @Test
-    void reads_that_meet_too_many_expired_keys_hide_the_rest() {
+    void scan_hides_expired_keys_that_it_cannot_delete_within_the_propagation_limit() {
         node.control.activeExpiry(false);
         given(600, i -> "SET " + i + LONG + " 1 PX 1");
         node.clock.advanceMillis(2);

@@ -35,7 +35,7 @@ final class MemoryCeilingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"SETRANGE KEY 1000000 x", "COPY v1 KEY", "BITOP NOT KEY v1"})
-    void the_commands_of_a_transaction_are_refused_where_the_pod_ends(String command) {
+    void commands_in_a_transaction_are_rejected_at_the_pod_memory_limit(String command) {
         client.send("MULTI");
         for (int i = 0; i < 25; i++) {
             client.send(command.replace("KEY", "key" + i));
@@ -46,7 +46,7 @@ final class MemoryCeilingTest {
     }
 
     @Test
-    void so_are_those_of_a_script() {
+    void commands_in_a_script_are_rejected_at_the_pod_memory_limit() {
         client.send("EVAL", "for i = 1, 25 do redis.call('COPY', 'v1', i) end", "0");
         node.runIteration();
 
@@ -55,7 +55,7 @@ final class MemoryCeilingTest {
     }
 
     @Test
-    void a_sort_that_would_store_too_much_leaves_nothing() {
+    void sort_store_over_the_memory_limit_fails_and_frees_its_result() {
         client.send("RPUSH l" + " 1".repeat(25));
 
         assertThat(client.send("SORT l GET v* STORE sorted")).contains(REFUSAL);
@@ -74,7 +74,7 @@ final class MemoryCeilingTest {
     }
 
     @Test
-    void a_replica_takes_all_that_its_master_has() {
+    void a_replica_applies_replicated_writes_beyond_the_memory_limit_for_clients() {
         node.dependencies.isReplica = true;
 
         for (int i = 0; i < 25; i++) {
@@ -91,7 +91,7 @@ final class MemoryCeilingTest {
                 "GEOSEARCHSTORE copy places FROMLONLAT 1 1 BYRADIUS 1 km",
                 "ZUNIONSTORE copy 1 places"
             })
-    void a_stored_result_that_passes_the_ceiling_leaves_nothing(String command) {
+    void a_store_command_over_the_memory_limit_fails_and_frees_its_result(String command) {
         client.send("CONFIG SET repl-backlog-size 16384");
         for (int i = 0; i < 75; i++) {
             client.send("GEOADD", "places", "1", "1", i + "x".repeat(130_000));
@@ -113,7 +113,7 @@ final class MemoryCeilingTest {
     }
 
     @Test
-    void a_replica_refuses_what_would_get_it_killed() {
+    void replicated_writes_never_exceed_the_hard_memory_limit() {
         node.dependencies.isReplica = true;
         for (int i = 0; i < 50; i++) {
             node.fromUpstream("COPY", "v1", "key" + i);
@@ -123,7 +123,7 @@ final class MemoryCeilingTest {
     }
 
     @Test
-    void a_copy_is_refused_although_its_first_elements_are_small() {
+    void copy_of_a_list_over_the_memory_limit_fails_even_if_its_first_elements_are_small() {
         client.send("CONFIG SET repl-backlog-size 16384");
         client.send("RPUSH list" + " 1".repeat(5000));
         for (int i = 0; i < 75; i++) {
@@ -141,7 +141,7 @@ final class MemoryCeilingTest {
                 "SETRANGE empty 25000000 x",
                 "SETBIT empty 200000000 1"
             })
-    void an_existing_string_cannot_grow_past_the_ceiling(String command) {
+    void an_existing_string_cannot_grow_past_the_memory_limit(String command) {
         client.send("SET", "empty", "");
 
         assertThat(client.send(command)).contains(REFUSAL);

@@ -34,7 +34,7 @@ final class PushOverflowTest {
     }
 
     @Test
-    void an_invalidation_closes_the_client_and_not_the_node() {
+    void an_invalidation_that_overflows_the_output_buffer_closes_only_that_client() {
         client.send("CLIENT TRACKING ON");
         client.send("SCARD " + KEY);
 
@@ -44,7 +44,7 @@ final class PushOverflowTest {
     }
 
     @Test
-    void a_keyspace_event_does_not_stop_its_command_halfway() {
+    void a_keyspace_event_that_overflows_an_output_buffer_does_not_abort_the_command() {
         other.send("CONFIG SET notify-keyspace-events KEA");
         client.send("PSUBSCRIBE __key*");
 

@@ -20,7 +20,7 @@ final class SlowLogTest {
     }
 
     @Test
-    void keeps_a_slow_command_with_its_time_words_and_client() {
+    void an_entry_records_duration_arguments_and_client() {
         client.send("CLIENT SETNAME me");
         client.send("SLOWLOG RESET");
         client.send("SET key value");
@@ -30,7 +30,7 @@ final class SlowLogTest {
     }
 
     @Test
-    void keeps_none_that_is_faster_than_the_limit() {
+    void commands_below_the_threshold_are_not_logged() {
         client.send("CONFIG SET slowlog-log-slower-than 12001");
         client.send("SLOWLOG RESET");
         client.send("PING");
@@ -43,7 +43,7 @@ final class SlowLogTest {
     }
 
     @Test
-    void keeps_everything_at_zero_and_nothing_below() {
+    void a_zero_threshold_logs_everything_and_a_negative_one_nothing() {
         node.clock.nanosPerRead(0);
         client.send("CONFIG SET slowlog-log-slower-than 0");
         client.send("PING");
@@ -56,7 +56,7 @@ final class SlowLogTest {
     }
 
     @Test
-    void keeps_nothing_where_the_limit_is_as_large_as_can_be() {
+    void the_maximum_threshold_logs_nothing() {
         client.send("CONFIG SET slowlog-log-slower-than 9223372036854775807");
         client.send("SLOWLOG RESET");
         client.send("PING");
@@ -65,7 +65,7 @@ final class SlowLogTest {
     }
 
     @Test
-    void keeps_the_latest_first_and_no_more_than_it_may() {
+    void keeps_only_the_newest_slowlog_max_len_entries() {
         client.send("CONFIG SET slowlog-max-len 3");
         for (int i = 0; i < 10; i++) {
             client.send("ECHO " + i);
@@ -81,7 +81,7 @@ final class SlowLogTest {
     }
 
     @Test
-    void counts_on_after_it_was_emptied() {
+    void entry_ids_continue_after_slowlog_reset() {
         client.send("PING");
         client.send("SLOWLOG RESET");
         client.send("PING");
@@ -90,7 +90,7 @@ final class SlowLogTest {
     }
 
     @Test
-    void shortens_long_words_and_many_of_them() {
+    void truncates_long_arguments_and_long_argument_lists() {
         client.send("ECHO " + "x".repeat(200));
         assertThat(latest()).contains("\"" + "x".repeat(128) + "... (72 more bytes)\"");
 
@@ -105,7 +105,7 @@ final class SlowLogTest {
     }
 
     @Test
-    void shows_no_password() {
+    void passwords_are_redacted() {
         client.send("AUTH wrong");
         assertThat(latest()).contains("[\"AUTH\", \"(redacted)\"]");
         client.send("HELLO 2 AUTH default wrong");
@@ -119,7 +119,7 @@ final class SlowLogTest {
     }
 
     @Test
-    void keeps_the_commands_of_a_transaction_and_not_exec() {
+    void logs_the_commands_of_a_transaction_but_not_exec() {
         client.sendPipeline("MULTI", "SET a 1", "EXEC");
 
         assertThat(client.send("SLOWLOG GET 2"))
@@ -128,7 +128,7 @@ final class SlowLogTest {
     }
 
     @Test
-    void keeps_nothing_that_was_refused() {
+    void rejected_commands_are_not_logged() {
         client.send("SLOWLOG RESET");
         client.send("NOSUCH");
         client.send("GET");

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /// The iteration order of a set differs between nodes, and must not affect a stored result.
 final class StoredOrderTest {
     @Test
-    void members_of_equal_weight_are_stored_in_the_same_order_on_a_replica() {
+    void sort_store_orders_equal_weights_identically_on_master_and_replica() {
         EngineUnderTest node = new EngineUnderTest();
         ClientUnderTest client = node.client();
         for (int i = 0; i < 600; i++) {

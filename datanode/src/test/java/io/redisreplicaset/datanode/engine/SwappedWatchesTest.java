@@ -24,7 +24,7 @@ final class SwappedWatchesTest {
     }
 
     @Test
-    void an_expired_key_in_the_place_of_none_is_no_change() {
+    void swapdb_from_a_missing_to_an_expired_key_does_not_abort_exec() {
         expired(1);
         client.send("WATCH k");
 
@@ -34,7 +34,7 @@ final class SwappedWatchesTest {
     }
 
     @Test
-    void no_key_in_the_place_of_an_expired_one_is_no_change() {
+    void swapdb_from_an_expired_to_a_missing_key_does_not_abort_exec() {
         expired(0);
         client.send("WATCH k");
 
@@ -44,7 +44,7 @@ final class SwappedWatchesTest {
     }
 
     @Test
-    void an_expired_key_in_the_place_of_another_is_no_change() {
+    void swapdb_between_two_expired_keys_does_not_abort_exec() {
         expired(0);
         expired(1);
         client.send("WATCH k");
@@ -55,7 +55,7 @@ final class SwappedWatchesTest {
     }
 
     @Test
-    void a_living_key_in_the_place_of_an_expired_one_is_a_change() {
+    void swapdb_from_an_expired_to_a_live_key_aborts_exec() {
         expired(0);
         other.send("SELECT 1");
         other.send("SET k v");
@@ -67,7 +67,7 @@ final class SwappedWatchesTest {
     }
 
     @Test
-    void an_expired_key_in_the_place_of_a_living_one_is_a_change() {
+    void swapdb_from_a_live_to_an_expired_key_aborts_exec() {
         expired(1);
         client.send("SET k v");
         client.send("WATCH k");
@@ -78,7 +78,7 @@ final class SwappedWatchesTest {
     }
 
     @Test
-    void to_empty_a_database_changes_its_living_keys_only() {
+    void a_flush_aborts_exec_only_if_the_watched_key_had_not_expired() {
         expired(0);
         client.send("WATCH k");
         other.send("FLUSHDB");

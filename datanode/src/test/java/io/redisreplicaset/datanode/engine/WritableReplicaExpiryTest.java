@@ -29,7 +29,7 @@ final class WritableReplicaExpiryTest {
     }
 
     @Test
-    void the_sweep_deletes_them_and_leaves_those_of_the_master() {
+    void active_expiry_deletes_local_keys_but_not_replicated_keys() {
         node.fromUpstream("SET", "theirs", "v", "PX", "100");
         client.send("SET own v PX 100");
         assertThat(tracked()).isEqualTo("1");
@@ -41,7 +41,7 @@ final class WritableReplicaExpiryTest {
     }
 
     @Test
-    void the_sweep_deletes_their_fields_too_and_leaves_those_of_the_master() {
+    void active_expiry_deletes_local_hash_fields_but_not_replicated_fields() {
         node.fromUpstream("HSETEX", "theirs", "PX", "100", "FIELDS", "1", "f", "v");
         client.send("HSET own stays v goes v");
         client.send("HPEXPIRE own 100 FIELDS 1 goes");
@@ -56,7 +56,7 @@ final class WritableReplicaExpiryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"PING", "MOVE own 1", "COPY own copy DB 1", "RENAME own other", "PEXPIRE own 9000"})
-    void a_hash_goes_with_its_last_field_wherever_it_is(String request) {
+    void a_local_hash_is_deleted_with_its_last_field_even_after_move_or_rename(String request) {
         client.send("HSETEX own PX 100 FIELDS 1 f v");
         client.send(request);
 
@@ -68,7 +68,7 @@ final class WritableReplicaExpiryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"HPERSIST own FIELDS 1 f", "HSET own f w", "HDEL own f", "SET own v", "DEL own"})
-    void a_hash_of_which_nothing_expires_any_more_is_not_counted(String request) {
+    void a_local_hash_without_field_ttls_is_no_longer_tracked(String request) {
         client.send("HSETEX own PX 100 FIELDS 1 f v");
 
         client.send(request);
@@ -86,7 +86,7 @@ final class WritableReplicaExpiryTest {
     }
 
     @Test
-    void many_go_in_one_sweep() {
+    void one_active_expiry_cycle_deletes_a_thousand_local_keys() {
         for (int i = 0; i < 1000; i++) {
             client.send("SET", "k" + i, "v", "PX", "100");
         }
@@ -98,7 +98,7 @@ final class WritableReplicaExpiryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"MOVE own 1", "SWAPDB 0 1", "COPY own copy DB 1", "RENAME own other", "APPEND own more"})
-    void they_stay_its_own_wherever_they_go(String request) {
+    void a_local_key_still_expires_after_it_is_moved_or_renamed(String request) {
         client.send("SET own v PX 100");
         client.send(request);
 
@@ -110,7 +110,7 @@ final class WritableReplicaExpiryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"MOVE own 1", "RENAME own other", "APPEND own much-more-than-fits", "SET own w KEEPTTL"})
-    void they_stay_its_own_where_the_master_changes_them_and_keeps_their_time(String request) {
+    void a_local_key_still_expires_after_a_replicated_write_that_keeps_its_ttl(String request) {
         client.send("SET own v PX 100");
         node.fromUpstream(request.split(" ", -1));
 
@@ -122,7 +122,7 @@ final class WritableReplicaExpiryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"PERSIST own", "SET own v", "DEL own", "FLUSHDB"})
-    void one_that_expires_no_more_is_not_counted(String request) {
+    void a_local_key_without_a_ttl_is_no_longer_tracked(String request) {
         client.send("SET own v PX 100");
 
         client.send(request);
@@ -143,7 +143,7 @@ final class WritableReplicaExpiryTest {
     }
 
     @Test
-    void a_key_of_the_master_that_a_write_has_only_read_stays_for_the_master_to_renew() {
+    void a_local_write_that_reads_an_expired_replicated_key_does_not_delete_it() {
         node.fromUpstream("SADD", "theirs", "a");
         node.fromUpstream("PEXPIRE", "theirs", "100");
         assertThat(client.send("SUNIONSTORE all theirs")).isEqualTo(":1");
@@ -157,7 +157,7 @@ final class WritableReplicaExpiryTest {
 
     /// The AOF records the command unchanged, and expired keys are visible during AOF replay.
     @Test
-    void with_an_append_only_file_a_write_deletes_the_key_that_it_passes_over() {
+    void with_aof_a_local_write_that_reads_an_expired_replicated_key_deletes_it() {
         node.core.writePath().aofBuffer().on(true);
         node.fromUpstream("SET", "theirs", "v", "PX", "100");
         node.clock.advanceMillis(101);

@@ -55,12 +55,12 @@ final class PlainReasonTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("failures")
-    void says_what_happened_and_never_the_name_of_a_class(Throwable failure, String words) {
+    void describes_an_exception_without_its_class_name(Throwable failure, String words) {
         assertThat(PlainReason.of(failure)).isEqualTo(words);
     }
 
     @Test
-    void has_a_word_for_nothing_at_all() {
+    void a_null_exception_gets_a_default_message() {
         assertThat(PlainReason.of(null)).isEqualTo("No reason was given");
     }
 }

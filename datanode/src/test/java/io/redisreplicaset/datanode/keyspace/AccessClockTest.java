@@ -21,7 +21,7 @@ final class AccessClockTest {
     }
 
     @Test
-    void goes_on_where_its_24_bits_end() {
+    void idle_time_is_correct_when_the_24_bit_lru_clock_wraps() {
         clock.now(((1L << 24) - 10) * 1000);
         int noted = clock.ofNewKey();
         clock.now(((1L << 24) + 20) * 1000);
@@ -48,7 +48,7 @@ final class AccessClockTest {
     }
 
     @Test
-    void forgets_one_use_for_each_time_of_decay() {
+    void the_lfu_counter_drops_by_one_per_decay_period() {
         clock.configure(true, 0, 2);
         clock.now(NOW);
         int noted = clock.ofNewKey();

@@ -45,7 +45,7 @@ final class DatabaseTest {
     }
 
     @Test
-    void keeps_a_copy_of_the_key_and_finds_it_within_other_bytes() {
+    void copies_keys_on_insert_and_looks_them_up_by_buffer_slice() {
         byte[] request = bytes("SET key value");
         database.strings().set(request, 4, 3, request, 8, 5, StoredKey.NO_EXPIRY);
         request[4] = 'X';
@@ -65,7 +65,7 @@ final class DatabaseTest {
     }
 
     @Test
-    void fetches_keys_ahead_and_then_the_pieces_that_lead_to_their_elements() {
+    void prefetch_loads_keys_and_then_their_collection_headers() {
         String longKey = "k".repeat(70_000);
         set("string", "value");
         int plain = putList("plain", StoredKey.NO_EXPIRY);
@@ -84,7 +84,7 @@ final class DatabaseTest {
     }
 
     @Test
-    void finds_prefetched_keys_in_any_order_and_other_keys_in_the_reused_buffer() {
+    void lookups_stay_correct_after_a_prefetch_and_after_the_buffer_is_reused() {
         List.of("a", "b", "ab", "c").forEach(key -> set(key, "value"));
         byte[] buffer = bytes("ab");
         Prefetch keys = new Prefetch(memory);
@@ -104,7 +104,7 @@ final class DatabaseTest {
     }
 
     @Test
-    void has_a_key_to_the_end_of_its_last_millisecond() {
+    void a_key_expires_only_after_its_expiry_millisecond() {
         StoredKey key = set("a", "1");
         assertThat(key.isExpired(Long.MAX_VALUE)).isFalse();
 
@@ -117,7 +117,7 @@ final class DatabaseTest {
     }
 
     @Test
-    void draws_the_last_of_many_keys_that_expire_while_a_snapshot_runs() {
+    void random_sampling_finds_the_only_remaining_volatile_key_during_a_snapshot() {
         for (int i = 0; i < 5_000; i++) {
             database.expireAt(set("key" + i, "value"), 1000);
             keyspace.endCommand();
@@ -136,7 +136,7 @@ final class DatabaseTest {
     }
 
     @Test
-    void takes_an_expiry_away_once() {
+    void persist_returns_true_only_if_the_key_had_a_ttl() {
         database.expireAt(set("a", "1"), 1000);
 
         assertThat(database.persist(find("a"))).isTrue();
@@ -145,7 +145,7 @@ final class DatabaseTest {
     }
 
     @Test
-    void draws_keys_that_expire_from_all_of_them() {
+    void random_sampling_can_return_every_volatile_key() {
         Set<String> expiring = new HashSet<>();
         for (int i = 0; i < 20; i++) {
             StoredKey key = set("k" + i, "v");
@@ -164,7 +164,7 @@ final class DatabaseTest {
     }
 
     @Test
-    void gives_a_command_as_many_keys_at_once_as_it_asks_for() {
+    void key_handles_are_distinct_within_a_command_and_reused_afterwards() {
         Set<StoredKey> all = new HashSet<>();
         for (int i = 0; i < 200; i++) {
             all.add(set("k" + i, "v"));
@@ -179,7 +179,7 @@ final class DatabaseTest {
     }
 
     @Test
-    void many_new_keys_enter_the_table_together() {
+    void a_batch_insert_adds_all_keys_on_flush() {
         StringBatchInserter strings = database.newStrings();
         for (int i = 0; i < StringBatchInserter.MAX_BATCH; i++) {
             assertThat(strings.isFull()).isFalse();
@@ -197,7 +197,7 @@ final class DatabaseTest {
     }
 
     @Test
-    void a_new_key_that_was_there_already_has_the_new_value_and_is_reported() {
+    void a_batch_insert_overwrites_and_reports_a_duplicate_key() {
         database.expireAt(set("a", "old"), 1000);
         StringBatchInserter strings = database.newStrings();
         add(strings, "a", "12", StoredKey.NO_EXPIRY);
@@ -212,7 +212,7 @@ final class DatabaseTest {
     }
 
     @Test
-    void new_keys_that_never_enter_leave_nothing_behind() {
+    void a_discarded_batch_insert_leaks_no_memory() {
         long before = memory.usedBytes();
         StringBatchInserter strings = database.newStrings();
         add(strings, "a", "value", 1000);
@@ -225,7 +225,7 @@ final class DatabaseTest {
     }
 
     @Test
-    void a_long_string_that_came_in_parts_replaces_what_a_key_held() {
+    void setting_a_chunked_string_replaces_the_old_value_and_ttl() {
         byte[] text = bytes("part of it ".repeat(10_000));
         byte[] key = bytes("a");
         database.expireAt(set("a", "before"), 1000);
@@ -244,7 +244,7 @@ final class DatabaseTest {
     }
 
     @Test
-    void moves_a_large_value_with_its_key_and_never_copies_it() {
+    void expire_rename_and_move_do_not_copy_a_large_value() {
         StoredKey key = set("a", "x".repeat(100_000));
         long valueAt = key.valueAt();
 
@@ -277,7 +277,7 @@ final class DatabaseTest {
         "12345678901234567890123456789012345678901234,embstr",
         "123456789012345678901234567890123456789012345,raw"
     })
-    void keeps_a_string_as_redis_would_call_it(String value, String encoding) {
+    void string_encodings_match_redis(String value, String encoding) {
         StoredKey key = set("a", value);
 
         assertThat(key.encoding().text()).isEqualTo(encoding);

@@ -29,12 +29,12 @@ final class DatasetDigestTest {
     }
 
     @Test
-    void of_nothing_is_zeros() {
+    void an_empty_dataset_has_an_all_zero_digest() {
         assertThat(DatasetDigest.ofAll(keyspace.reader())).isEqualTo("0".repeat(40));
     }
 
     @Test
-    void is_the_one_that_redis_prints() {
+    void the_digest_matches_debug_digest_of_redis() {
         put(0, "a", "1");
         assertThat(DatasetDigest.ofAll(keyspace.reader())).isEqualTo("943d800368fb9c0e951138f1bc0e313ac769d91f");
 
@@ -43,7 +43,7 @@ final class DatasetDigestTest {
     }
 
     @Test
-    void does_not_depend_on_the_order_of_keys_nor_on_how_they_are_kept() {
+    void the_digest_is_independent_of_insertion_order_and_encoding() {
         for (int i = 0; i < 100; i++) {
             put(0, "k" + i, "v" + i);
         }
@@ -59,7 +59,7 @@ final class DatasetDigestTest {
     }
 
     @Test
-    void depends_on_values_keys_databases_and_whether_there_is_an_expiry() {
+    void the_digest_covers_keys_values_databases_and_the_presence_of_a_ttl() {
         put(0, "a", "1");
         String before = DatasetDigest.ofAll(keyspace.reader());
 

@@ -101,7 +101,7 @@ final class ExpiringHashesTest {
         if (expiring < 0) {
             return;
         }
-        // The first `now` fields get a TTL.
+        // Give a random number of fields a TTL, and remove it from the others.
         int now = random.nextInt(4);
         for (int i = 0; i < 4; i++) {
             hash(database, key).expire(bytes("f" + i), 0, 2, i < now ? 50 : HashValue.NO_TTL);
@@ -132,7 +132,7 @@ final class ExpiringHashesTest {
     }
 
     @Test
-    void are_known_by_their_keys_whatever_is_done_to_them() {
+    void the_index_of_hashes_with_field_ttls_stays_consistent_under_random_operations() {
         for (int i = 1; i < 20_000; i++) {
             int number = random.nextInt(DATABASES);
             Database database = keyspace.database(number);

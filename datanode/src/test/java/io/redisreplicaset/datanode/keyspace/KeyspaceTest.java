@@ -22,7 +22,7 @@ final class KeyspaceTest {
     private final long seed = TestSeed.next();
 
     @Test
-    void holds_what_plain_maps_would_whatever_is_done_to_it() {
+    void matches_a_reference_map_under_random_operations() {
         try (Memory memory = CheckedMemory.reserve()) {
             RandomChanges changes = new RandomChanges(memory, seed);
             for (int i = 0; i < 20_000; i++) {
@@ -38,7 +38,7 @@ final class KeyspaceTest {
     }
 
     @Test
-    void finds_each_key_by_its_name_and_each_that_expires_by_its_index_position() {
+    void key_lookup_and_the_expiry_index_stay_consistent_under_random_operations() {
         try (Memory memory = CheckedMemory.reserve()) {
             RandomChanges changes = new RandomChanges(memory, seed);
             for (int i = 0; i < 5_000; i++) {
@@ -95,7 +95,7 @@ final class KeyspaceTest {
     }
 
     @Test
-    void gives_all_memory_back_that_its_keys_took() {
+    void clearing_frees_all_memory_incrementally() {
         try (Memory memory = CheckedMemory.reserve()) {
             RandomChanges changes = new RandomChanges(memory, seed);
             long before = memory.usedBytes();
@@ -219,7 +219,7 @@ final class KeyspaceTest {
     }
 
     @Test
-    void counts_what_it_clears_over_all_databases() {
+    void clear_returns_the_key_count_of_all_databases() {
         try (Memory memory = CheckedMemory.reserve()) {
             Keyspace keyspace = new Keyspace(memory, new KeyHash(1, 2), new SplittableRandom(1), 4);
             byte[] key = {1};

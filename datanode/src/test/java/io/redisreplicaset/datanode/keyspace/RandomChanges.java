@@ -209,7 +209,7 @@ final class RandomChanges {
 
     private static void requireSame(String what, @Nullable Object wanted, @Nullable Object got) {
         if (!Objects.equals(wanted, got)) {
-            throw new AssertionError(what + ": wanted " + wanted + ", got " + got);
+            throw new AssertionError(what + ": expected " + wanted + ", got " + got);
         }
     }
 

@@ -31,7 +31,7 @@ final class LoginTest {
     }
 
     @Test
-    void two_who_know_the_password_believe_each_other() {
+    void peers_with_the_same_password_authenticate_each_other() {
         LoginCall call = ours.call(ADDRESS);
         LoginChallenge challenge = answerTo(call, sameElsewhere, ADDRESS);
 
@@ -42,7 +42,7 @@ final class LoginTest {
     }
 
     @Test
-    void a_caller_says_nothing_to_a_node_with_another_password() {
+    void the_client_sends_no_proof_to_a_server_with_a_different_password() {
         LoginCall call = ours.call(ADDRESS);
         String reply = answerTo(call, another, ADDRESS).reply();
 
@@ -50,7 +50,7 @@ final class LoginTest {
     }
 
     @Test
-    void a_caller_says_nothing_to_a_stranger_who_asked_a_node_at_another_address() {
+    void the_client_rejects_a_challenge_relayed_from_another_address() {
         LoginCall call = ours.call(ADDRESS);
         String passedOn = answerTo(call, sameElsewhere, "10.0.0.2:6379").reply();
 
@@ -58,7 +58,7 @@ final class LoginTest {
     }
 
     @Test
-    void a_caller_takes_no_old_proof() {
+    void the_client_rejects_a_replayed_server_proof() {
         LoginCall earlier = ours.call(ADDRESS);
         String recorded = answerTo(earlier, sameElsewhere, ADDRESS).reply();
         assertThat(earlier.proof(recorded)).isPresent();
@@ -67,7 +67,7 @@ final class LoginTest {
     }
 
     @Test
-    void a_node_takes_no_old_proof_and_not_its_own() {
+    void the_server_rejects_replayed_and_reflected_proofs() {
         LoginCall call = ours.call(ADDRESS);
         String answer = answerTo(call, sameElsewhere, ADDRESS).reply();
         String recorded = call.proof(answer).orElseThrow().getLast();
@@ -79,7 +79,7 @@ final class LoginTest {
     }
 
     @Test
-    void a_caller_takes_no_answer_of_another_form() {
+    void the_client_rejects_a_malformed_challenge() {
         LoginCall call = ours.call(ADDRESS);
         String reply = answerTo(call, sameElsewhere, ADDRESS).reply();
 
@@ -97,7 +97,7 @@ final class LoginTest {
 
     @ParameterizedTest
     @MethodSource("vectors")
-    void proofs_are_those_of_the_protocol(String line) {
+    void proofs_match_the_protocol_test_vectors(String line) {
         String[] vector = line.split("\t", -1);
         byte[] key = bytes(vector[0]);
 
@@ -108,7 +108,7 @@ final class LoginTest {
     }
 
     @Test
-    void a_caller_in_a_rotation_logs_in_by_either_password_and_afterwards_by_the_new_one_alone() {
+    void both_passwords_work_during_a_rotation_and_only_the_new_one_afterwards() {
         ours.replace(List.of("of-the-set", "of-another-set"));
         for (InternalPassword node : List.of(sameElsewhere, another)) {
             LoginCall call = ours.call(ADDRESS);
@@ -126,7 +126,7 @@ final class LoginTest {
     }
 
     @Test
-    void a_login_that_has_begun_outlives_a_step_of_the_rotation() {
+    void a_login_in_progress_survives_a_password_rotation() {
         LoginCall call = ours.call(ADDRESS);
         LoginChallenge challenge = answerTo(call, sameElsewhere, ADDRESS);
 
@@ -139,7 +139,7 @@ final class LoginTest {
 
     /// The derived passwords were computed with Python's hmac module.
     @Test
-    void each_user_has_a_password_that_opens_no_other() {
+    void the_password_of_one_internal_user_is_invalid_for_the_others() {
         Map<InternalUser, String> passwords = Map.of(
                 InternalUser.OPERATOR, "of-the-set",
                 InternalUser.NODE, "ec3bb45d69dfcaeca3e77575880dc6c6ef22bef3ad300c2dc262dce252e84af2",
@@ -151,7 +151,7 @@ final class LoginTest {
     }
 
     @Test
-    void unseals_nothing_that_was_not_sealed() {
+    void decryption_rejects_invalid_ciphertext() {
         for (String text : List.of("", "?", "AAAA", "A".repeat(16), "A".repeat(20), "A".repeat(80))) {
             assertThat(ours.unseal(text)).as(text).isEmpty();
         }

@@ -36,7 +36,7 @@ final class BootTest {
     }
 
     @Test
-    void a_new_disk_gets_its_id_on_disk_before_anything_else_and_is_intact() {
+    void first_boot_persists_the_node_id_and_starts_intact_and_read_only() {
         NodeUnderTest node = NodeUnderTest.async();
 
         assertThat(node.effects).containsExactly(new PersistMeta(NodeMeta.ofNewDisk(SET, SELF)));
@@ -47,7 +47,7 @@ final class BootTest {
     }
 
     @Test
-    void a_master_that_starts_again_is_nothing_with_writes_closed() {
+    void a_restarted_master_comes_back_as_joining_and_rejects_writes() {
         NodeUnderTest master = NodeUnderTest.quorum().asMasterOf(3);
 
         NodeUnderTest again = NodeUnderTest.restarted(master.disk, loaded(THIRD, 100));
@@ -58,7 +58,7 @@ final class BootTest {
     }
 
     @Test
-    void a_replica_that_starts_again_goes_on_with_its_upstream() {
+    void a_restarted_replica_reconnects_to_its_upstream() {
         NodeUnderTest again = NodeUnderTest.restarted(replicaAt(150).disk, loaded(THIRD, 100));
 
         assertThat(again.status().role()).isEqualTo(Role.REPLICA);
@@ -66,7 +66,7 @@ final class BootTest {
     }
 
     @Test
-    void a_replica_that_promised_a_later_epoch_does_not_go_back_to_the_upstream_of_the_earlier() {
+    void a_restarted_replica_does_not_reconnect_to_the_upstream_of_a_superseded_epoch() {
         NodeUnderTest replica = replicaAt(150);
         replica.fence(4);
 
@@ -77,14 +77,14 @@ final class BootTest {
     }
 
     @Test
-    void a_killed_node_is_not_intact() {
+    void data_is_not_marked_intact_after_a_crash() {
         NodeUnderTest again = NodeUnderTest.restarted(replicaAt(150).disk, loaded(THIRD, 150));
 
         assertThat(again.status().intact()).isFalse();
     }
 
     @Test
-    void a_killed_node_whose_log_was_written_before_each_ack_is_intact() {
+    void data_stays_intact_after_a_crash_if_the_aof_was_fsynced_before_each_ack() {
         NodeUnderTest again = NodeUnderTest.restarted(
                 replicaAt(150).disk, new LoadedHistory(Optional.of(THIRD), Optional.of(REPLID), 150, true));
 
@@ -92,7 +92,7 @@ final class BootTest {
     }
 
     @Test
-    void an_orderly_stop_saves_first_and_vouches_then() {
+    void a_clean_shutdown_saves_the_snapshot_before_recording_itself_as_clean() {
         NodeUnderTest replica = replicaAt(150);
 
         replica.execute(replica.node.stop(REPLID));
@@ -103,7 +103,7 @@ final class BootTest {
     }
 
     @Test
-    void a_node_that_loads_exactly_what_it_saved_is_intact() {
+    void data_is_intact_only_if_the_loaded_offset_matches_the_clean_shutdown() {
         NodeUnderTest replica = replicaAt(150);
         replica.execute(replica.node.stop(REPLID));
 
@@ -124,7 +124,7 @@ final class BootTest {
     /// Otherwise the replica would be mistaken for the uninterrupted master of its epoch, whose promise alone
     /// suffices for an election.
     @Test
-    void a_replica_that_has_stopped_belongs_to_no_epoch() {
+    void a_stopped_replica_reports_fenced_with_epoch_zero() {
         NodeUnderTest replica = NodeUnderTest.quorum().asReplicaIn(3);
 
         replica.execute(replica.node.stop(REPLID));
@@ -145,7 +145,7 @@ final class BootTest {
 
     /// Writes acked after the stop would be missing from the snapshot that the clean-shutdown record declares complete.
     @Test
-    void a_node_that_has_stopped_begins_nothing_new_until_its_process_ends() {
+    void a_stopped_node_rejects_promote_and_follow_and_sends_no_acks() {
         NodeUnderTest node = NodeUnderTest.quorum().asReplicaIn(3);
         node.execute(node.node.stop(REPLID));
         node.fence(4);
@@ -158,7 +158,7 @@ final class BootTest {
     }
 
     @Test
-    void an_orderly_stop_vouches_once() {
+    void a_clean_shutdown_record_is_valid_for_only_one_restart() {
         NodeUnderTest replica = replicaAt(150);
         replica.execute(replica.node.stop(REPLID));
         NodeUnderTest again = NodeUnderTest.restarted(replica.disk, loaded(THIRD, 150));
@@ -170,7 +170,7 @@ final class BootTest {
 
     /// The old clean-shutdown record is still on disk, but a pending write will clear it, so it must be written again.
     @Test
-    void a_stop_right_after_the_start_vouches_again() {
+    void stopping_right_after_startup_records_a_clean_shutdown_again() {
         NodeUnderTest replica = replicaAt(150);
         replica.execute(replica.node.stop(REPLID));
         NodeUnderTest again = NodeUnderTest.restartedOnSlowDisk(replica.disk, loaded(THIRD, 150));
@@ -182,7 +182,7 @@ final class BootTest {
 
     /// A node with a slow disk receives FOLLOW for upstream A, then B, then A again.
     @Test
-    void the_disk_ends_with_the_upstream_that_was_set_last() {
+    void the_latest_upstream_is_persisted_even_on_a_slow_disk() {
         NodeUnderTest replica = NodeUnderTest.quorum().asReplicaIn(3);
         replica.diskIsSlow = true;
 
@@ -193,7 +193,7 @@ final class BootTest {
     }
 
     @Test
-    void a_node_that_is_not_intact_does_not_become_so_by_an_orderly_stop() {
+    void a_node_that_may_have_lost_writes_records_no_clean_shutdown() {
         NodeUnderTest notIntact = NodeUnderTest.restarted(replicaAt(150).disk, loaded(THIRD, 120));
 
         notIntact.execute(notIntact.node.stop(REPLID));
@@ -202,7 +202,7 @@ final class BootTest {
     }
 
     @Test
-    void becomes_intact_at_the_offset_that_the_master_reported_after_the_start() {
+    void a_crashed_replica_is_intact_again_once_it_reaches_the_reported_master_offset() {
         NodeUnderTest node = NodeUnderTest.restarted(replicaAt(150).disk, loaded(THIRD, 120));
         node.withTwoPeers().receiveMasterHeartbeat(3, 160);
         node.effects.clear();
@@ -216,7 +216,7 @@ final class BootTest {
     }
 
     @Test
-    void a_sync_with_a_relay_that_lags_proves_nothing() {
+    void syncing_from_a_lagging_replica_does_not_mark_the_data_intact() {
         NodeUnderTest node = NodeUnderTest.restarted(replicaAt(150).disk, loaded(THIRD, 120));
 
         node.execute(node.node.replica().markerApplied(THIRD, 130));
@@ -225,7 +225,7 @@ final class BootTest {
     }
 
     @Test
-    void a_master_of_an_epoch_before_the_promise_proves_nothing() {
+    void catching_up_with_a_stale_master_does_not_mark_the_data_intact() {
         NodeUnderTest replica = replicaAt(150);
         replica.fence(5);
         NodeUnderTest node = NodeUnderTest.restarted(replica.disk, loaded(THIRD, 120));
@@ -235,7 +235,7 @@ final class BootTest {
     }
 
     @Test
-    void becomes_intact_with_the_marker_of_an_epoch_after_all_that_it_can_have_acked() {
+    void a_crashed_replica_is_intact_again_once_it_replicates_a_newer_epoch() {
         NodeUnderTest node = NodeUnderTest.restarted(replicaAt(150).disk, loaded(THIRD, 120));
         node.accept(node.node.commands().follow(SET, 4, "10.0.0.9", 6379));
 
@@ -245,14 +245,14 @@ final class BootTest {
     }
 
     @Test
-    void takes_the_epoch_of_its_data_for_promised_where_that_is_later() {
+    void the_promised_epoch_is_raised_to_the_epoch_of_the_loaded_data() {
         NodeUnderTest node = NodeUnderTest.restarted(Optional.empty(), loaded(THIRD, 120));
 
         assertThat(node.disk.orElseThrow().promisedEpoch()).isEqualTo(3);
     }
 
     @Test
-    void refuses_the_directory_of_another_set() {
+    void rejects_the_data_directory_of_another_replica_set() {
         Optional<NodeMeta> foreign = Optional.of(NodeMeta.ofNewDisk("other", SELF));
 
         assertThatThrownBy(() -> NodeUnderTest.restarted(foreign, LoadedHistory.nothing()))
@@ -263,7 +263,7 @@ final class BootTest {
     }
 
     @Test
-    void a_fenced_master_stays_until_it_hears_from_its_successor() {
+    void a_fenced_master_waits_for_a_heartbeat_from_the_new_master() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1).withTwoPeers();
         assertThat(master.node.mayGetSuccessor()).isFalse();
         master.receiveHeartbeat(master.node.peerAddresses().getFirst().name(), NodeUnderTest.ONE, master.now, 1);
@@ -277,7 +277,7 @@ final class BootTest {
     }
 
     @Test
-    void a_fenced_master_that_reaches_no_peer_waits_for_none() {
+    void a_fenced_master_without_reachable_peers_does_not_wait_for_a_successor() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1).withTwoPeers();
 
         master.fence(2);
@@ -286,7 +286,7 @@ final class BootTest {
     }
 
     @Test
-    void asks_to_be_relieved_before_it_stops() {
+    void a_master_announces_its_shutdown_and_keeps_accepting_writes() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
 
         master.execute(master.node.requestShutdown());

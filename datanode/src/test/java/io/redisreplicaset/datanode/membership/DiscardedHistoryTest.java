@@ -31,7 +31,7 @@ final class DiscardedHistoryTest {
     }
 
     @Test
-    void it_reports_that_it_holds_nothing_and_acks_nothing() {
+    void a_node_that_discarded_its_data_reports_offset_zero_and_sends_no_acks() {
         NodeUnderTest node = withoutHistory();
 
         assertThat(node.status().intact()).isFalse();
@@ -42,13 +42,13 @@ final class DiscardedHistoryTest {
     }
 
     @Test
-    void its_upstream_need_not_spare_what_is_left_of_its_data() {
+    void the_handshake_reports_no_data_after_a_discard() {
         assertThat(replicaAt(150).node.replica().hello(true).holdsData()).isTrue();
         assertThat(withoutHistory().node.replica().hello(true).holdsData()).isFalse();
     }
 
     @Test
-    void no_clean_stop_vouches_for_it_or_replaces_what_is_on_disk() {
+    void stopping_after_a_discard_neither_saves_nor_records_a_clean_shutdown() {
         NodeUnderTest node = withoutHistory();
 
         node.execute(node.node.stop(REPLID));
@@ -60,13 +60,13 @@ final class DiscardedHistoryTest {
     }
 
     @Test
-    void a_full_sync_makes_it_intact_only_at_an_offset_that_the_master_reported_since() {
+    void after_a_discard_the_node_is_intact_only_on_reaching_a_newly_reported_master_offset() {
         NodeUnderTest node = withoutHistory();
 
         node.execute(node.node.replica().applied(140));
         node.execute(node.node.replica().markerApplied(THIRD, 140));
         assertThat(node.status().intact())
-                .as("nobody has told how much it may have acked")
+                .as("the master has not reported its offset yet")
                 .isFalse();
 
         node.receiveMasterHeartbeat(3, 160);
@@ -77,7 +77,7 @@ final class DiscardedHistoryTest {
 
     /// While the heartbeat was in flight, this node acked a higher offset than the master's reply reports.
     @Test
-    void a_heartbeat_sent_before_the_discard_proves_nothing() {
+    void a_heartbeat_sent_before_the_discard_does_not_mark_the_data_intact() {
         NodeUnderTest node = replicaAt(150);
         long asked = node.now;
         node.now += NodeUnderTest.SECOND;
@@ -92,7 +92,7 @@ final class DiscardedHistoryTest {
     }
 
     @Test
-    void a_node_that_never_held_anything_has_nothing_to_give_up() {
+    void discarding_on_an_empty_node_has_no_effect() {
         NodeUnderTest learner = NodeUnderTest.quorum().asReplicaIn(3);
 
         assertThat(learner.node.replica().historyDiscarded(learner.now)).isEmpty();
@@ -100,7 +100,7 @@ final class DiscardedHistoryTest {
     }
 
     @Test
-    void only_an_intact_voter_must_keep_its_data_until_a_full_sync_completes() {
+    void only_a_voting_replica_with_intact_data_must_keep_it_during_a_full_sync() {
         NodeUnderTest voter = replicaAt(150);
         assertThat(voter.node.replica().mustKeepData()).isTrue();
         assertThat(withoutHistory().node.replica().mustKeepData()).isFalse();
@@ -113,7 +113,7 @@ final class DiscardedHistoryTest {
     }
 
     @Test
-    void a_marker_that_can_not_continue_the_history_is_refused_before_it_counts() {
+    void a_marker_of_an_older_epoch_or_another_replica_set_is_rejected() {
         NodeUnderTest replica = replicaAt(150);
 
         replica.node.replica().requireContinuedBy(THIRD);
@@ -127,7 +127,7 @@ final class DiscardedHistoryTest {
     }
 
     @Test
-    void a_voter_that_refused_a_command_is_not_intact_but_keeps_and_reports_what_it_holds() {
+    void a_replica_that_failed_to_apply_a_command_is_not_intact_but_keeps_its_data_and_offset() {
         NodeUnderTest node = replicaAt(150);
 
         node.execute(node.node.replica().commandRefused(node.now));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class EpochStepTest {
     private static final long FAR = Long.MAX_VALUE - 1;
 
-    private static void goesOn(NodeUnderTest node, long next) {
+    private static void assertAcceptsEpoch(NodeUnderTest node, long next) {
         node.fence(next);
         node.promote(next);
         assertThat(node.status().role()).isEqualTo(Role.MASTER);
@@ -25,34 +25,34 @@ final class EpochStepTest {
     }
 
     @Test
-    void no_promise_is_made_for_it() {
+    void fence_rejects_an_epoch_too_far_ahead() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
 
         assertThat(error(master.node.commands().fence(SET, FAR, COORDINATOR, master.now)))
                 .isEqualTo("EPOCHJUMP epoch: expected at most 1000000001, got " + FAR);
 
         assertThat(master.writesAreOpen()).isTrue();
-        goesOn(master, 2);
+        assertAcceptsEpoch(master, 2);
     }
 
     @Test
-    void a_node_that_was_away_for_long_still_promises() {
-        goesOn(NodeUnderTest.async().asMasterOf(1), 1_000_000_001);
+    void fence_accepts_the_largest_allowed_epoch_jump() {
+        assertAcceptsEpoch(NodeUnderTest.async().asMasterOf(1), 1_000_000_001);
     }
 
     @Test
-    void no_master_of_it_is_followed() {
+    void follow_rejects_an_epoch_too_far_ahead() {
         NodeUnderTest replica = NodeUnderTest.async().asReplicaIn(1);
 
         assertThat(error(replica.node.commands().follow(SET, FAR, "10.0.0.1", 6379)))
                 .startsWith("EPOCHJUMP");
         assertThat(replica.node.replica().upstreamAnswered(FAR)).isFalse();
 
-        goesOn(replica, 2);
+        assertAcceptsEpoch(replica, 2);
     }
 
     @Test
-    void no_peer_ends_a_mastership_by_it() {
+    void a_peer_with_an_epoch_too_far_ahead_does_not_depose_the_master() {
         NodeUnderTest master = NodeUnderTest.async().withTwoPeers().asMasterOf(1);
 
         master.receiveHeartbeat("cache-1", ONE, master.now, FAR);
@@ -61,11 +61,11 @@ final class EpochStepTest {
         master.accept(master.node.onReplicaHello(new ReplicaHello(SET, FAR, ONE, FAR, 1, true, "cache-1"), master.now));
 
         assertThat(master.status().role()).isEqualTo(Role.MASTER);
-        goesOn(master, 2);
+        assertAcceptsEpoch(master, 2);
     }
 
     @Test
-    void a_marker_of_it_changes_nothing_and_the_stream_goes_on() {
+    void a_marker_with_an_epoch_too_far_ahead_is_ignored() {
         NodeUnderTest replica = NodeUnderTest.async().asReplicaIn(1);
         replica.execute(replica.node.replica().markerApplied(new HistoryMarker(SET, 1, THREE_VOTERS, 2, 1), 100));
 
@@ -73,11 +73,11 @@ final class EpochStepTest {
 
         assertThat(replica.status().historyEpoch()).isEqualTo(1);
         assertThat(replica.status().offset()).isEqualTo(200);
-        goesOn(replica, 2);
+        assertAcceptsEpoch(replica, 2);
     }
 
     @Test
-    void a_snapshot_of_it_replaces_nothing() {
+    void a_snapshot_with_an_epoch_too_far_ahead_is_rejected() {
         NodeUnderTest replica = NodeUnderTest.async().asReplicaIn(1);
 
         assertThat(replica.node
@@ -87,7 +87,7 @@ final class EpochStepTest {
     }
 
     @Test
-    void a_node_does_not_start_with_data_of_it() {
+    void startup_fails_on_data_with_an_epoch_too_far_ahead() {
         LoadedHistory loaded = new LoadedHistory(
                 Optional.of(new HistoryMarker(SET, FAR, THREE_VOTERS, 2, 1)), Optional.empty(), 100, false);
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 final class FenceTest {
     @Test
-    void a_master_closes_first_and_writes_the_promise_to_disk_before_it_answers() {
+    void fencing_a_master_stops_writes_and_persists_the_promised_epoch() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
 
         master.fence(2);
@@ -32,7 +32,7 @@ final class FenceTest {
     }
 
     @Test
-    void a_replica_leaves_the_master_of_the_lower_epoch_before_it_promises() {
+    void a_replica_disconnects_from_its_old_master_before_persisting_the_new_epoch() {
         NodeUnderTest replica = NodeUnderTest.async().asReplicaIn(1);
 
         replica.fence(2);
@@ -42,7 +42,7 @@ final class FenceTest {
     }
 
     @Test
-    void a_replica_keeps_a_link_that_is_in_the_promised_epoch_already() {
+    void a_replica_keeps_its_link_to_a_master_already_in_the_new_epoch() {
         NodeUnderTest replica = NodeUnderTest.async().asReplicaIn(1);
         assertThat(replica.node.replica().upstreamAnswered(2)).isTrue();
 
@@ -71,7 +71,7 @@ final class FenceTest {
     }
 
     @Test
-    void the_status_reports_a_promise_only_once_it_is_on_disk() {
+    void status_reports_the_promised_epoch_only_once_it_is_on_disk() {
         NodeUnderTest node = NodeUnderTest.async();
         node.diskIsSlow = true;
 
@@ -83,7 +83,7 @@ final class FenceTest {
     }
 
     @Test
-    void a_repeated_fence_asks_for_the_disk_again_while_the_promise_is_not_on_it() {
+    void a_repeated_fence_retries_persisting_the_epoch() {
         NodeUnderTest node = NodeUnderTest.async();
         node.diskIsSlow = true;
         node.fence(1);
@@ -102,7 +102,7 @@ final class FenceTest {
     }
 
     @Test
-    void a_master_that_could_not_promise_goes_on_when_it_is_told_to() {
+    void a_master_that_failed_to_persist_the_fence_resumes_on_unpause() {
         NodeUnderTest master = fencedOnABadDisk();
         assertThat(master.writesAreOpen()).isFalse();
 
@@ -115,7 +115,7 @@ final class FenceTest {
     }
 
     @Test
-    void a_master_that_went_on_is_fenced_before_its_promise_is_reported() {
+    void a_resumed_master_is_fenced_again_once_the_epoch_is_persisted() {
         NodeUnderTest master = fencedOnABadDisk();
         PersistMeta promise = (PersistMeta) master.effects.get(1);
         master.accept(master.node.commands().pause(SET, 0, master.now));
@@ -130,7 +130,7 @@ final class FenceTest {
     }
 
     @Test
-    void a_master_that_stopped_on_a_bad_disk_does_not_go_on() {
+    void a_stopped_master_with_an_unpersisted_fence_cannot_be_resumed() {
         NodeUnderTest master = fencedOnABadDisk();
         master.execute(master.node.stop(new ReplicationId("a".repeat(40))));
 
@@ -138,7 +138,7 @@ final class FenceTest {
     }
 
     @Test
-    void repeating_it_is_harmless() {
+    void a_repeated_fence_is_a_no_op() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
 
         master.fence(1);
@@ -167,7 +167,7 @@ final class FenceTest {
     }
 
     @Test
-    void refuses_another_set_a_wrong_epoch_and_a_coordinator_with_a_space() {
+    void rejects_an_invalid_set_id_epoch_or_coordinator_name() {
         NodeMembership node = NodeUnderTest.async().node;
 
         assertThat(error(node.commands().fence("other", 1, COORDINATOR, 0)))
@@ -179,7 +179,7 @@ final class FenceTest {
     }
 
     @Test
-    void clients_wait_for_a_second_and_are_dropped_then() {
+    void clients_of_a_fenced_master_wait_one_second_and_are_then_disconnected() {
         NodeUnderTest master = NodeUnderTest.quorum().asMasterOf(1);
         master.fence(2);
         assertThat(master.node.writeVerdict(master.now)).isEqualTo(new WriteVerdict.Park());
@@ -197,21 +197,23 @@ final class FenceTest {
     }
 
     @Test
-    void clients_of_a_switchover_are_sent_on_as_soon_as_the_promise_is_on_disk() {
+    void a_switchover_hands_off_clients_once_the_epoch_is_on_disk() {
         NodeUnderTest master = NodeUnderTest.quorum().asMasterOf(1);
         master.accept(master.node.commands().pause(SET, 5_000, master.now));
         master.diskIsSlow = true;
         master.fence(2);
         assertThat(master.kindsOfEffects()).doesNotContain(DropClients.class, HandOffClients.class);
 
-        List<Effect> told = master.node.persisted(master.lastRequestedMeta(), master.now);
+        List<Effect> persistEffects = master.node.persisted(master.lastRequestedMeta(), master.now);
 
-        assertThat(told).contains(new HandOffClients(Mastership.READONLY));
-        assertThat(master.node.readsAreParked()).as("who comes back waits").isTrue();
+        assertThat(persistEffects).contains(new HandOffClients(Mastership.READONLY));
+        assertThat(master.node.readsAreParked())
+                .as("reads of reconnecting clients wait")
+                .isTrue();
     }
 
     @Test
-    void clients_of_a_switchover_are_carried_over_although_the_disk_is_too_slow() {
+    void a_switchover_hands_off_clients_after_one_second_on_a_slow_disk() {
         NodeUnderTest master = NodeUnderTest.quorum().asMasterOf(1);
         master.accept(master.node.commands().pause(SET, 5_000, master.now));
         master.diskIsSlow = true;
@@ -238,7 +240,7 @@ final class FenceTest {
     }
 
     @Test
-    void clients_of_a_master_that_was_not_paused_wait_for_what_becomes_of_it() {
+    void a_fence_without_a_switchover_pause_does_not_hand_off_clients() {
         NodeUnderTest master = NodeUnderTest.quorum().asMasterOf(1);
         master.diskIsSlow = true;
         master.fence(2);
@@ -248,7 +250,7 @@ final class FenceTest {
     }
 
     @Test
-    void clients_go_on_where_the_same_node_is_promoted_again() {
+    void clients_stay_connected_if_the_same_node_is_promoted_again() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
         master.fence(2);
         master.effects.clear();
@@ -262,7 +264,7 @@ final class FenceTest {
     }
 
     @Test
-    void clients_are_dropped_at_once_where_the_node_must_follow() {
+    void clients_are_disconnected_immediately_when_the_fenced_master_becomes_a_replica() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
         master.fence(2);
         master.effects.clear();
@@ -273,7 +275,7 @@ final class FenceTest {
     }
 
     @Test
-    void a_held_reply_is_not_released_by_an_ack_that_comes_after_the_promise() {
+    void an_ack_after_fencing_does_not_release_a_held_reply() {
         NodeUnderTest master = NodeUnderTest.quorum().asMasterOf(1);
         master.write();
         master.fence(2);
@@ -284,7 +286,7 @@ final class FenceTest {
     }
 
     @Test
-    void a_held_reply_is_released_when_the_marker_of_the_next_epoch_is_committed() {
+    void a_held_reply_is_released_when_the_next_epoch_is_committed() {
         NodeUnderTest master = NodeUnderTest.quorum().asMasterOf(1);
         master.write();
         long held = master.offset;
@@ -298,7 +300,7 @@ final class FenceTest {
     }
 
     @Test
-    void a_peer_that_promised_a_higher_epoch_ends_a_mastership() {
+    void a_heartbeat_reply_with_a_higher_epoch_fences_the_master() {
         NodeUnderTest master = NodeUnderTest.async().withTwoPeers().asMasterOf(1);
 
         master.receiveHeartbeat("cache-1", NodeUnderTest.ONE, master.now, 2);
@@ -312,7 +314,7 @@ final class FenceTest {
     }
 
     @Test
-    void a_peers_heartbeat_with_a_higher_promise_ends_a_mastership_too() {
+    void a_heartbeat_request_with_a_higher_epoch_fences_the_master() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
 
         master.accept(master.node.heartbeat(SET, 2, master.now));
@@ -322,7 +324,7 @@ final class FenceTest {
     }
 
     @Test
-    void a_replica_that_comes_with_a_higher_epoch_ends_a_mastership_too() {
+    void a_replica_handshake_with_a_higher_epoch_fences_the_master() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
 
         master.accept(master.node.onReplicaHello(

@@ -30,14 +30,14 @@ final class FollowTest {
     }
 
     @Test
-    void an_epoch_that_was_followed_cannot_be_promised_to_anybody() {
+    void fence_is_rejected_for_an_epoch_the_node_already_follows() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
 
         assertThat(error(node.node.commands().fence(SET, 3, "operator/1", 0))).isEqualTo("STALEEPOCH promised 3 to ");
     }
 
     @Test
-    void keeps_the_promise_where_the_epoch_is_the_promised_one() {
+    void following_in_the_promised_epoch_keeps_the_vote_but_prevents_promotion() {
         NodeUnderTest node = NodeUnderTest.async();
         node.fence(3);
 
@@ -50,7 +50,7 @@ final class FollowTest {
     }
 
     @Test
-    void refuses_an_epoch_below_the_promise() {
+    void rejects_an_epoch_below_the_promised_epoch() {
         NodeUnderTest node = NodeUnderTest.async();
         node.fence(3);
 
@@ -79,7 +79,7 @@ final class FollowTest {
     }
 
     @Test
-    void a_master_that_has_let_go_of_its_clients_does_not_do_so_again() {
+    void a_fenced_master_does_not_disconnect_its_clients_twice() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(3);
         master.fence(4);
         master.pass(MembershipConfig.PARK_NANOS);
@@ -93,7 +93,7 @@ final class FollowTest {
     }
 
     @Test
-    void repeating_it_leaves_the_link_alone() {
+    void a_repeated_follow_is_a_no_op() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
 
         node.accept(node.node.commands().follow(SET, 3, "10.0.0.9", 6379));
@@ -102,7 +102,7 @@ final class FollowTest {
     }
 
     @Test
-    void a_later_epoch_on_a_link_that_is_in_it_already_only_goes_to_disk() {
+    void following_the_epoch_of_the_current_link_persists_it_without_reconnecting() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
         assertThat(node.node.replica().upstreamAnswered(4)).isTrue();
 
@@ -113,7 +113,7 @@ final class FollowTest {
     }
 
     @Test
-    void another_address_opens_another_link() {
+    void a_new_upstream_address_opens_a_new_link() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
 
         node.accept(node.node.commands().follow(SET, 3, "10.0.0.8", 6379));
@@ -122,7 +122,7 @@ final class FollowTest {
     }
 
     @Test
-    void refuses_an_address_that_is_none() {
+    void rejects_an_invalid_host_or_port() {
         NodeMembership node = NodeUnderTest.async().node;
 
         assertThat(error(node.commands().follow(SET, 3, "10.0.0.8", 0)))
@@ -131,7 +131,7 @@ final class FollowTest {
     }
 
     @Test
-    void leaves_an_upstream_of_a_lower_epoch_than_it_was_told_or_promised() {
+    void rejects_an_upstream_with_a_stale_epoch() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
 
         assertThat(node.node.replica().upstreamAnswered(2)).isFalse();
@@ -142,7 +142,7 @@ final class FollowTest {
     }
 
     @Test
-    void acks_the_epoch_of_its_history_and_not_that_of_its_link() {
+    void acks_carry_the_epoch_of_the_data_instead_of_the_link() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
         assertThat(node.node.replica().ack()).isEmpty();
         node.execute(node.node.replica().markerApplied(new HistoryMarker(SET, 2, THREE_VOTERS, 2, 1), 100));
@@ -153,7 +153,7 @@ final class FollowTest {
     }
 
     @Test
-    void acks_an_epoch_that_it_learnt_from_the_stream_only_once_it_is_on_disk() {
+    void a_replicated_epoch_is_acked_only_once_it_is_on_disk() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
         node.diskIsSlow = true;
 
@@ -165,7 +165,7 @@ final class FollowTest {
     }
 
     @Test
-    void acks_nothing_new_while_the_disk_still_vouches_for_what_it_held_when_it_stopped() {
+    void a_restarted_replica_acks_only_after_clearing_its_clean_shutdown_record() {
         NodeUnderTest before = NodeUnderTest.async().asReplicaIn(3);
         before.execute(before.node.replica().markerApplied(new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1), 100));
         ReplicationId history = new ReplicationId("d".repeat(40));
@@ -181,7 +181,7 @@ final class FollowTest {
     }
 
     @Test
-    void refuses_a_marker_that_takes_history_back_and_one_of_another_set() {
+    void rejects_a_marker_of_an_older_epoch_or_another_replica_set() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
         node.execute(node.node.replica().markerApplied(new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1), 100));
 
@@ -193,7 +193,7 @@ final class FollowTest {
     }
 
     @Test
-    void keeps_its_data_where_a_snapshot_holds_less() {
+    void rejects_a_snapshot_older_than_its_own_data() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
         HistoryMarker third = new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1);
         node.execute(node.node.replica().markerApplied(third, 100));
@@ -205,7 +205,7 @@ final class FollowTest {
     }
 
     @Test
-    void introduces_itself_with_what_it_holds() {
+    void the_handshake_reports_the_epochs_and_data_state_of_the_replica() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(4);
         node.execute(node.node.replica().markerApplied(new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1), 100));
 
@@ -216,7 +216,7 @@ final class FollowTest {
     }
 
     @Test
-    void a_marker_moves_the_link_into_its_epoch_until_a_later_promise() {
+    void a_replicated_marker_advances_the_link_epoch_and_a_later_fence_closes_the_link() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
 
         node.execute(node.node.replica().markerApplied(new HistoryMarker(SET, 4, THREE_VOTERS, 2, 1), 100));

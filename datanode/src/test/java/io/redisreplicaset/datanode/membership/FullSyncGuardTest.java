@@ -13,13 +13,13 @@ final class FullSyncGuardTest {
     }
 
     @Test
-    void a_master_that_began_anew_does_not_replace_the_data_that_was_before() {
+    void a_master_that_restarted_empty_refuses_to_overwrite_a_replica_with_data() {
         assertThat(FullSyncGuard.refusalToServe(9, 9, 100, replica(7, 1, true), -1))
                 .contains("EMPTYMASTER this data began in epoch 9 and would replace data that began in epoch 1");
     }
 
     @Test
-    void a_node_without_a_history_does_not_replace_data() {
+    void a_node_without_an_epoch_refuses_to_overwrite_a_replica_with_data() {
         assertThat(FullSyncGuard.refusalToServe(0, 0, 0, replica(7, 1, true), -1))
                 .get()
                 .asString()
@@ -27,13 +27,13 @@ final class FullSyncGuardTest {
     }
 
     @Test
-    void data_of_no_known_beginning_is_not_replaced_either() {
+    void replica_data_of_unknown_origin_is_not_overwritten() {
         assertThat(FullSyncGuard.refusalToServe(1, 1, 100, replica(0, 0, true), -1))
                 .isPresent();
     }
 
     @Test
-    void a_replica_that_holds_no_data_takes_everything() {
+    void an_empty_replica_can_sync_from_any_master() {
         assertThat(FullSyncGuard.refusalToServe(9, 9, 100, replica(7, 1, false), -1))
                 .isEmpty();
         assertThat(FullSyncGuard.refusalToServe(9, 9, 100, replica(0, 0, false), -1))
@@ -41,19 +41,19 @@ final class FullSyncGuardTest {
     }
 
     @Test
-    void an_emptied_keyspace_of_the_same_beginning_is_served() {
+    void a_master_of_the_same_lineage_may_serve_a_full_sync() {
         assertThat(FullSyncGuard.refusalToServe(9, 1, 100, replica(7, 1, true), 5_000))
                 .isEqualTo(Optional.empty());
     }
 
     @Test
-    void a_relay_that_lags_does_not_serve_a_replica_that_knows_a_later_epoch() {
+    void a_full_sync_is_refused_to_a_replica_with_a_later_epoch() {
         assertThat(FullSyncGuard.refusalToServe(6, 1, 100, replica(7, 1, true), -1))
                 .contains("BEHIND this node holds history up to epoch 6, the replica up to epoch 7");
     }
 
     @Test
-    void a_relay_that_lags_does_not_serve_a_replica_that_holds_more_of_the_same_epoch() {
+    void a_full_sync_is_refused_to_a_replica_with_a_higher_offset_in_the_same_epoch() {
         assertThat(FullSyncGuard.refusalToServe(7, 1, 100, replica(7, 1, true), 101))
                 .contains("BEHIND this node holds epoch 7 up to offset 100, the replica up to 101");
         assertThat(FullSyncGuard.refusalToServe(7, 1, 100, replica(7, 1, true), 100))
@@ -61,7 +61,7 @@ final class FullSyncGuardTest {
     }
 
     @Test
-    void the_replica_takes_only_what_is_not_less_than_its_own() {
+    void a_replica_accepts_only_a_snapshot_at_least_as_recent_as_its_data() {
         assertThat(FullSyncGuard.mayReplace(7, 100, 6, 1_000)).isFalse();
         assertThat(FullSyncGuard.mayReplace(7, 100, 7, 99)).isFalse();
         assertThat(FullSyncGuard.mayReplace(7, 100, 7, 100)).isTrue();
@@ -70,7 +70,7 @@ final class FullSyncGuardTest {
     }
 
     @Test
-    void a_greeting_is_refused_by_field() {
+    void a_malformed_handshake_error_names_the_invalid_field() {
         List<String> good = replica(7, 1, true).toArguments();
 
         assertThatThrownBy(() -> ReplicaHello.parse(good.subList(0, 6)))

@@ -12,7 +12,7 @@ final class HistoryMarkerTest {
     private static final String TEXT = "set-1 7 " + SELF + "," + ONE + " 2 3";
 
     @Test
-    void is_one_line_of_the_node_protocol() {
+    void renders_and_parses_the_wire_format() {
         HistoryMarker marker = new HistoryMarker("set-1", 7, List.of(SELF, ONE), 2, 3);
 
         assertThat(marker.render()).isEqualTo(TEXT);
@@ -20,7 +20,7 @@ final class HistoryMarkerTest {
     }
 
     @Test
-    void names_what_was_wanted_and_what_was_found() {
+    void parse_errors_include_the_expected_and_actual_value() {
         assertRefused("", "marker: expected 'setId epoch voters writeQuorum rootEpoch', got ''");
         assertRefused(
                 TEXT + " more", "marker: expected 'setId epoch voters writeQuorum rootEpoch', got '" + TEXT + " more'");

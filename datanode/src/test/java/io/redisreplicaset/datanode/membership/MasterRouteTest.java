@@ -14,7 +14,7 @@ final class MasterRouteTest {
     }
 
     @Test
-    void on_the_master_it_is_here() {
+    void the_master_routes_clients_to_itself() {
         assertThat(route(NodeUnderTest.async().asMasterOf(3))).isEqualTo(new MasterRoute.Here());
     }
 
@@ -52,7 +52,7 @@ final class MasterRouteTest {
     }
 
     @Test
-    void a_promise_ends_every_mastership_before_it() {
+    void fencing_invalidates_the_route_to_the_old_master() {
         NodeUnderTest node = NodeUnderTest.async().withTwoPeers().asReplicaIn(3);
         node.receiveMasterHeartbeat(3, 0);
 
@@ -74,7 +74,7 @@ final class MasterRouteTest {
     }
 
     @Test
-    void a_master_that_holds_its_writes_for_a_moment_is_still_the_one() {
+    void a_paused_master_still_routes_clients_to_itself() {
         NodeUnderTest node = NodeUnderTest.async().asMasterOf(3);
 
         node.accept(node.node.commands().pause(SET, 500, node.now));
@@ -94,7 +94,7 @@ final class MasterRouteTest {
     }
 
     @Test
-    void only_the_master_takes_a_client_that_is_passed_on() {
+    void only_the_master_accepts_a_proxied_client() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(3);
         NodeUnderTest replica = NodeUnderTest.async().asReplicaIn(3);
 

@@ -33,13 +33,13 @@ final class NodeMetaSlotsTest {
     }
 
     @Test
-    void a_file_that_was_only_allocated_is_that_of_a_new_disk() {
+    void a_preallocated_empty_file_reads_as_a_new_disk() {
         assertThat(newest()).isEmpty();
         assertThat(slots.damage()).isEmpty();
     }
 
     @Test
-    void the_newest_is_read_whichever_slot_it_is_in() {
+    void reads_the_newest_record_from_either_slot() {
         for (NodeMeta meta : new NodeMeta[] {NEW, FIFTH, SIXTH, STOPPED}) {
             write(meta);
             assertThat(newest()).contains(meta);
@@ -48,7 +48,7 @@ final class NodeMetaSlotsTest {
     }
 
     @Test
-    void a_write_that_is_cut_off_at_any_byte_leaves_the_one_before_or_is_there() {
+    void a_write_torn_at_any_byte_yields_the_old_or_the_new_record() {
         write(NEW);
         write(FIFTH);
         byte[] before = file.clone();
@@ -60,7 +60,7 @@ final class NodeMetaSlotsTest {
     }
 
     @Test
-    void a_first_write_that_is_cut_off_leaves_a_new_disk() {
+    void a_torn_first_write_reads_as_a_new_disk() {
         write(NEW, 100);
 
         assertThat(newest()).isEmpty();
@@ -68,7 +68,7 @@ final class NodeMetaSlotsTest {
     }
 
     @Test
-    void a_write_that_failed_is_done_again_in_the_same_slot() {
+    void retrying_a_torn_write_does_not_overwrite_the_valid_slot() {
         write(NEW);
         write(FIFTH);
         write(SIXTH, 50);
@@ -80,7 +80,7 @@ final class NodeMetaSlotsTest {
     }
 
     @Test
-    void beside_a_damaged_slot_the_record_of_a_clean_stop_vouches_for_nothing() {
+    void a_clean_shutdown_record_is_ignored_if_the_other_slot_is_corrupt() {
         write(NEW);
         write(STOPPED);
         write(FIFTH, 100);
@@ -89,7 +89,7 @@ final class NodeMetaSlotsTest {
     }
 
     @Test
-    void refuses_a_file_whose_slots_are_both_damaged_and_one_of_another_size() {
+    void rejects_a_file_with_two_corrupt_slots_or_the_wrong_size() {
         write(FIFTH);
         write(SIXTH);
         Arrays.fill(file, 10, 20, (byte) 'x');

@@ -18,13 +18,13 @@ final class NodeMetaTest {
     private static final NodeMeta NEW = NodeMeta.ofNewDisk("set-1", "a".repeat(40));
 
     @Test
-    void reads_what_it_wrote() {
+    void render_and_parse_round_trip() {
         assertThat(NodeMetaText.parse(NodeMetaText.render(9, FULL))).isEqualTo(FULL);
         assertThat(NodeMetaText.parse(NodeMetaText.render(1, NEW))).isEqualTo(NEW);
     }
 
     @Test
-    void is_text_for_humans_too() {
+    void renders_as_readable_key_value_lines() {
         assertThat(NodeMetaText.render(9, FULL)).isEqualTo("""
                         format=2
                         write=9
@@ -39,7 +39,7 @@ final class NodeMetaTest {
     }
 
     @Test
-    void refuses_a_file_cut_at_any_byte() {
+    void rejects_a_file_truncated_at_any_byte() {
         String whole = NodeMetaText.render(9, FULL);
         for (int length = 0; length < whole.length(); length++) {
             String cut = whole.substring(0, length);
@@ -65,7 +65,7 @@ final class NodeMetaTest {
     }
 
     @Test
-    void names_line_wanted_and_got() {
+    void parse_errors_include_the_line_and_the_expected_and_actual_value() {
         assertThatThrownBy(() -> NodeMetaText.parse(withLine("promised-epoch=7", "promised-epoch=-1")))
                 .hasMessage("node.meta line 5: expected promised-epoch = an integer from 0 up, got '-1'");
         assertThatThrownBy(() -> NodeMetaText.parse(withLine("format=2", "format=1")))
@@ -77,13 +77,13 @@ final class NodeMetaTest {
     }
 
     @Test
-    void refuses_a_key_that_it_does_not_know_since_it_may_be_a_promise() {
+    void rejects_an_unknown_key() {
         assertThatThrownBy(() -> NodeMetaText.parse(withLine("format=2", "format=2\nlease=9")))
                 .hasMessage("node.meta line 2: expected a known key, '=' and a value, got 'lease=9'");
     }
 
     @Test
-    void refuses_a_key_twice_and_a_key_missing() {
+    void rejects_duplicate_and_missing_keys() {
         assertThatThrownBy(() -> NodeMetaText.parse(withLine("format=2", "format=2\nformat=2")))
                 .hasMessage("node.meta line 2: expected 'format' once, got 'format=2'");
         assertThatThrownBy(() -> NodeMetaText.parse(withLine("promised-to=operator/1\n", "")))
@@ -91,7 +91,7 @@ final class NodeMetaTest {
     }
 
     @Test
-    void refuses_ids_that_are_none() {
+    void rejects_an_invalid_set_id_or_node_id() {
         assertThatThrownBy(() -> NodeMetaText.parse(withLine("set-id=set-1", "set-id=a b")))
                 .hasMessageContaining("setId: expected 1 to 64 characters of A-Z a-z 0-9 -, got 'a b'");
         assertThatThrownBy(() -> NodeMeta.ofNewDisk("set-1", "short"))

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 final class PromoteTest {
     @Test
-    void shifts_the_replication_id_then_appends_the_marker() {
+    void changes_the_replication_id_and_then_appends_the_epoch_marker() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(1);
         node.fence(2);
         node.effects.clear();
@@ -36,7 +36,7 @@ final class PromoteTest {
     }
 
     @Test
-    void writes_wait_until_the_marker_is_in_the_stream() {
+    void writes_wait_until_the_epoch_marker_is_appended() {
         NodeUnderTest node = NodeUnderTest.async();
         node.fence(1);
 
@@ -50,7 +50,7 @@ final class PromoteTest {
     }
 
     @Test
-    void the_only_voter_is_a_majority_by_itself() {
+    void a_single_voter_master_commits_and_accepts_writes_alone() {
         NodeUnderTest node = NodeUnderTest.closingWhenIsolated();
         node.fence(1);
 
@@ -61,7 +61,7 @@ final class PromoteTest {
     }
 
     @Test
-    void keeps_the_root_of_the_data_that_it_holds() {
+    void keeps_the_root_epoch_of_existing_data() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
         node.execute(node.node.replica().markerApplied(new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1), 100));
         node.offset = 100;
@@ -73,13 +73,13 @@ final class PromoteTest {
     }
 
     @Test
-    void refuses_without_a_promise() {
+    void is_rejected_without_a_prior_fence() {
         assertThat(error(NodeUnderTest.async().node.commands().promote(SET, 1, COORDINATOR, 2, THREE_VOTERS)))
                 .isEqualTo("NOPROMISE epoch 1 was not promised to operator/1 by this process; promised 0 to ''");
     }
 
     @Test
-    void refuses_another_coordinator_and_another_epoch() {
+    void is_rejected_if_the_coordinator_or_epoch_differs_from_the_fence() {
         NodeUnderTest node = NodeUnderTest.async();
         node.fence(2);
 
@@ -92,7 +92,7 @@ final class PromoteTest {
     }
 
     @Test
-    void refuses_under_a_promise_that_is_not_on_disk_yet() {
+    void is_rejected_until_the_promised_epoch_is_on_disk() {
         NodeUnderTest node = NodeUnderTest.async();
         node.diskIsSlow = true;
         node.fence(1);
@@ -102,7 +102,7 @@ final class PromoteTest {
     }
 
     @Test
-    void refuses_under_a_promise_that_an_earlier_process_made() {
+    void is_rejected_if_the_fence_predates_a_restart() {
         NodeUnderTest before = NodeUnderTest.quorum();
         before.fence(5);
         NodeUnderTest after = NodeUnderTest.restarted(before.disk, LoadedHistory.nothing());
@@ -117,7 +117,7 @@ final class PromoteTest {
     }
 
     @Test
-    void refuses_to_begin_a_second_history_in_the_epoch_that_it_was_master_of_before_a_crash() {
+    void a_crashed_master_cannot_be_promoted_again_in_the_same_epoch() {
         NodeUnderTest master = NodeUnderTest.quorum().asMasterOf(5);
         NodeUnderTest after = NodeUnderTest.restarted(master.disk, LoadedHistory.nothing());
 
@@ -128,7 +128,7 @@ final class PromoteTest {
     }
 
     @Test
-    void repeating_it_is_harmless() {
+    void a_repeated_promote_is_a_no_op() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
 
         master.promote(1);
@@ -137,7 +137,7 @@ final class PromoteTest {
     }
 
     @Test
-    void refuses_voters_that_leave_this_node_out() {
+    void rejects_a_voter_list_without_this_node() {
         NodeUnderTest node = NodeUnderTest.async();
         node.fence(1);
 
@@ -146,7 +146,7 @@ final class PromoteTest {
     }
 
     @Test
-    void refuses_a_write_quorum_that_the_voters_cannot_reach_and_changes_nothing() {
+    void rejects_a_write_quorum_larger_than_the_voter_count() {
         NodeUnderTest node = NodeUnderTest.async();
         node.fence(1);
 
@@ -158,7 +158,7 @@ final class PromoteTest {
     }
 
     @Test
-    void notifies_when_the_marker_is_committed() {
+    void notifies_once_when_the_new_epoch_is_committed() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
         assertThat(master.status().committedEpoch()).isZero();
 
@@ -186,7 +186,7 @@ final class PromoteTest {
     }
 
     @Test
-    void a_promoted_node_is_intact() {
+    void promotion_marks_the_data_as_intact() {
         NodeUnderTest before = NodeUnderTest.quorum().asReplicaIn(1);
         NodeUnderTest node = NodeUnderTest.restarted(before.disk, LoadedHistory.nothing());
         assertThat(node.status().intact()).isFalse();
@@ -198,7 +198,7 @@ final class PromoteTest {
     }
 
     @Test
-    void only_an_uninterrupted_master_keeps_its_replication_id() {
+    void only_a_master_promoted_again_without_interruption_keeps_its_replication_id() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
         master.fence(2);
         master.promote(2);

@@ -21,13 +21,13 @@ final class QuorumFsyncTest {
         it.asReplicaIn(3).execute(it.node.replica().markerApplied(THIRD, offset));
     }
 
-    private NodeUnderTest restartedAt(long offset, boolean isVouchedFor) {
+    private NodeUnderTest restartedAt(long offset, boolean isKnownComplete) {
         return NodeUnderTest.quorumFsync(
-                it.disk, new LoadedHistory(Optional.of(THIRD), Optional.of(REPLID), offset, isVouchedFor));
+                it.disk, new LoadedHistory(Optional.of(THIRD), Optional.of(REPLID), offset, isKnownComplete));
     }
 
     @Test
-    void a_master_commits_nothing_that_its_own_disk_lacks() {
+    void a_master_commits_only_what_it_has_fsynced_locally() {
         it.asMasterOf(3).write();
         it.execute(it.node.acked(ONE, 3, 110));
         it.execute(it.node.stored(2, 500));
@@ -40,7 +40,7 @@ final class QuorumFsyncTest {
     }
 
     @Test
-    void a_replica_acks_what_its_disk_has_of_the_history_that_it_holds() {
+    void a_replica_acks_only_the_fsynced_offset_of_its_current_epoch() {
         followTo(150);
         it.execute(it.node.stored(2, 140));
         assertThat(it.node.replica().ack()).isEmpty();
@@ -64,14 +64,14 @@ final class QuorumFsyncTest {
     }
 
     @Test
-    void what_was_loaded_is_acked_only_when_this_process_has_fsynced_it() {
+    void loaded_data_is_not_acked_before_an_fsync_by_this_process() {
         followTo(150);
 
         assertThat(restartedAt(150, true).node.replica().ack()).isEmpty();
     }
 
     @Test
-    void only_an_intact_node_that_waits_for_its_disk_vouches() {
+    void the_aof_counts_as_complete_only_on_an_intact_node_in_quorum_fsync_mode() {
         followTo(150);
 
         assertThat(restartedAt(150, true).node.aofHoldsAllAcks()).isTrue();
@@ -80,7 +80,7 @@ final class QuorumFsyncTest {
     }
 
     @Test
-    void a_log_that_ends_before_an_orderly_stop_is_not_believed() {
+    void an_aof_shorter_than_the_clean_shutdown_offset_is_not_intact() {
         followTo(150);
         it.execute(it.node.stop(REPLID));
 

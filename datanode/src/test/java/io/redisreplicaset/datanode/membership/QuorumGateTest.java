@@ -29,7 +29,7 @@ final class QuorumGateTest {
     }
 
     @Test
-    void commits_what_the_quorum_holds() {
+    void commits_the_highest_offset_acked_by_a_quorum() {
         QuorumGate gate = gate(3);
 
         assertThat(gate.acked(ONE, 7, 150)).isFalse();
@@ -41,7 +41,7 @@ final class QuorumGateTest {
     }
 
     @Test
-    void a_voter_counts_once() {
+    void repeated_acks_from_one_voter_count_once() {
         QuorumGate gate = gate(3);
 
         gate.acked(ONE, 7, 150);
@@ -51,7 +51,7 @@ final class QuorumGateTest {
     }
 
     @Test
-    void a_node_that_is_no_voter_does_not_count() {
+    void acks_from_non_voters_are_ignored() {
         QuorumGate gate = gate(2);
 
         assertThat(gate.acked("f".repeat(40), 7, 150)).isFalse();
@@ -69,7 +69,7 @@ final class QuorumGateTest {
     }
 
     @Test
-    void nothing_before_the_marker_is_committed_by_counting() {
+    void nothing_is_committed_until_a_quorum_acks_the_epoch_marker() {
         QuorumGate gate = gate(2);
 
         assertThat(gate.acked(ONE, 7, 99)).isFalse();
@@ -81,7 +81,7 @@ final class QuorumGateTest {
     }
 
     @Test
-    void what_is_committed_never_goes_back() {
+    void the_committed_offset_never_decreases() {
         QuorumGate gate = gate(2);
         gate.acked(ONE, 7, 150);
 
@@ -92,7 +92,7 @@ final class QuorumGateTest {
     }
 
     @Test
-    void a_quorum_of_one_is_the_master_alone() {
+    void a_quorum_of_one_commits_without_replica_acks() {
         QuorumGate gate = gate(1);
 
         assertThat(gate.committedOffset()).isEqualTo(200);
@@ -102,7 +102,7 @@ final class QuorumGateTest {
     }
 
     @Test
-    void a_quorum_of_all_waits_for_the_last() {
+    void a_quorum_of_all_voters_waits_for_the_slowest() {
         QuorumGate gate = gate(5);
         gate.acked(ONE, 7, 150);
         gate.acked(TWO, 7, 150);
@@ -115,7 +115,7 @@ final class QuorumGateTest {
     }
 
     @Test
-    void a_frozen_gate_counts_nothing_any_more() {
+    void acks_are_ignored_after_freeze() {
         QuorumGate gate = gate(2);
         gate.acked(ONE, 7, 120);
 
@@ -126,7 +126,7 @@ final class QuorumGateTest {
     }
 
     @Test
-    void a_new_epoch_forgets_the_acks_of_the_one_before() {
+    void a_new_epoch_discards_earlier_acks() {
         QuorumGate gate = gate(2);
         gate.acked(ONE, 7, 150);
 
@@ -138,7 +138,7 @@ final class QuorumGateTest {
     }
 
     @Test
-    void an_ack_of_bytes_that_were_never_written_is_a_broken_peer() {
+    void an_ack_beyond_the_master_offset_is_rejected() {
         QuorumGate gate = gate(2);
 
         assertThatThrownBy(() -> gate.acked(ONE, 7, 201))
@@ -146,7 +146,7 @@ final class QuorumGateTest {
     }
 
     @Test
-    void agrees_with_sorting_all_offsets_after_every_ack() {
+    void the_committed_offset_matches_a_reference_model_under_random_acks() {
         long seed = TestSeed.next();
         SplittableRandom random = new SplittableRandom(seed);
         for (int run = 0; run < 200; run++) {

@@ -31,7 +31,7 @@ final class ReadinessTest {
     }
 
     @Test
-    void a_replica_is_ready_once_a_committed_marker_names_it() {
+    void a_replica_is_ready_once_its_voter_status_is_committed() {
         apply(1, List.of(ONE, TWO));
         heartbeat("master", 1, 1);
         assertThat(obstacle()).contains("not a voter");
@@ -45,7 +45,7 @@ final class ReadinessTest {
     }
 
     @Test
-    void a_replica_stays_ready_until_a_marker_takes_its_vote() {
+    void a_replica_becomes_unready_when_removed_from_the_voters() {
         becomeVoter();
         apply(2, THREE_VOTERS);
         assertThat(obstacle()).isEmpty();
@@ -56,7 +56,7 @@ final class ReadinessTest {
     }
 
     @Test
-    void replicas_pass_on_a_commit_even_before_its_marker_arrives() {
+    void heartbeats_relay_a_committed_epoch_before_the_replica_has_applied_it() {
         heartbeat("replica", 1, 1);
         assertThat(replica.node.heartbeatAnswer().committedEpoch()).isEqualTo(1);
 
@@ -65,21 +65,21 @@ final class ReadinessTest {
     }
 
     @Test
-    void an_implausible_commit_does_not_hide_the_real_ones() {
+    void an_implausibly_high_committed_epoch_does_not_block_readiness() {
         heartbeat("replica", 1, Long.MAX_VALUE);
         becomeVoter();
         assertThat(obstacle()).isEmpty();
     }
 
     @Test
-    void under_an_older_master_an_applied_marker_counts() {
+    void with_a_master_of_an_older_release_readiness_does_not_wait_for_a_commit() {
         apply(1, THREE_VOTERS);
         replica.receiveMasterHeartbeat(1, 100);
         assertThat(obstacle()).isEmpty();
     }
 
     @Test
-    void a_killed_voter_is_ready_once_it_is_intact() {
+    void a_crashed_voter_is_ready_only_after_recovering_its_acked_writes() {
         becomeVoter();
         replica = NodeUnderTest.restarted(replica.disk, LoadedHistory.nothing()).withTwoPeers();
         becomeVoter();

@@ -40,7 +40,7 @@ final class ReplicaCatchUpTest {
     }
 
     @Test
-    void a_replica_is_ready_once_its_lag_is_short_however_many_bytes_that_is() {
+    void readiness_depends_on_lag_in_time_instead_of_bytes() {
         lagBy(8);
         assertThat(replica.node.readiness().obstacle("up", replica.now))
                 .contains("the replica is catching up with the master");
@@ -51,7 +51,7 @@ final class ReplicaCatchUpTest {
     }
 
     @Test
-    void later_lag_counts_only_on_a_new_link() {
+    void a_caught_up_replica_is_marked_catching_up_again_only_after_a_reconnect() {
         lagBy(0);
         lagBy(10);
         assertThat(replica.status().catchingUp()).isFalse();
@@ -61,7 +61,7 @@ final class ReplicaCatchUpTest {
     }
 
     @Test
-    void a_brief_reconnect_needs_no_new_heartbeat_but_an_outage_does() {
+    void only_a_long_disconnect_requires_a_new_heartbeat_to_count_as_caught_up() {
         lagBy(0);
         reconnect();
         assertThat(replica.status().catchingUp()).isFalse();
@@ -75,14 +75,14 @@ final class ReplicaCatchUpTest {
     }
 
     @Test
-    void an_offset_of_an_earlier_epoch_does_not_reach_the_target() {
+    void a_replica_in_an_earlier_epoch_is_not_caught_up_whatever_its_offset() {
         replica.receiveMasterHeartbeat(2, 50);
 
         assertThat(replica.status().catchingUp()).isTrue();
     }
 
     @Test
-    void only_the_upstream_stands_in_for_a_master_that_is_not_heard() {
+    void without_master_heartbeats_lag_is_measured_only_against_the_upstream() {
         lagBy(8);
         replica.pass(SECOND);
         replica.receiveHeartbeat("cache-2", TWO, replica.now, 1);

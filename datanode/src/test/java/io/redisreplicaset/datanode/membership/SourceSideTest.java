@@ -20,7 +20,7 @@ final class SourceSideTest {
     private final SourceSide side = master.node.source();
 
     @Test
-    void a_set_with_data_begins_only_by_permission() {
+    void importing_over_existing_data_requires_confirmation() {
         assertThat(error(side.begin(true, false))).startsWith("HOLDSDATA");
         assertThat(master.writesAreOpen()).isTrue();
 
@@ -30,7 +30,7 @@ final class SourceSideTest {
     }
 
     @Test
-    void a_late_begin_command_changes_neither_a_set_that_follows_nor_one_that_was_cut_over() {
+    void a_repeated_begin_does_not_restart_a_running_or_finished_import() {
         master.execute(side.reached(SYNC_POSITION));
         master.accept(side.begin(true, false));
         assertThat(side.stage()).contains(SourceStage.FOLLOWING);
@@ -41,7 +41,7 @@ final class SourceSideTest {
     }
 
     @Test
-    void a_master_that_follows_refuses_writes_and_is_still_where_clients_belong() {
+    void an_importing_master_rejects_writes_but_still_receives_clients() {
         master.execute(side.reached(SYNC_POSITION));
 
         assertThat(master.node.writeVerdict(master.now)).isInstanceOf(WriteVerdict.Refuse.class);
@@ -51,7 +51,7 @@ final class SourceSideTest {
     }
 
     @Test
-    void the_next_master_is_read_only_too_and_knows_its_offset_in_the_source() {
+    void a_replica_promoted_during_an_import_stays_read_only_and_keeps_the_source_offset() {
         NodeUnderTest replica = NodeUnderTest.quorum().asReplicaIn(1);
         var mark = new SourceMark(SourceStage.FOLLOWING, Optional.of(SYNC_POSITION), 300);
         String text = new HistoryMarker(SET, 1, THREE_VOTERS, 2, 1, Optional.of(mark)).render();
@@ -69,7 +69,7 @@ final class SourceSideTest {
     }
 
     @Test
-    void a_yield_is_committed_when_a_quorum_has_it_and_holds_up_no_reply_before_it() {
+    void yielding_writes_needs_a_quorum_and_does_not_delay_earlier_replies() {
         master.write();
         long written = master.offset;
         assertThat(error(side.yieldWrites(false))).contains("No other set follows");
@@ -85,7 +85,7 @@ final class SourceSideTest {
     }
 
     @Test
-    void no_full_sync_is_begun_before_the_replicas_have_attached() {
+    void the_import_connects_only_after_a_quorum_has_acked_its_start() {
         master.accept(side.begin(false, false));
         assertThat(side.mayLink()).isFalse();
 
@@ -94,7 +94,7 @@ final class SourceSideTest {
     }
 
     @Test
-    void a_fenced_master_takes_no_command_and_has_no_link() {
+    void a_fenced_master_rejects_import_commands_and_may_not_connect() {
         master.execute(side.reached(SYNC_POSITION));
         master.fence(2);
 

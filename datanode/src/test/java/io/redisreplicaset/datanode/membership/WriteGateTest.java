@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 final class WriteGateTest {
     @Test
-    void a_master_of_three_that_never_reached_a_majority_is_closed() {
+    void a_master_that_never_reached_a_majority_delays_and_then_rejects_writes() {
         NodeUnderTest master =
                 NodeUnderTest.closingWhenIsolated().withTwoPeers().asMasterOf(1);
 
@@ -29,7 +29,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void one_of_two_others_is_a_majority_together_with_itself() {
+    void one_of_two_peers_is_enough_to_enable_writes() {
         NodeUnderTest master =
                 NodeUnderTest.closingWhenIsolated().withTwoPeers().asMasterOf(1);
 
@@ -51,7 +51,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void a_heartbeat_from_before_the_promotion_counts() {
+    void a_heartbeat_from_before_the_promotion_counts_towards_the_write_lease() {
         NodeUnderTest node = NodeUnderTest.closingWhenIsolated().withTwoPeers();
         node.receiveHeartbeat("cache-1", ONE, node.now - SECOND, 0);
 
@@ -62,7 +62,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void closes_when_the_majority_is_silent_and_notifies() {
+    void writes_stop_and_watchers_are_notified_when_the_majority_is_lost() {
         NodeUnderTest master =
                 NodeUnderTest.closingWhenIsolated().withTwoPeers().asMasterOf(1);
         master.receiveHeartbeat("cache-1", ONE, master.now, 1);
@@ -77,7 +77,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void opens_again_when_the_majority_is_back_in_the_same_epoch() {
+    void writes_resume_when_the_majority_returns_in_the_same_epoch() {
         NodeUnderTest master =
                 NodeUnderTest.closingWhenIsolated().withTwoPeers().asMasterOf(1);
         master.receiveHeartbeat("cache-1", ONE, master.now, 1);
@@ -89,7 +89,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void a_process_that_was_stopped_wakes_up_closed_whatever_waits_in_its_sockets() {
+    void stale_heartbeat_replies_do_not_enable_writes_after_a_process_freeze() {
         NodeUnderTest master =
                 NodeUnderTest.closingWhenIsolated().withTwoPeers().asMasterOf(1);
         master.receiveHeartbeat("cache-1", ONE, master.now, 1);
@@ -103,7 +103,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void an_answer_to_an_older_heartbeat_does_not_take_a_newer_one_back() {
+    void a_late_reply_to_an_older_heartbeat_does_not_shorten_the_write_lease() {
         NodeUnderTest master =
                 NodeUnderTest.closingWhenIsolated().withTwoPeers().asMasterOf(1);
         master.receiveHeartbeat("cache-1", ONE, master.now, 1);
@@ -143,7 +143,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void a_peer_that_is_no_voter_does_not_count() {
+    void a_non_voter_does_not_count_towards_the_majority() {
         NodeUnderTest master =
                 NodeUnderTest.closingWhenIsolated().withTwoPeers().asMasterOf(1);
 
@@ -153,7 +153,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void a_peer_that_left_the_list_does_not_count() {
+    void a_removed_peer_does_not_count_towards_the_majority() {
         NodeUnderTest master =
                 NodeUnderTest.closingWhenIsolated().withTwoPeers().asMasterOf(1);
         master.receiveHeartbeat("cache-1", ONE, master.now, 1);
@@ -164,7 +164,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void two_voters_are_too_few_for_the_rule() {
+    void with_two_voters_isolation_does_not_stop_writes() {
         NodeUnderTest master = NodeUnderTest.closingWhenIsolated();
         master.fence(1);
         master.accept(
@@ -175,7 +175,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void keeps_writing_where_the_configuration_says_so() {
+    void an_isolated_master_accepts_writes_if_the_isolation_check_is_disabled() {
         NodeUnderTest master = NodeUnderTest.async().withTwoPeers().asMasterOf(1);
 
         master.pass(3600 * SECOND);
@@ -184,7 +184,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void a_pause_parks_writes_for_its_time_and_lets_reads_run() {
+    void a_pause_delays_writes_until_its_timeout_and_allows_reads() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
 
         master.accept(master.node.commands().pause(SET, 500, master.now));
@@ -203,7 +203,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void a_pause_of_nothing_ends_a_pause() {
+    void a_pause_of_zero_milliseconds_resumes_writes() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
         master.accept(master.node.commands().pause(SET, 500, master.now));
         master.effects.clear();
@@ -218,7 +218,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void a_fence_in_a_pause_keeps_the_clients_that_wait() {
+    void fencing_during_a_pause_keeps_waiting_clients_for_one_second() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
         master.accept(master.node.commands().pause(SET, 60_000, master.now));
         master.fence(2);
@@ -231,7 +231,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void a_pause_has_a_bound() {
+    void pause_rejects_an_out_of_range_duration_or_wrong_set_id() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
 
         assertThat(error(master.node.commands().pause(SET, 60_001, master.now)))
@@ -242,7 +242,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void refuses_more_peers_than_the_bound_and_a_name_twice() {
+    void rejects_too_many_peers_and_duplicate_peer_names() {
         NodeMembership node = NodeUnderTest.async().node;
         PeerAddress twice = new PeerAddress("cache-1", "10.0.0.1", 6379);
 
@@ -272,7 +272,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void reports_when_a_peer_becomes_suspect() {
+    void computes_when_a_silent_peer_reaches_the_detection_timeout() {
         NodeUnderTest node = NodeUnderTest.async().withTwoPeers();
         assertThat(node.node.nextSuspicionNanos(node.now)).isEqualTo(Long.MAX_VALUE);
 
@@ -283,7 +283,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void replies_are_not_held_where_durability_is_async() {
+    void async_durability_never_holds_replies() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
         master.write();
 
@@ -291,7 +291,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void replies_are_held_on_a_master_and_never_on_a_replica() {
+    void quorum_durability_holds_replies_only_on_the_master() {
         NodeUnderTest node = NodeUnderTest.quorum().asReplicaIn(1);
         assertThat(node.node.repliesReleasedUpToOffset()).isEqualTo(Long.MAX_VALUE);
 

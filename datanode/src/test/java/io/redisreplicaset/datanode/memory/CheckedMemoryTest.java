@@ -16,7 +16,7 @@ final class CheckedMemoryTest {
     }
 
     @Test
-    void refuses_a_change_that_the_running_command_has_not_announced() {
+    void rejects_a_write_not_declared_by_will_write() {
         long at = memory.at(memory.allocate(100));
         memory.putLong(at, 1);
         memory.endCommand();

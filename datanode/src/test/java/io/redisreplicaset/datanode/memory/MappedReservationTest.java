@@ -15,7 +15,7 @@ final class MappedReservationTest {
 
     @ParameterizedTest
     @CsvSource({"true, rw-p", "false, ---p"})
-    void all_addresses_are_open_at_once_only_where_that_costs_nothing(boolean overcommits, String rights)
+    void the_whole_reservation_is_mapped_writable_only_with_overcommit(boolean overcommits, String rights)
             throws IOException {
         try (Reservation reservation = new MappedReservation(BYTES, overcommits)) {
             long first = reservation.segment().address();

@@ -61,7 +61,7 @@ final class MemoryTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 7, 8, 9, 15, 16, 17, 24, 31})
-    void a_comparison_notices_each_byte_in_its_range_and_no_other(int length) {
+    void byte_comparison_covers_exactly_the_given_range(int length) {
         byte[] stored = new byte[length + 2];
         long at = memory.at(memory.allocate(stored.length)) + 1;
         for (int i = 0; i < stored.length; i++) {
@@ -86,7 +86,7 @@ final class MemoryTest {
 
     @ParameterizedTest
     @ValueSource(longs = {32L << 30, 64L << 30})
-    void allocations_of_all_sizes_keep_what_they_hold(long capacity) {
+    void random_allocations_of_all_sizes_keep_their_contents(long capacity) {
         reserve(Memory.addresses(capacity));
         List<Allocation> pieces = new ArrayList<>();
         for (int i = 0; i < 60_000; i++) {
@@ -112,7 +112,7 @@ final class MemoryTest {
     }
 
     @Test
-    void an_allocation_is_little_larger_than_was_asked_for() {
+    void size_class_overhead_is_bounded() {
         for (int size = 16; size < 2_000_000; size += 1 + size / 100) {
             // Size classes from 8 to 32 KiB are coarser, because only a few allocations fit in a span.
             double max = size <= 8192 ? size * 1.125 + 8 : size <= 32768 ? size * 1.5 : size + 4096;
@@ -133,7 +133,7 @@ final class MemoryTest {
     }
 
     @Test
-    void refuses_to_free_what_is_not_allocated() {
+    void rejects_double_and_invalid_frees() {
         int small = memory.allocate(100);
         int large = memory.allocate(200_000);
         memory.free(small);
@@ -145,20 +145,20 @@ final class MemoryTest {
     }
 
     @Test
-    void reads_and_writes_beyond_the_end_are_exceptions() {
+    void out_of_bounds_access_throws() {
         assertThatThrownBy(() -> memory.getByte(memory.capacity())).isInstanceOf(IndexOutOfBoundsException.class);
         assertThatThrownBy(() -> memory.putLong(-8, 1)).isInstanceOf(IndexOutOfBoundsException.class);
     }
 
     @Test
-    void a_closed_memory_can_not_be_touched() {
+    void access_after_close_throws() {
         memory.close();
         assertThatThrownBy(() -> memory.getByte(Memory.ROOTS)).isInstanceOf(IllegalStateException.class);
         memory = Memory.reserve(SPAN);
     }
 
     @Test
-    void refuses_more_than_references_reach() {
+    void rejects_a_capacity_above_64_gib() {
         assertThatThrownBy(() -> Memory.reserve(Memory.MAX_CAPACITY + 1))
                 .isInstanceOf(MemoryRefusedException.class)
                 .hasMessageContaining("68719476736");
@@ -182,7 +182,7 @@ final class MemoryTest {
     }
 
     @Test
-    void a_command_knows_beforehand_whether_its_allocations_fit() {
+    void allocations_succeed_after_prepare_accepts_their_total_size() {
         reserve(new AddressSpace(32 << 20, Reservation::of));
         assertThat(memory.prepare(30_000_000)).isFalse();
         assertThat(memory.prepare(5_000_000)).isTrue();
@@ -194,7 +194,7 @@ final class MemoryTest {
     }
 
     @Test
-    void knows_what_the_system_allows() {
+    void detects_a_plausible_system_memory_limit() {
         assertThat(Memory.limitOfSystem()).isBetween(64L << 20, 1L << 50);
         if (Memory.costsOnlyWhatIsWritten()) {
             assertThat(Memory.limitOfSystem()).isLessThanOrEqualTo(LinuxMemory.machineBytes());
@@ -202,7 +202,7 @@ final class MemoryTest {
     }
 
     @Test
-    void opens_and_gives_back_whole_pages_of_64_kib() {
+    void commits_and_releases_memory_in_whole_64_kib_pages() {
         reserve(new AddressSpace(Memory.DEFAULT_CAPACITY, NoOvercommitReservation::new));
         for (int size = 1 << 10; size <= 1 << 27; size *= 2) {
             memory.free(memory.allocate(size));
@@ -212,7 +212,7 @@ final class MemoryTest {
     }
 
     @Test
-    void refuses_pages_that_are_larger_than_what_it_gives_back() {
+    void rejects_an_os_page_size_above_64_kib() {
         MappedReservation.requireFitting(SPAN);
         assertThatThrownBy(() -> MappedReservation.requireFitting(2 * SPAN))
                 .isInstanceOf(MemoryRefusedException.class)
@@ -220,7 +220,7 @@ final class MemoryTest {
     }
 
     @Test
-    void goes_on_with_what_it_has_where_a_system_without_overcommit_grants_no_more() {
+    void stays_usable_after_the_os_refuses_to_commit_more_memory() {
         AtomicReference<NoOvercommitReservation> system = new AtomicReference<>();
         reserve(new AddressSpace(Memory.DEFAULT_CAPACITY, bytes -> {
             system.set(new NoOvercommitReservation(bytes));
@@ -248,7 +248,7 @@ final class MemoryTest {
     }
 
     @Test
-    void a_write_gets_what_a_snapshot_held_where_the_system_grants_no_more() {
+    void a_snapshot_is_aborted_for_a_write_when_the_os_refuses_more_memory() {
         reserveOneStep();
         int piece = memory.allocate(40 << 20);
         memory.beginSnapshot(1 << 30);
@@ -259,7 +259,7 @@ final class MemoryTest {
     }
 
     @Test
-    void finds_a_free_range_behind_many_small_gaps_where_the_system_grants_no_more() {
+    void prepare_succeeds_on_fragmented_memory_when_the_os_refuses_more() {
         reserveOneStep();
         List<Integer> pieces = new ArrayList<>();
         for (int i = 0; i < 600; i++) {
@@ -273,7 +273,7 @@ final class MemoryTest {
     }
 
     @Test
-    void several_memories_live_side_by_side() {
+    void separate_instances_are_independent() {
         int here = memory.allocate(100);
         try (Memory other = Memory.reserve(Memory.DEFAULT_CAPACITY)) {
             int there = other.allocate(100);
@@ -284,7 +284,7 @@ final class MemoryTest {
     }
 
     @Test
-    void works_where_the_system_is_not_linux() {
+    void allocation_works_with_the_non_linux_fallback() {
         reserve(new AddressSpace(16 << 20, ArenaReservation::new));
         Set<Integer> references = new HashSet<>();
         for (int i = 0; i < 10_000; i++) {
@@ -296,7 +296,7 @@ final class MemoryTest {
     }
 
     @Test
-    void freed_memory_goes_back_to_the_system_in_slices() {
+    void freed_memory_is_returned_to_the_os_incrementally() {
         int large = memory.allocate(100 << 20);
         assertThat(memory.residentBytes()).isGreaterThan(100 << 20);
         memory.free(large);
@@ -312,7 +312,7 @@ final class MemoryTest {
     /// A system call per command would stall the main thread: 130 ms for the 800 commands of one event-loop
     /// iteration after a snapshot.
     @Test
-    void the_end_of_a_command_gives_no_pages_back() {
+    void ending_a_command_does_not_release_pages() {
         memory.free(memory.allocate(100 << 20));
         long resident = memory.residentBytes();
 
@@ -324,7 +324,7 @@ final class MemoryTest {
     }
 
     @Test
-    void a_large_allocation_that_needs_new_pages_gives_idle_ones_back() {
+    void a_large_allocation_releases_idle_pages_instead_of_growing_rss() {
         int[] pieces = new int[200];
         Arrays.setAll(pieces, _ -> memory.allocate(8 * SPAN));
         for (int i = 0; i < pieces.length; i += 2) {
@@ -338,7 +338,7 @@ final class MemoryTest {
     }
 
     @Test
-    void compaction_empties_sparse_parts() {
+    void compaction_releases_sparsely_used_pages() {
         List<Allocation> pieces = new ArrayList<>();
         for (int i = 0; i < 100_000; i++) {
             pieces.add(allocate(100, i));
@@ -371,7 +371,7 @@ final class MemoryTest {
     /// Each size class caches an empty span for its next allocation. Scattered over a small address space, these
     /// spans must not cause a command to be rejected while no data is stored.
     @Test
-    void cached_empty_spans_do_not_cause_a_command_to_be_rejected() {
+    void cached_empty_slabs_do_not_cause_a_false_out_of_memory_error() {
         reserve(Memory.addresses(24L << 20));
         List<Integer> between = new ArrayList<>();
         List<Integer> last = new ArrayList<>();
@@ -397,7 +397,7 @@ final class MemoryTest {
     }
 
     @Test
-    void pages_are_prefaulted_a_little_ahead_of_large_data_and_go_back_with_them() {
+    void pages_are_prefaulted_ahead_of_a_large_dataset_and_released_with_it() {
         NoOvercommitReservation system = new NoOvercommitReservation(1L << 30);
         reserve(new AddressSpace(1L << 29, _ -> system));
         int[] pieces = new int[(100 << 20) / (SPAN / 2)];
@@ -437,7 +437,7 @@ final class MemoryTest {
     }
 
     @Test
-    void a_large_allocation_takes_the_pages_that_another_has_left() {
+    void a_large_allocation_reuses_resident_free_pages() {
         int higher = memory.allocate(200 * SPAN);
         int lower = memory.allocate(2 * SPAN);
         memory.free(higher);
@@ -452,7 +452,7 @@ final class MemoryTest {
 
     /// Every address ever used costs span-table and page-table entries: 260 MiB for the whole address space.
     @Test
-    void large_allocations_of_changing_sizes_stay_within_their_addresses() {
+    void reallocating_large_blocks_keeps_address_space_use_bounded() {
         int[] pieces = new int[3000];
         Arrays.setAll(pieces, _ -> memory.allocate(random.nextLong(33_000, 200_000)));
         long highest = 0;

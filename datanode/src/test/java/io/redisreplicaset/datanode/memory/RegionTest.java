@@ -19,7 +19,7 @@ final class RegionTest {
 
     @ParameterizedTest
     @ValueSource(longs = {Long.MIN_VALUE, -1, SIZE - 7, SIZE, Long.MAX_VALUE})
-    void refuses_an_access_that_is_partly_or_wholly_outside(long at) {
+    void rejects_out_of_bounds_access(long at) {
         List<Runnable> accesses = List.of(
                 () -> region.getLong(at),
                 () -> region.putLong(at, 1),

@@ -57,13 +57,13 @@ final class SnapshotProtocolIT {
     static Stream<Mutation> breaks() {
         return Stream.of(
                 new Mutation(
-                        "a block changes before its image is kept",
+                        "a block is modified before it is copied",
                         ProtocolTrial.SNAPSHOTS,
                         "SnapshotScenario.java",
                         "memory.willWrite(slot, 4);\n        memory.putInt(slot, piece);",
                         "memory.putInt(slot, piece);\n        memory.willWrite(slot, 4);"),
                 new Mutation(
-                        "an image can be found before it is whole",
+                        "a block copy is published before it is complete",
                         ProtocolTrial.FORCED_RACE,
                         "CopyOnWriteBlocks.java",
                         "MemorySegment.copy(data, block << SHIFT, data, (long) image << SHIFT, SIZE);",
@@ -71,13 +71,13 @@ final class SnapshotProtocolIT {
                                 + PREEMPT
                                 + "MemorySegment.copy(data, block << SHIFT, data, (long) image << SHIFT, SIZE);"),
                 new Mutation(
-                        "a view does not look for images",
+                        "a view ignores block copies",
                         ProtocolTrial.SNAPSHOTS,
                         "SnapshotView.java",
                         "if (entry >>> 32 != snapshot) {",
                         "if (entry >= 0) {"),
                 new Mutation(
-                        "a view looks for an image before it copies the block, and not after",
+                        "a view checks for a block copy before reading instead of after",
                         ProtocolTrial.FORCED_RACE,
                         "SnapshotView.java",
                         "MemorySegment.copy(data, ValueLayout.JAVA_BYTE, at, to, filled, part);\n"
@@ -86,13 +86,13 @@ final class SnapshotProtocolIT {
                                 + PREEMPT
                                 + "            MemorySegment.copy(data, ValueLayout.JAVA_BYTE, at, to, filled, part);"),
                 new Mutation(
-                        "images of an older snapshot count for this one",
+                        "block copies of an older snapshot are reused",
                         ProtocolTrial.SNAPSHOTS,
                         "CopyOnWriteBlocks.java",
                         ">>> NUMBER_SHIFT == running;",
                         ">>> NUMBER_SHIFT != 0;"),
                 new Mutation(
-                        "images are written over while the snapshot runs",
+                        "block copies are overwritten during the snapshot",
                         ProtocolTrial.SNAPSHOTS,
                         "CopyOnWriteBlocks.java",
                         "spans.giveAfterSnapshot(span);",
@@ -104,7 +104,7 @@ final class SnapshotProtocolIT {
                         "ENTRY.setOpaque(directory, 0L, 0L);",
                         ""),
                 new Mutation(
-                        "new pieces lie between those that the snapshot can reach",
+                        "new allocations share spans with the snapshot's data",
                         ProtocolTrial.SNAPSHOTS,
                         "Allocator.java",
                         "older = rings;\n        rings = none;",
@@ -140,7 +140,7 @@ final class SnapshotProtocolIT {
 
     @ParameterizedTest
     @MethodSource("breaks")
-    void notices_that(Mutation broken) throws Exception {
+    void each_injected_copy_on_write_bug_is_detected(Mutation broken) throws Exception {
         Method trial = compile(broken);
         for (int seed = 1; seed <= RUNS; seed++) {
             try {
@@ -158,7 +158,7 @@ final class SnapshotProtocolIT {
 
     @ParameterizedTest
     @EnumSource(ProtocolTrial.class)
-    void finds_nothing_where_nothing_is_broken(ProtocolTrial trial) throws Exception {
+    void the_unmodified_code_passes_every_trial(ProtocolTrial trial) throws Exception {
         Method method = compile(new Mutation(
                 "nothing",
                 trial,
@@ -169,7 +169,7 @@ final class SnapshotProtocolIT {
     }
 
     @Test
-    void a_thousand_snapshots_equal_their_instants() throws Exception {
+    void a_thousand_snapshots_are_point_in_time_under_concurrent_writes() throws Exception {
         long seed = TestSeed.next();
         try (Memory memory = Memory.reserve(Memory.DEFAULT_CAPACITY)) {
             SnapshotScenario scenario = new SnapshotScenario(memory, 5_000, seed);
@@ -194,7 +194,7 @@ final class SnapshotProtocolIT {
         }
         Path file = sources.resolve(broken.file);
         String source = Files.readString(file);
-        assertThat(source).as("the line to break").contains(broken.line);
+        assertThat(source).as("the source line to mutate").contains(broken.line);
         Files.writeString(file, source.replace(broken.line, broken.instead));
 
         Path classes = Files.createDirectories(work.resolve("classes"));

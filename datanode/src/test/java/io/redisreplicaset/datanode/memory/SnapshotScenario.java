@@ -183,7 +183,7 @@ final class SnapshotScenario {
             }
         }
         if (compare(memory, versions) != present) {
-            throw new AssertionError("the pieces of now differ");
+            throw new AssertionError("the live allocations differ");
         }
     }
 

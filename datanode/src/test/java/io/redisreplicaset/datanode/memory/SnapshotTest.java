@@ -13,7 +13,7 @@ final class SnapshotTest {
     private final long seed = TestSeed.next();
 
     @Test
-    void each_snapshot_equals_its_instant_while_all_changes() throws Exception {
+    void snapshots_are_point_in_time_under_concurrent_writes() throws Exception {
         try (Memory memory = Memory.reserve(Memory.DEFAULT_CAPACITY)) {
             SnapshotScenario scenario = new SnapshotScenario(memory, 3_000, seed);
             scenario.run(30);
@@ -24,21 +24,21 @@ final class SnapshotTest {
     }
 
     @Test
-    void the_scenario_announces_all_that_it_changes() throws Exception {
+    void the_test_scenario_declares_all_its_writes() throws Exception {
         try (Memory memory = CheckedMemory.reserve()) {
             new SnapshotScenario(memory, 1_000, seed).run(10);
         }
     }
 
     @Test
-    void a_view_never_mixes_now_and_then_within_a_block() throws Exception {
+    void a_snapshot_read_never_mixes_old_and_new_bytes_of_a_block() throws Exception {
         try (Memory memory = Memory.reserve(Memory.DEFAULT_CAPACITY)) {
             new RaceScenario(memory).run(300);
         }
     }
 
     @Test
-    void a_view_reads_numbers_across_blocks_that_have_changed() {
+    void a_snapshot_reads_original_integers_that_span_modified_blocks() {
         try (Memory memory = Memory.reserve(Memory.DEFAULT_CAPACITY)) {
             long at = memory.at(memory.allocate(3 * 4096)) + 4096;
             memory.putLong(at - 3, 0x0807060504030201L);
@@ -55,7 +55,7 @@ final class SnapshotTest {
     }
 
     @Test
-    void a_view_reports_that_its_snapshot_has_ended() {
+    void reading_an_ended_snapshot_throws() {
         try (Memory memory = Memory.reserve(Memory.DEFAULT_CAPACITY)) {
             SnapshotView view = memory.beginSnapshot(BUDGET);
             memory.endSnapshot();
@@ -67,7 +67,7 @@ final class SnapshotTest {
     }
 
     @Test
-    void what_a_snapshot_holds_is_counted_and_ends_it_when_it_is_too_much() {
+    void a_snapshot_is_aborted_when_its_retained_memory_exceeds_the_budget() {
         try (Memory memory = Memory.reserve(Memory.DEFAULT_CAPACITY)) {
             int first = memory.allocate(30 << 20);
             int second = memory.allocate(40 << 20);
@@ -83,7 +83,7 @@ final class SnapshotTest {
     }
 
     @Test
-    void writes_go_before_a_snapshot_when_the_memory_is_full() {
+    void an_allocation_aborts_the_snapshot_when_memory_is_full() {
         try (Memory memory = new Memory(new AddressSpace(16 << 20, Reservation::of))) {
             int old = memory.allocate(10 << 20);
             memory.beginSnapshot(BUDGET);
@@ -94,7 +94,7 @@ final class SnapshotTest {
     }
 
     @Test
-    void new_allocations_cost_a_snapshot_nothing() {
+    void new_allocations_use_no_copy_on_write_memory() {
         try (Memory memory = Memory.reserve(Memory.DEFAULT_CAPACITY)) {
             for (int i = 0; i < 10_000; i++) {
                 memory.allocate(100);
@@ -114,7 +114,7 @@ final class SnapshotTest {
     /// ARM may load the current snapshot number before the block's directory entry. The directory below holds the
     /// values that a view sees if the main thread starts the next snapshot between those two loads.
     @Test
-    void a_view_that_meets_a_block_copy_of_a_later_snapshot_has_ended() {
+    void reading_a_block_copied_for_a_later_snapshot_throws() {
         MemorySegment directory = MemorySegment.ofArray(new long[] {7, 8L << 32 | 2, 0});
         SnapshotView view =
                 new SnapshotView(MemorySegment.ofArray(new byte[3 * CopyOnWriteBlocks.SIZE]), directory, 7, 3);

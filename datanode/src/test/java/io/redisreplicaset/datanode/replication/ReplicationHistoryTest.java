@@ -20,47 +20,47 @@ final class ReplicationHistoryTest {
             ReplicationHistory.startingWith(BEFORE).promotedAt(100, OURS);
 
     @Test
-    void resumes_a_replica_of_this_history_where_it_stopped() {
+    void a_matching_id_and_offset_get_a_partial_resync() {
         assertThat(judge(OURS, 150)).isEqualTo(new Resume(150));
     }
 
     @Test
-    void resumes_a_replica_that_has_everything_with_the_byte_that_comes_next() {
+    void a_fully_caught_up_replica_gets_a_partial_resync() {
         assertThat(judge(OURS, 201)).isEqualTo(new Resume(201));
     }
 
     @Test
-    void refuses_an_offset_ahead_of_the_master() {
+    void an_offset_ahead_of_the_master_gets_a_full_sync() {
         assertThat(judge(OURS, 202)).isEqualTo(new FullSync(Reason.AHEAD_OF_US));
     }
 
     @Test
-    void resumes_from_the_oldest_byte_that_is_kept() {
+    void the_first_backlog_offset_gets_a_partial_resync() {
         assertThat(judge(OURS, 51)).isEqualTo(new Resume(51));
     }
 
     @Test
-    void refuses_a_replica_that_fell_behind_the_backlog() {
+    void an_offset_before_the_backlog_gets_a_full_sync() {
         assertThat(judge(OURS, 50)).isEqualTo(new FullSync(Reason.FALLEN_BEHIND));
     }
 
     @Test
-    void resumes_a_replica_of_the_earlier_history_up_to_the_fork() {
+    void the_previous_id_gets_a_partial_resync_up_to_the_promotion_offset() {
         assertThat(judge(BEFORE, 101)).isEqualTo(new Resume(101));
     }
 
     @Test
-    void refuses_a_replica_that_went_past_the_fork() {
+    void the_previous_id_past_the_promotion_offset_gets_a_full_sync() {
         assertThat(judge(BEFORE, 102)).isEqualTo(new FullSync(Reason.PAST_THE_FORK));
     }
 
     @Test
-    void refuses_an_unknown_replication_id() {
+    void an_unknown_replication_id_gets_a_full_sync() {
         assertThat(judge(FOREIGN, 101)).isEqualTo(new FullSync(Reason.UNKNOWN_HISTORY));
     }
 
     @Test
-    void resumes_a_replica_that_missed_several_promotions_up_to_its_own_fork() {
+    void an_id_from_several_promotions_ago_gets_a_partial_resync_up_to_its_promotion_offset() {
         ReplicationHistory thirdMaster = HISTORY.promotedAt(200, FOREIGN);
 
         assertThat(thirdMaster.decide(new PsyncRequest.Continue(BEFORE, 101), BACKLOG))
@@ -72,7 +72,7 @@ final class ReplicationHistoryTest {
     }
 
     @Test
-    void forgets_the_oldest_id_at_the_bound() {
+    void the_oldest_replication_id_is_dropped_at_the_history_limit() {
         ReplicationHistory history = HISTORY;
         for (int i = 0; i < ReplicationHistory.MAX_FORKS; i++) {
             history = history.continuedUnder(new ReplicationId("%040x".formatted(i)), 200);
@@ -84,19 +84,19 @@ final class ReplicationHistoryTest {
     }
 
     @Test
-    void sends_everything_to_a_replica_that_asks_for_it() {
+    void a_request_for_a_full_sync_gets_one() {
         assertThat(HISTORY.decide(new PsyncRequest.Full(), BACKLOG))
                 .isEqualTo(new FullSync(Reason.ASKED_FOR_EVERYTHING));
     }
 
     @Test
-    void resumes_no_replica_without_a_backlog() {
+    void without_a_backlog_every_replica_gets_a_full_sync() {
         assertThat(HISTORY.decide(new PsyncRequest.Continue(OURS, 150), Optional.empty()))
                 .isEqualTo(new FullSync(Reason.NO_BACKLOG));
     }
 
     @Test
-    void resumes_from_an_empty_backlog_only_where_it_begins() {
+    void an_empty_backlog_allows_a_partial_resync_only_at_the_current_offset() {
         Optional<BacklogRange> empty = Optional.of(new BacklogRange(101, 100));
 
         assertThat(HISTORY.decide(new PsyncRequest.Continue(OURS, 101), empty)).isEqualTo(new Resume(101));
@@ -105,7 +105,7 @@ final class ReplicationHistoryTest {
     }
 
     @Test
-    void a_replica_that_is_continued_under_a_new_id_remembers_the_old_one() {
+    void continuing_under_a_new_replication_id_keeps_the_old_one() {
         ReplicationHistory replica = ReplicationHistory.startingWith(BEFORE).continuedUnder(OURS, 100);
 
         assertThat(replica).isEqualTo(HISTORY);
@@ -113,7 +113,7 @@ final class ReplicationHistoryTest {
     }
 
     @Test
-    void a_fork_has_a_positive_offset() {
+    void rejects_a_negative_promotion_offset() {
         assertThatThrownBy(() -> new ReplicationHistory.Fork(BEFORE, -1))
                 .hasMessage("fork offset: expected 1 or more, got -1");
     }
@@ -127,7 +127,7 @@ final class ReplicationHistoryTest {
     }
 
     @Test
-    void a_backlog_range_cannot_be_inside_out() {
+    void rejects_an_invalid_backlog_range() {
         assertThatThrownBy(() -> new BacklogRange(10, 8))
                 .hasMessage("backlog range: expected 1 <= first <= end + 1, got first 10, end 8");
         assertThatThrownBy(() -> new BacklogRange(0, 8)).isInstanceOf(IllegalArgumentException.class);

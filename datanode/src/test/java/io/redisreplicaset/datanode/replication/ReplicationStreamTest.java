@@ -64,7 +64,7 @@ final class ReplicationStreamTest {
 
     @ParameterizedTest
     @ValueSource(ints = {17_000, 66_000, 530_000})
-    void takes_little_more_of_a_pool_than_it_keeps(int commandBytes) {
+    void pooled_memory_stays_close_to_the_backlog_size(int commandBytes) {
         // Chunks of 1 MiB, as in jvm.options.
         PooledByteBufAllocator pool = new PooledByteBufAllocator(true, 0, 1, 8192, 7, 0, 0, false);
         ReplicationStream backlog = new ReplicationStream(pool, 16 << 20);
@@ -80,7 +80,7 @@ final class ReplicationStreamTest {
     }
 
     @Test
-    void nothing_is_kept_before_the_backlog_is_enabled() {
+    void append_fails_before_the_backlog_is_enabled() {
         assertThat(stream.range()).isEmpty();
         assertThatThrownBy(() -> append(1)).isInstanceOf(IllegalStateException.class);
         stream.enableBacklog();
@@ -88,7 +88,7 @@ final class ReplicationStreamTest {
     }
 
     @Test
-    void a_cursor_takes_what_was_and_what_comes() {
+    void a_cursor_reads_existing_and_newly_appended_bytes() {
         stream.enableBacklog();
         append(100);
         ReplicationStream.Cursor cursor = stream.cursorAt(51);
@@ -101,7 +101,7 @@ final class ReplicationStreamTest {
     }
 
     @Test
-    void two_cursors_take_the_same_bytes_at_their_own_pace() {
+    void two_cursors_read_the_same_bytes_independently() {
         stream.enableBacklog();
         ReplicationStream.Cursor quick = stream.cursorAt(1);
         ReplicationStream.Cursor slow = stream.cursorAt(1);
@@ -114,7 +114,7 @@ final class ReplicationStreamTest {
     }
 
     @Test
-    void at_least_the_capacity_is_kept_and_not_much_more() {
+    void the_backlog_retains_its_configured_size_with_little_excess() {
         stream.enableBacklog();
         for (int i = 0; i < 100; i++) {
             append(BLOCK / 3);
@@ -126,7 +126,7 @@ final class ReplicationStreamTest {
     }
 
     @Test
-    void what_a_slow_reader_needs_is_kept_beyond_the_capacity() {
+    void unread_bytes_of_a_slow_cursor_are_retained_beyond_the_backlog_size() {
         stream.enableBacklog();
         append(10);
         ReplicationStream.Cursor slow = stream.cursorAt(5);
@@ -138,7 +138,7 @@ final class ReplicationStreamTest {
     }
 
     @Test
-    void a_reader_that_is_still_to_get_its_first_byte_keeps_its_offset() {
+    void a_cursor_opened_on_an_empty_stream_misses_no_bytes() {
         stream.enableBacklog();
         ReplicationStream.Cursor patient = stream.cursorAt(1);
         append(5 * BLOCK);
@@ -147,7 +147,7 @@ final class ReplicationStreamTest {
     }
 
     @Test
-    void a_cursor_stands_only_where_bytes_are_kept_or_come_next() {
+    void a_cursor_outside_the_backlog_range_is_rejected() {
         stream.enableBacklog();
         append(4 * BLOCK);
         long first = stream.range().orElseThrow().firstOffset();
@@ -159,7 +159,7 @@ final class ReplicationStreamTest {
     }
 
     @Test
-    void a_smaller_capacity_is_reached_bit_by_bit() {
+    void a_reduced_backlog_is_trimmed_incrementally() {
         stream.capacity(1000L * BLOCK);
         stream.enableBacklog();
         for (int i = 0; i < 1000; i++) {
@@ -185,7 +185,7 @@ final class ReplicationStreamTest {
     }
 
     @Test
-    void slices_outlive_the_blocks_that_they_are_of() {
+    void a_slice_stays_valid_after_its_block_is_trimmed() {
         stream.enableBacklog();
         append(BLOCK);
         ReplicationStream.Cursor cursor = stream.cursorAt(1);

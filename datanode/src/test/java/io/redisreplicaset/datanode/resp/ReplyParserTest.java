@@ -23,13 +23,13 @@ final class ReplyParserTest {
     }
 
     @Test
-    void has_nothing_before_anything_arrived() {
+    void returns_null_before_any_input() {
         assertThat(parser.next()).isNull();
         assertThat(parser.drain()).isEmpty();
     }
 
     @Test
-    void reads_only_the_part_of_the_array_that_it_is_given() {
+    void parses_only_the_given_buffer_range() {
         byte[] bytes = "junk+OK\r\njunk".getBytes(StandardCharsets.US_ASCII);
 
         parser.feed(bytes, 4, 5);
@@ -39,7 +39,7 @@ final class ReplyParserTest {
     }
 
     @Test
-    void keeps_bytes_that_are_no_text() {
+    void bulk_strings_are_binary_safe() {
         RespValue value = read("$3\r\n\u0000\u00FF\u0080\r\n");
 
         assertThat(value).isInstanceOf(RespValue.Bulk.class);
@@ -58,7 +58,7 @@ final class ReplyParserTest {
     }
 
     @Test
-    void hands_out_what_stands_behind_the_last_reply() {
+    void drain_returns_the_bytes_after_the_last_reply() {
         feed("+FULLRESYNC\r\n$EOF:rest");
         parser.next();
 
@@ -70,14 +70,14 @@ final class ReplyParserTest {
     }
 
     @Test
-    void uses_its_memory_again() {
+    void parses_ten_thousand_consecutive_replies() {
         for (int i = 0; i < 10_000; i++) {
             assertThat(read(":" + i + "\r\n")).isEqualTo(new RespValue.Int(i));
         }
     }
 
     @Test
-    void reads_what_is_as_large_as_may_be_pending() {
+    void accepts_a_reply_at_the_size_limit() {
         String text = "x".repeat(200_000 - 11);
 
         RespValue value = read("$" + text.length() + "\r\n" + text + "\r\n");
@@ -86,7 +86,7 @@ final class ReplyParserTest {
     }
 
     @Test
-    void refuses_to_keep_more_than_may_be_pending() {
+    void rejects_buffered_input_above_the_size_limit() {
         feed("*2\r\n$100000\r\n" + "x".repeat(100_000));
 
         assertThatThrownBy(() -> feed("x".repeat(100_000)))
@@ -95,14 +95,14 @@ final class ReplyParserTest {
     }
 
     @Test
-    void refuses_a_bulk_that_would_never_fit() {
+    void rejects_a_declared_bulk_length_above_the_limit() {
         assertThatThrownBy(() -> read("$200001\r\n"))
                 .isInstanceOf(RespProtocolException.class)
                 .hasMessage("expected a bulk of 0 to 200000 bytes, got 200001");
     }
 
     @Test
-    void refuses_more_elements_than_a_reply_may_have() {
+    void rejects_an_element_count_above_the_limit() {
         int tooMany = RespLimits.MAX_REPLY_ELEMENTS + 1;
 
         for (String type : new String[] {"*", "~", "%", ">", "|"}) {
@@ -119,35 +119,35 @@ final class ReplyParserTest {
     }
 
     @Test
-    void reads_a_reply_as_deep_as_it_may_be() {
+    void accepts_nesting_at_the_depth_limit() {
         RespValue value = read("*1\r\n".repeat(RespLimits.MAX_REPLY_DEPTH) + ":7\r\n");
 
         assertThat(Objects.requireNonNull(value).asText()).isEqualTo("[".repeat(16) + "7" + "]".repeat(16));
     }
 
     @Test
-    void refuses_a_reply_that_is_deeper() {
+    void rejects_nesting_beyond_the_depth_limit() {
         assertThatThrownBy(() -> read("*1\r\n".repeat(RespLimits.MAX_REPLY_DEPTH + 1) + ":7\r\n"))
                 .isInstanceOf(RespProtocolException.class)
                 .hasMessage("reply nested deeper than 16");
     }
 
     @Test
-    void refuses_a_sequence_of_attributes_without_end() {
+    void rejects_an_unbounded_chain_of_attributes() {
         assertThatThrownBy(() -> read("|0\r\n".repeat(50_000)))
                 .isInstanceOf(RespProtocolException.class)
                 .hasMessage("reply nested deeper than 16");
     }
 
     @Test
-    void reads_the_longest_line() {
+    void accepts_a_line_at_the_length_limit() {
         String text = "x".repeat(RespLimits.MAX_LINE_BYTES);
 
         assertThat(read("+" + text + "\r\n")).isEqualTo(new RespValue.Simple(text));
     }
 
     @Test
-    void refuses_a_longer_line_whether_its_end_has_come_or_not() {
+    void rejects_an_overlong_line_with_or_without_its_terminator() {
         String tooLong = "+" + "x".repeat(RespLimits.MAX_LINE_BYTES + 1);
 
         assertThatThrownBy(() -> new ReplyParserTest().read(tooLong))
@@ -161,13 +161,12 @@ final class ReplyParserTest {
     @Test
     void errors_name_the_expected_and_the_actual_input() {
         assertThatThrownBy(() -> read("\u0001")).hasMessage("expected a RESP type, got '\u0001'");
-        assertThatThrownBy(() -> new ReplyParserTest().read(":ten\r\n"))
-                .hasMessage("expected a whole number, got 'ten'");
+        assertThatThrownBy(() -> new ReplyParserTest().read(":ten\r\n")).hasMessage("expected an integer, got 'ten'");
         assertThatThrownBy(() -> new ReplyParserTest().read("#yes\r\n")).hasMessage("expected #t or #f, got #yes");
         assertThatThrownBy(() -> new ReplyParserTest().read("_no\r\n"))
                 .hasMessage("expected nothing after '_', got 'no'");
         assertThatThrownBy(() -> new ReplyParserTest().read("=3\r\ntxt\r\n"))
-                .hasMessage("expected a kind and ':' before the text, got 'txt'");
+                .hasMessage("expected a format and ':' in a verbatim string, got 'txt'");
         assertThatThrownBy(() -> new ReplyParserTest().read("+a\rb\r\n")).hasMessage("a line has CR without LF");
         assertThatThrownBy(() -> new ReplyParserTest().read("$1\r\nab\r\n"))
                 .hasMessage("expected the end of a bulk of 1 bytes, got more");

@@ -16,7 +16,7 @@ final class RequestBatchTest {
     private final RequestBatch batch = new RequestBatch();
 
     @Test
-    void accepts_only_what_the_parser_reads_the_same_way_however_the_input_is_damaged() {
+    void agrees_with_the_request_parser_on_corrupted_input() {
         long seed = TestSeed.next();
         Random random = new Random(seed);
         byte[] damage = Ascii.bytes("*$\r\n-+019x");
@@ -86,7 +86,7 @@ final class RequestBatchTest {
     }
 
     @Test
-    void ends_at_its_limits() {
+    void limits_request_count_argument_count_and_argument_size() {
         assertThat(parse(requestOf(1).repeat(100))).isEqualTo(RequestBatch.MAX_REQUESTS);
         assertThat(parse(requestOf(RequestBatch.MAX_ARGUMENTS))).isOne();
         assertThat(parse(requestOf(RequestBatch.MAX_ARGUMENTS + 1))).isZero();

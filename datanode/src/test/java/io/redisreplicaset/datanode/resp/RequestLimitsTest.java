@@ -25,7 +25,7 @@ final class RequestLimitsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "abc", "+3", "03", "3 ", "-", "1.0", "2147483648", "9223372036854775808"})
-    void refuses_a_number_of_arguments_that_is_none(String count) {
+    void rejects_an_invalid_multibulk_length(String count) {
         refuses("*" + count + "\r\n", "invalid multibulk length");
     }
 
@@ -36,7 +36,7 @@ final class RequestLimitsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "abc", "+3", "03", "3 ", "-", "-1", "536870913", "9223372036854775808"})
-    void refuses_a_length_of_an_argument_that_is_none(String length) {
+    void rejects_an_invalid_bulk_length(String length) {
         refuses("*1\r\n$" + length + "\r\n", "invalid bulk length");
     }
 
@@ -50,7 +50,7 @@ final class RequestLimitsTest {
     }
 
     @Test
-    void refuses_an_argument_that_does_not_begin_with_its_length() {
+    void rejects_an_argument_without_a_bulk_header() {
         refuses("*2\r\nGET\r\n", "expected '$', got 'G'");
         parser.reset();
         refuses("*2\r\n$3\r\nGET\r\n:1\r\n", "expected '$', got ':'");
@@ -60,30 +60,30 @@ final class RequestLimitsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"GET \"a\r\n", "GET 'a\r\n", "GET \"a\"b\r\n", "GET 'a'b\r\n", "GET \"a\\\"\r\n", "\"\r\n"})
-    void refuses_a_line_with_quotes_that_are_not_closed(String line) {
+    void rejects_an_inline_request_with_unbalanced_quotes(String line) {
         refuses(line, "unbalanced quotes in request");
     }
 
     @Test
-    void refuses_a_line_that_never_ends() {
+    void rejects_an_unterminated_inline_request_above_the_limit() {
         assertThat(parse("x".repeat(RespLimits.MAX_LINE_BYTES))).isFalse();
         refuses("x".repeat(RespLimits.MAX_LINE_BYTES + 1), "too big inline request");
     }
 
     @Test
-    void takes_a_long_line_whose_end_is_there() {
+    void accepts_a_long_inline_request_that_is_terminated() {
         assertThat(parse("PING " + "x".repeat(RespLimits.MAX_LINE_BYTES) + "\r\n"))
                 .isTrue();
     }
 
     @Test
-    void refuses_a_number_of_arguments_that_never_ends() {
+    void rejects_an_overlong_multibulk_header() {
         assertThat(parse("*" + "1".repeat(RespLimits.MAX_LINE_BYTES - 1))).isFalse();
         refuses("*" + "1".repeat(RespLimits.MAX_LINE_BYTES), "too big mbulk count string");
     }
 
     @Test
-    void refuses_a_length_of_an_argument_that_never_ends() {
+    void rejects_an_overlong_bulk_header() {
         String head = "*1\r\n$";
 
         assertThat(parse(head + "1".repeat(RespLimits.MAX_LINE_BYTES - 1))).isFalse();
@@ -105,7 +105,7 @@ final class RequestLimitsTest {
     }
 
     @Test
-    void lifts_the_limits_as_soon_as_the_password_is_known() {
+    void authentication_lifts_the_unauthenticated_limits() {
         parser.limits(512L * 1024 * 1024, false);
         parser.limits(512L * 1024 * 1024, true);
 
@@ -113,7 +113,7 @@ final class RequestLimitsTest {
     }
 
     @Test
-    void calls_a_length_invalid_before_it_calls_it_unauthenticated() {
+    void the_invalid_length_error_takes_precedence_over_the_unauthenticated_error() {
         parser.limits(20_000, false);
 
         refuses("*1\r\n$20001\r\n", "invalid bulk length");

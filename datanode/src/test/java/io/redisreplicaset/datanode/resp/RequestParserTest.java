@@ -38,13 +38,13 @@ final class RequestParserTest {
     }
 
     @Test
-    void wants_more_while_there_is_nothing() {
+    void empty_input_is_incomplete() {
         assertThat(parser.parse(new byte[0], 0, 0)).isFalse();
         assertThat(parser.bytesMissing(0)).isEqualTo(1);
     }
 
     @Test
-    void finds_a_request_and_reports_how_long_it_is() {
+    void parses_a_request_and_reports_the_bytes_consumed() {
         byte[] buffer = bytes(SET);
 
         boolean isWhole = parser.parse(buffer, 0, buffer.length);
@@ -55,7 +55,7 @@ final class RequestParserTest {
     }
 
     @Test
-    void points_into_the_buffer_and_copies_nothing() {
+    void a_request_references_the_input_buffer_without_copying() {
         byte[] buffer = bytes("....." + SET);
 
         parser.parse(buffer, 5, buffer.length);
@@ -68,7 +68,7 @@ final class RequestParserTest {
     }
 
     @Test
-    void reads_the_same_request_from_two_pieces_cut_anywhere() {
+    void parses_a_request_split_at_any_byte() {
         byte[] whole = bytes(SET);
         for (int cut = 0; cut < whole.length; cut++) {
             RequestParser fresh = new RequestParser();
@@ -82,7 +82,7 @@ final class RequestParserTest {
     }
 
     @Test
-    void reads_the_same_request_byte_by_byte_while_its_bytes_are_moved() {
+    void parses_byte_by_byte_while_the_buffer_is_relocated() {
         byte[] whole = bytes(SET);
 
         for (int length = 0; length < whole.length; length++) {
@@ -99,7 +99,7 @@ final class RequestParserTest {
     }
 
     @Test
-    void reads_no_further_than_it_is_told() {
+    void does_not_read_past_the_end_offset() {
         byte[] buffer = bytes(SET);
 
         for (int end = 0; end < buffer.length; end++) {
@@ -117,7 +117,7 @@ final class RequestParserTest {
     }
 
     @Test
-    void reports_one_byte_where_it_can_not_know_more() {
+    void reports_one_missing_byte_while_the_bulk_length_is_incomplete() {
         byte[] head = bytes("*2\r\n$3\r\nSET\r\n$1");
 
         parser.parse(head, 0, head.length);
@@ -126,7 +126,7 @@ final class RequestParserTest {
     }
 
     @Test
-    void reads_requests_that_arrived_together() {
+    void parses_pipelined_requests() {
         List<List<String>> requests =
                 parseAll("*1\r\n$4\r\nPING\r\n" + SET + "ECHO hi\r\n*2\r\n$3\r\nGET\r\n$0\r\n\r\n*1\r\n$4\r\nPI");
 
@@ -136,13 +136,13 @@ final class RequestParserTest {
     }
 
     @Test
-    void takes_an_array_of_nothing_for_an_empty_request() {
+    void a_zero_or_negative_array_length_is_an_empty_request() {
         assertThat(parseAll("*0\r\n*-1\r\n*-10\r\nPING\r\n"))
                 .containsExactly(List.of(), List.of(), List.of(), List.of("PING"));
     }
 
     @Test
-    void does_not_look_at_the_two_bytes_behind_an_argument() {
+    void does_not_validate_the_crlf_after_a_bulk_string() {
         // Like Redis, the parser relies on the bulk length and does not check the trailing CRLF.
         assertThat(parseAll("*1\r\n$4\r\nPINGxx*1\r\n$4\r\nPONGyy")).containsExactly(List.of("PING"), List.of("PONG"));
     }
@@ -160,7 +160,7 @@ final class RequestParserTest {
     }
 
     @Test
-    void forgets_a_half_read_request_when_it_is_reset() {
+    void reset_discards_a_partial_request() {
         byte[] half = bytes("*2\r\n$3\r\nGET\r\n$1");
         parser.parse(half, 0, half.length);
 
@@ -170,26 +170,26 @@ final class RequestParserTest {
     }
 
     @Test
-    void reads_a_line_of_words() {
+    void parses_inline_commands() {
         assertThat(parseAll("PING\r\nPING\n  SET  a\tb  \r\nECHO\u000Bx a\u000Bb\r\n"))
                 .containsExactly(
                         List.of("PING"), List.of("PING"), List.of("SET", "a", "b"), List.of("ECHO\u000Bx", "a\u000Bb"));
     }
 
     @Test
-    void reads_quoted_words_on_a_line() {
+    void parses_quotes_and_escapes_in_inline_commands() {
         assertThat(parseAll("""
                         SET "a b" 'c\\'d' "\\x41\\n\\r\\t\\b\\a\\"\\q" '\\n' a"b" ""\r
                         """)).containsExactly(List.of("SET", "a b", "c'd", "A\n\r\t\b\u0007\"q", "\\n", "ab", ""));
     }
 
     @Test
-    void takes_an_empty_line_for_an_empty_request() {
+    void an_empty_line_is_an_empty_request() {
         assertThat(parseAll("\r\n\n   \r\nPING\r\n")).containsExactly(List.of(), List.of(), List.of(), List.of("PING"));
     }
 
     @Test
-    void waits_for_the_end_of_a_line() {
+    void an_inline_command_is_incomplete_until_its_newline() {
         byte[] buffer = bytes("PING\r\n");
 
         for (int end = 0; end < buffer.length; end++) {
@@ -200,14 +200,14 @@ final class RequestParserTest {
     }
 
     @Test
-    void gives_a_request_from_a_line_no_raw_bytes() {
+    void an_inline_request_has_no_raw_resp_bytes() {
         parseAll("PING\r\n");
 
         assertThat(parser.request().rawLength()).isZero();
     }
 
     @Test
-    void keeps_bytes_of_a_line_that_are_no_text() {
+    void inline_commands_preserve_non_ascii_bytes() {
         assertThat(parseAll("SET \u00FF\u00E4 \"\\xff\"\r\n"))
                 .containsExactly(List.of("SET", "\u00FF\u00E4", "\u00FF"));
     }

@@ -16,7 +16,7 @@ final class RequestTest {
     }
 
     @Test
-    void knows_a_word_in_any_case() {
+    void keyword_matching_is_case_insensitive() {
         Request request = Request.of("SeT", "keepttl", "NX ", "N");
 
         assertThat(request.is(0, "set")).isTrue();
@@ -26,7 +26,7 @@ final class RequestTest {
     }
 
     @Test
-    void folds_letters_alone() {
+    void case_folding_applies_only_to_letters() {
         Request request = Request.of("@", "[");
 
         assertThat(request.is(0, "`")).isFalse();
@@ -34,7 +34,7 @@ final class RequestTest {
     }
 
     @Test
-    void reads_whole_numbers() {
+    void parses_integer_arguments() {
         Request request = Request.of("-9223372036854775808", "1.0", "");
 
         assertThat(request.isLong(0)).isTrue();
@@ -44,7 +44,7 @@ final class RequestTest {
     }
 
     @Test
-    void shows_bytes_that_are_no_text_as_replaced() {
+    void invalid_utf8_decodes_to_the_replacement_character() {
         Request request = Request.of(new byte[] {'a', (byte) 0xFF});
 
         assertThat(request.text(0)).isEqualTo("a\uFFFD");
@@ -61,7 +61,7 @@ final class RequestTest {
     }
 
     @Test
-    void has_memory_of_its_own_once_it_is_detached() {
+    void a_detached_request_is_independent_of_the_input_buffer() {
         byte[] buffer = "*2\r\n$3\r\nGET\r\n$1\r\nk\r\n".getBytes(StandardCharsets.US_ASCII);
         RequestParser parser = new RequestParser();
         parser.parse(buffer, 0, buffer.length);
@@ -83,7 +83,7 @@ final class RequestTest {
     }
 
     @Test
-    void is_written_as_it_came_where_it_came_as_an_array() {
+    void a_resp_request_is_serialized_unchanged() {
         RespWriter writer = new RespWriter();
 
         writer.request(parsed("*2\r\n$3\r\nGET\r\n$1\r\nk\r\n"));
@@ -100,7 +100,7 @@ final class RequestTest {
                 "*2\r\n$3\r\nGET\r.$1\r\nk\r\n",
                 "*2\r\n$3\r\nGET\r\n$1\r\nk.."
             })
-    void is_written_anew_where_its_line_ends_were_none(String untidy) {
+    void invalid_line_endings_are_normalized_on_serialization(String untidy) {
         RespWriter writer = new RespWriter();
 
         writer.request(parsed(untidy));
@@ -109,7 +109,7 @@ final class RequestTest {
     }
 
     @Test
-    void is_written_as_an_array_where_it_came_as_a_line() {
+    void an_inline_request_is_serialized_as_a_resp_array() {
         RespWriter writer = new RespWriter();
 
         writer.request(parsed("SET a 'b c'\r\n"));

@@ -22,7 +22,7 @@ final class RespPropertyTest {
     private final SplittableRandom random = new SplittableRandom(seed);
 
     @RepeatedTest(ROUNDS)
-    void a_request_is_read_back_in_pieces_of_any_size() {
+    void requests_round_trip_in_chunks_of_any_size() {
         List<byte[]> arguments = new ArrayList<>();
         for (int i = random.nextInt(1, 40); i > 0; i--) {
             arguments.add(randomBytes(random.nextInt(10) == 0 ? 3000 : 20));
@@ -48,7 +48,7 @@ final class RespPropertyTest {
     }
 
     @RepeatedTest(ROUNDS)
-    void replies_are_read_back_in_pieces_of_any_size() {
+    void replies_round_trip_in_chunks_of_any_size() {
         RespWriter writer = new RespWriter(16);
         writer.protocol(3);
         List<String> expected = new ArrayList<>();
@@ -72,7 +72,7 @@ final class RespPropertyTest {
     }
 
     @RepeatedTest(ROUNDS)
-    void garbage_is_refused_by_the_parser_of_requests_or_waited_for_and_nothing_else() {
+    void the_request_parser_throws_only_protocol_errors_on_random_input() {
         byte[] garbage = randomGarbage();
         // Pad with newlines: a parser that reads past the end would find a line terminator and fail the test.
         byte[] buffer = Arrays.copyOf(garbage, garbage.length + 100);
@@ -94,14 +94,14 @@ final class RespPropertyTest {
     }
 
     @RepeatedTest(ROUNDS)
-    void garbage_means_the_same_to_the_parser_of_requests_whole_or_in_pieces() {
+    void random_input_parses_the_same_whole_or_byte_by_byte() {
         byte[] garbage = randomGarbage();
 
         assertThat(requests(garbage, 1)).as("seed %s", seed).isEqualTo(requests(garbage, garbage.length));
     }
 
     @RepeatedTest(ROUNDS)
-    void garbage_is_refused_by_the_parser_of_replies_or_waited_for_and_nothing_else() {
+    void the_reply_parser_throws_only_protocol_errors_on_random_input() {
         byte[] garbage = randomGarbage();
         ReplyParser parser = new ReplyParser(10_000);
         try {

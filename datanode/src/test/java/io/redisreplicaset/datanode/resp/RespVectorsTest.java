@@ -23,13 +23,13 @@ final class RespVectorsTest {
     }
 
     @Test
-    void are_there() {
+    void more_than_80_test_vectors_are_loaded() {
         assertThat(all()).hasSizeGreaterThan(80);
     }
 
     @ParameterizedTest
     @MethodSource("all")
-    void are_read_at_once(Vector vector) {
+    void each_vector_parses_to_its_expected_result(Vector vector) {
         byte[] bytes = vector.bytes();
 
         assertThat(outcome(bytes, bytes.length)).isEqualTo(vector.meaning());
@@ -37,7 +37,7 @@ final class RespVectorsTest {
 
     @ParameterizedTest
     @MethodSource("all")
-    void are_read_the_same_in_pieces_of_any_size(Vector vector) {
+    void each_vector_parses_the_same_in_chunks_of_any_size(Vector vector) {
         byte[] bytes = vector.bytes();
 
         for (int piece = 1; piece < bytes.length; piece++) {
@@ -47,7 +47,7 @@ final class RespVectorsTest {
 
     @ParameterizedTest
     @MethodSource("whole")
-    void are_incomplete_until_their_last_byte(Vector vector) {
+    void each_vector_is_incomplete_until_its_last_byte(Vector vector) {
         byte[] bytes = vector.bytes();
 
         for (int length = 0; length < bytes.length; length++) {
@@ -60,7 +60,7 @@ final class RespVectorsTest {
 
     @ParameterizedTest
     @MethodSource("whole")
-    void do_not_eat_into_what_follows(Vector vector) {
+    void parsing_a_vector_does_not_consume_the_next_reply(Vector vector) {
         byte[] bytes = vector.bytes();
         ReplyParser parser = new ReplyParser(MAX_BYTES);
         parser.feed(bytes, 0, bytes.length);

@@ -29,7 +29,7 @@ final class RespWriterTest {
     }
 
     @Test
-    void a_verbatim_text_is_the_same_where_its_length_is_known_last() {
+    void a_verbatim_string_with_a_deferred_length_has_the_same_encoding() {
         for (int protocol = 2; protocol <= 3; protocol++) {
             RespWriter atOnce = new RespWriter();
             atOnce.protocol(protocol);
@@ -48,7 +48,7 @@ final class RespWriterTest {
     }
 
     @Test
-    void writes_text() {
+    void writes_simple_strings() {
         assertSameEncoding("+PONG\r\n", writer -> writer.simple("PONG"));
         assertSameEncoding("+OK\r\n", RespWriter::ok);
         assertSameEncoding("+gr\u00FCn\r\n", writer -> writer.simple("gr\u00FCn"));
@@ -60,7 +60,7 @@ final class RespWriterTest {
     }
 
     @Test
-    void writes_whole_numbers() {
+    void writes_integers() {
         assertSameEncoding(":0\r\n:1\r\n:-1\r\n:512\r\n", writer -> {
             writer.integer(0);
             writer.integer(1);
@@ -72,7 +72,7 @@ final class RespWriterTest {
     }
 
     @Test
-    void writes_bytes() {
+    void writes_bulk_strings() {
         assertSameEncoding("$0\r\n\r\n", writer -> writer.bulk(new byte[0]));
         assertSameEncoding("$4\r\na\r\nb\r\n", writer -> writer.bulk("a\r\nb"));
         assertSameEncoding("$3\r\n\u2713\r\n", writer -> writer.bulk("\u2713"));
@@ -82,7 +82,7 @@ final class RespWriterTest {
     }
 
     @Test
-    void writes_lengths_below_and_above_those_that_it_has_ready() {
+    void writes_cached_and_uncached_length_headers() {
         for (int length : new int[] {511, 512, 513, 70_000}) {
             assertSameEncoding(
                     "$" + length + "\r\n" + "x".repeat(length) + "\r\n", writer -> writer.bulk("x".repeat(length)));
@@ -91,7 +91,7 @@ final class RespWriterTest {
     }
 
     @Test
-    void writes_nothing_as_what_was_asked_for() {
+    void writes_null_bulk_strings_and_null_arrays() {
         assertEncodings("$-1\r\n", "_\r\n", RespWriter::nil);
         assertEncodings("*-1\r\n", "_\r\n", RespWriter::nilArray);
     }
@@ -106,13 +106,13 @@ final class RespWriterTest {
     }
 
     @Test
-    void writes_truth() {
+    void writes_booleans() {
         assertEncodings(":1\r\n", "#t\r\n", writer -> writer.bool(true));
         assertEncodings(":0\r\n", "#f\r\n", writer -> writer.bool(false));
     }
 
     @Test
-    void writes_numbers_that_are_not_whole_or_too_large() {
+    void writes_doubles_and_big_numbers() {
         assertEncodings("$5\r\n3.141\r\n", ",3.141\r\n", writer -> writer.decimal("3.141"));
         assertEncodings(
                 "$20\r\n12345678901234567890\r\n",
@@ -121,7 +121,7 @@ final class RespWriterTest {
     }
 
     @Test
-    void writes_text_of_a_kind() {
+    void writes_verbatim_strings() {
         assertEncodings("$3\r\n\u2713\r\n", "=7\r\ntxt:\u2713\r\n", writer -> writer.verbatim("txt", "\u2713"));
     }
 
@@ -135,7 +135,7 @@ final class RespWriterTest {
     }
 
     @Test
-    void takes_back_what_stands_behind_a_mark() {
+    void truncate_discards_bytes_after_the_given_position() {
         writer.simple("kept");
         int mark = writer.length();
         writer.bulk("x".repeat(1000));
@@ -147,7 +147,7 @@ final class RespWriterTest {
     }
 
     @Test
-    void is_empty_when_it_was_cleared_and_keeps_its_version() {
+    void clear_empties_the_buffer_and_keeps_the_protocol_version() {
         writer.protocol(3);
         writer.ok();
 
@@ -159,7 +159,7 @@ final class RespWriterTest {
     }
 
     @Test
-    void lets_the_memory_of_a_huge_reply_go() {
+    void clear_shrinks_a_huge_buffer() {
         writer.bulk(new byte[3 * 1024 * 1024]);
         int large = writer.buffer().length;
 
@@ -170,7 +170,7 @@ final class RespWriterTest {
     }
 
     @Test
-    void keeps_the_memory_of_an_ordinary_reply() {
+    void clear_reuses_a_small_buffer() {
         writer.bulk(new byte[1000]);
         byte[] buffer = writer.buffer();
 
@@ -180,7 +180,7 @@ final class RespWriterTest {
     }
 
     @Test
-    void refuses_to_grow_beyond_its_bound_and_keeps_what_was_there() {
+    void exceeding_the_size_limit_throws_and_keeps_earlier_replies() {
         RespWriter bounded = new RespWriter(8, 100);
         bounded.simple("kept");
         int mark = bounded.length();
@@ -197,7 +197,7 @@ final class RespWriterTest {
     }
 
     @Test
-    void has_a_place_for_what_is_small_behind_the_largest_reply() {
+    void a_small_reply_still_fits_after_a_maximum_size_reply() {
         RespWriter bounded = new RespWriter(8, 100_000);
         bounded.raw(new byte[100_000]);
 
@@ -209,7 +209,7 @@ final class RespWriterTest {
     }
 
     @Test
-    void has_a_place_for_an_error_whatever_its_length() {
+    void an_error_reply_may_exceed_the_size_limit() {
         RespWriter bounded = new RespWriter(8, 100);
         bounded.ok();
         bounded.raw(new byte[90]);
@@ -221,7 +221,7 @@ final class RespWriterTest {
     }
 
     @Test
-    void writes_what_has_been_reserved() {
+    void reserve_succeeds_only_within_the_size_limit() {
         RespWriter bounded = new RespWriter(8, 100);
         bounded.reserve(90);
         bounded.raw(new byte[90]);
@@ -231,7 +231,7 @@ final class RespWriterTest {
     }
 
     @Test
-    void where_the_heap_is_short_a_large_reply_is_refused_and_a_small_one_has_its_place() {
+    void low_heap_rejects_a_large_reply_but_allows_a_small_one() {
         RespWriter replies = new RespWriter(1000, 1 << 30, _ -> false);
         replies.raw(new byte[1000]);
 

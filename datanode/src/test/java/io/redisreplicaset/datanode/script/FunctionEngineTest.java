@@ -69,7 +69,7 @@ final class FunctionEngineTest {
                 "local function f() return f() end f()",
                 "for i = 1, 1/0 do redis.register_function('f'..i, function() end) end"
             })
-    void a_library_that_is_loaded_without_an_end_is_refused(String body) {
+    void an_infinite_loop_in_function_load_times_out(String body) {
         assertThatThrownBy(() -> load("a", body)).hasMessageContaining("FUNCTION LOAD timeout");
 
         load("a", function("f", "return 1"));
@@ -77,7 +77,7 @@ final class FunctionEngineTest {
     }
 
     @Test
-    void a_function_without_an_end_is_ended_and_the_next_call_is_a_fresh_one() {
+    void an_endless_function_can_be_killed_without_affecting_the_next_call() {
         load("a", function("f", "while true do end") + function("g", "return 1"));
 
         assertThat(call("f"))
@@ -92,7 +92,7 @@ final class FunctionEngineTest {
                 "redis.register_function{function_name='f', callback=function() end, description=('x'):rep(2^20)}",
                 "for i = 1, 5000 do redis.register_function('f'..i, function() end) end"
             })
-    void what_a_library_keeps_counts_and_has_a_limit(String body) {
+    void memory_retained_by_a_library_counts_against_the_library_limit(String body) {
         assertThatThrownBy(() -> load("a", body))
                 .hasMessageStartingWith("OOM function libraries are limited to 1048576 bytes");
 
@@ -101,7 +101,7 @@ final class FunctionEngineTest {
     }
 
     @Test
-    void a_library_gets_no_more_memory_than_there_is() {
+    void a_library_that_exhausts_memory_while_loading_fails() {
         load("a", function("f", "return 1"));
         allowance = 1 << 20;
 
@@ -127,14 +127,14 @@ final class FunctionEngineTest {
                 "setmetatable(outer, nil)",
                 "getmetatable(outer).__index = nil"
             })
-    void one_library_can_change_nothing_that_another_one_finds(String attempt) {
+    void a_library_cannot_modify_shared_globals(String attempt) {
         load("a", "local outer = redis " + function("f", attempt));
 
         assertThat(call("f")).contains("Attempt to modify a readonly table script: f, on @user_function:2.");
     }
 
     @Test
-    void what_a_library_registers_later_is_refused_also_where_it_catches_the_error() {
+    void register_function_fails_outside_function_load_even_under_pcall() {
         load(
                 "a",
                 "local outer = redis " + function("f", "return {pcall(outer.register_function, 'g', function() end)}"));
@@ -144,7 +144,7 @@ final class FunctionEngineTest {
     }
 
     @Test
-    void after_a_library_has_failed_functions_find_what_they_found_before() {
+    void a_failed_load_leaves_existing_functions_working() {
         load("a", function("f", "return redis.call('PING')"));
         assertThatThrownBy(() -> load("b", "redis.call('PING')")).isInstanceOf(ScriptFailure.class);
 

@@ -33,7 +33,7 @@ final class FunctionLibrariesTest {
     }
 
     @Test
-    void functions_can_trade_places_between_libraries_that_are_replaced_together() {
+    void libraries_replaced_together_can_swap_function_names() {
         libraries.add(List.of(library("a", 100, "f"), library("b", 100, "g")), false);
 
         libraries.add(List.of(library("a", 200, "G"), library("b", 100, "F")), true);
@@ -43,7 +43,7 @@ final class FunctionLibrariesTest {
     }
 
     @Test
-    void what_is_refused_changes_nothing() {
+    void a_rejected_load_leaves_the_libraries_unchanged() {
         libraries.add(List.of(library("a", 100, "f"), library("b", 100, "g")), false);
         String before = summary();
 

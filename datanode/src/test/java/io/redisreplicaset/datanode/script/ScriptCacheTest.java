@@ -14,7 +14,7 @@ final class ScriptCacheTest {
     }
 
     @Test
-    void scripts_that_were_only_run_go_first_and_the_oldest_before_the_others() {
+    void evicts_least_recently_used_eval_scripts_before_loaded_scripts() {
         Script loaded = script(0);
         Script used = script(1);
         Script unused = script(2);
@@ -33,7 +33,7 @@ final class ScriptCacheTest {
     }
 
     @Test
-    void loaded_scripts_have_an_end_too() {
+    void loaded_scripts_also_respect_the_cache_size_limit() {
         for (int i = 0; i < 100; i++) {
             cache.add(script(i), true);
         }
@@ -43,7 +43,7 @@ final class ScriptCacheTest {
     }
 
     @Test
-    void a_script_that_is_loaded_after_it_was_run_stays() {
+    void script_load_protects_a_cached_eval_script_from_eviction() {
         cache.add(script(0), false);
         cache.add(script(0), true);
         long bytes = cache.bytes();

@@ -32,13 +32,13 @@ final class ScriptEngineTest {
                 "local co=coroutine.wrap(function() while true do coroutine.yield() end end) while true do co() end",
                 "xpcall(function() while true do end end,function() while true do end end)"
             })
-    void a_script_without_an_end_is_ended(String source) {
+    void an_endless_script_can_be_killed(String source) {
         assertThat(script.run("do " + source + " end while true do end"))
                 .startsWith("-ERR Script killed by user with SCRIPT KILL... script: ");
     }
 
     @Test
-    void the_next_script_knows_nothing_of_one_that_was_ended() {
+    void a_killed_script_does_not_affect_the_next_one() {
         script.run("local function f() local x=1 while true do end end f()");
 
         assertThat(script.run("return 5")).isEqualTo(":5\r\n");
@@ -59,7 +59,7 @@ final class ScriptEngineTest {
                 "local function f() return coroutine.wrap(f)() end return f()",
                 "local p={} for i=1,7000 do p[i]=pcall end return pcall(unpack(p))"
             })
-    void recursion_ends_in_an_error_that_a_script_can_catch(String source) {
+    void deep_recursion_is_caught_by_pcall_instead_of_crashing(String source) {
         String caught = script.run("local a,b=pcall(function() " + source + " end) return {tostring(a),tostring(b)}");
 
         assertThat(caught).startsWith("*2\r\n").containsAnyOf("stack overflow", "$4\r\ntrue");
@@ -67,13 +67,13 @@ final class ScriptEngineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"(", "{", "- ", "not ", "f(", "a[", "function() return ", "1 .. ", "2 ^ "})
-    void what_is_nested_too_deeply_is_no_script(String part) {
+    void excessive_nesting_is_a_compile_error(String part) {
         assertThat(script.run("return " + part.repeat(10_000)))
                 .contains("Error compiling script", "chunk has too many syntax levels");
     }
 
     @Test
-    void blocks_can_be_nested_as_deeply_as_lua_has_it() {
+    void block_nesting_is_limited_as_in_lua() {
         String source = "do ".repeat(150) + "redis.call('PING') " + "end ".repeat(150);
 
         assertThat(script.run(source)).isEqualTo("$-1\r\n");
@@ -81,7 +81,7 @@ final class ScriptEngineTest {
     }
 
     @Test
-    void a_long_chain_does_not_count_as_nesting() {
+    void long_operator_and_elseif_chains_do_not_count_as_nesting() {
         assertThat(script.run("return 0" + "+1".repeat(20_000))).isEqualTo(":20000\r\n");
         assertThat(script.run("local t={} t.t=t return #t" + ".t".repeat(5_000)))
                 .isEqualTo(":0\r\n");
@@ -93,7 +93,7 @@ final class ScriptEngineTest {
     }
 
     @Test
-    void what_is_returned_or_packed_may_be_nested_without_end() {
+    void deeply_nested_replies_json_and_msgpack_are_limited_without_crashing() {
         String deep = "local t={} for i=1,100000 do t={t} end ";
 
         assertThat(script.run(deep + "return t")).contains("reached lua stack limit");
@@ -106,7 +106,7 @@ final class ScriptEngineTest {
     }
 
     @Test
-    void a_pattern_may_be_long() {
+    void overly_complex_patterns_raise_an_error() {
         assertThat(script.run("return string.find('a',string.rep('a?',100000))"))
                 .contains("pattern too complex");
         assertThat(script.run("return string.find('a',string.rep('(',100))")).contains("too many captures");
@@ -140,7 +140,7 @@ final class ScriptEngineTest {
     // ------------------------------------------------------------------ sandbox
 
     @Test
-    void nothing_of_the_process_is_there() {
+    void the_sandbox_exposes_no_io_debug_or_java_globals() {
         for (String name : "io debug package require dofile loadfile module newproxy print getfenv setfenv java luajava"
                 .split(" ", -1)) {
             assertThat(script.run("return " + name))
@@ -149,7 +149,7 @@ final class ScriptEngineTest {
     }
 
     @Test
-    void code_that_was_compiled_elsewhere_is_no_script() {
+    void precompiled_bytecode_is_rejected() {
         String refusal = ":1: unexpected symbol near 'char(27)'";
         assertThat(script.run("\u001bLua")).contains(refusal);
         assertThat(script.run("local f,e=loadstring('\\27LuaQ') return e")).contains(refusal);
@@ -174,13 +174,13 @@ final class ScriptEngineTest {
                 "_G._G=nil",
                 "KEYS=1"
             })
-    void what_all_scripts_share_stays_as_it_is(String source) {
+    void shared_global_tables_are_read_only(String source) {
         assertThat(script.run(source)).contains("Attempt to modify a readonly table");
         assertThat(script.run("return string.format('%d',1)..#KEYS")).isEqualTo("$2\r\n10\r\n");
     }
 
     @Test
-    void a_script_gets_only_its_own_arguments() {
+    void changes_to_argv_do_not_leak_into_the_next_script() {
         script.run("ARGV[1]='changed' ARGV.x=1", "a");
 
         assertThat(script.run("return {#ARGV,ARGV[1],ARGV.x}", "b", "c")).isEqualTo("*2\r\n:2\r\n$1\r\nb\r\n");
@@ -189,14 +189,14 @@ final class ScriptEngineTest {
     // ------------------------------------------------------------------ commands and replies
 
     @Test
-    void a_command_gets_all_digits_of_a_number() {
+    void redis_call_passes_numbers_at_full_precision() {
         script.run("redis.call('SET',1.5,0.1,2^53,1e300)");
 
         assertThat(script.called).containsExactly("SET 1.5 0.1 9007199254740992 1e+300");
     }
 
     @Test
-    void replies_of_resp3_are_tables_that_become_the_same_reply() {
+    void resp3_replies_round_trip_through_lua() {
         script.protocol = 3;
         for (String reply : new String[] {
             "%1\r\n$1\r\na\r\n:1\r\n",
@@ -216,26 +216,26 @@ final class ScriptEngineTest {
     }
 
     @Test
-    void attributes_are_left_out() {
+    void resp3_attributes_are_dropped_from_replies() {
         script.answer = "|1\r\n+ttl\r\n:5\r\n$1\r\na\r\n";
 
         assertThat(script.run("redis.setresp(3) return redis.call('X')")).isEqualTo("$1\r\na\r\n");
     }
 
     @Test
-    void an_error_that_is_a_table_without_a_text_is_one_all_the_same() {
+    void an_error_table_without_a_message_becomes_unknown_error() {
         // This script crashes redis-server 7.0.15.
         assertThat(script.run("error({})")).startsWith("-ERR unknown error");
     }
 
     @Test
-    void bytes_that_are_no_text_come_through() {
+    void arguments_and_results_are_binary_safe() {
         assertThat(script.run("return ARGV[1]..'\\0\\255'", "\u0000\u00fe"))
                 .isEqualTo("$4\r\n\u0000\u00fe\u0000\u00ff\r\n");
     }
 
     @Test
-    void a_text_that_is_given_many_times_takes_memory_each_time() {
+    void each_repeated_redis_call_argument_counts_against_the_memory_limit() {
         String call = "redis.call('DEL', unpack(t))";
         script.allowance = 4 << 20;
 
@@ -259,7 +259,7 @@ final class ScriptEngineTest {
                 "loadstring('',s)",
                 "tonumber(s,16)"
             })
-    void a_copy_of_a_text_takes_memory(String copy) {
+    void string_copies_count_against_the_memory_limit(String copy) {
         script.allowance = 4 << 20;
 
         String answer = script.run("local s=('x'):rep(8000) local named=loadstring('local t={} t.'..s..'()')"
@@ -269,14 +269,14 @@ final class ScriptEngineTest {
     }
 
     @Test
-    void a_script_that_makes_only_numbers_is_ended_where_the_heap_is_full() {
+    void an_arithmetic_only_script_also_hits_the_memory_limit() {
         script.allowance = 1 << 20;
 
         assertThat(script.run("local x for i=1,1e6 do x=i+0.5 end")).contains("not enough memory");
     }
 
     @Test
-    void small_results_take_memory_too() {
+    void small_library_results_count_against_the_memory_limit() {
         script.allowance = 1 << 20;
 
         assertThat(script.run("for i=1,100000 do string.gmatch('x','x') end")).contains("not enough memory");
@@ -284,7 +284,7 @@ final class ScriptEngineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"err", "ok", "big_number"})
-    void a_long_line_of_a_reply_takes_memory(String field) {
+    void a_huge_single_line_reply_counts_against_the_memory_limit(String field) {
         script.allowance = 3 << 20;
 
         assertThat(script.run("return {" + field + "=('1'):rep(2^20)}").length())
@@ -292,14 +292,14 @@ final class ScriptEngineTest {
     }
 
     @Test
-    void a_long_error_is_whole_for_the_script_and_cut_for_the_client() {
+    void a_long_error_is_truncated_for_the_client_but_not_for_pcall() {
         assertThat(script.run("return #select(2,pcall(error,('x'):rep(1e6)))")).isEqualTo(":1000000\r\n");
         assertThat(script.run("error(('x'):rep(1e6))").length()).isLessThan(70_000);
         assertThat(script.run("error({err=('x'):rep(1e6)})").length()).isLessThan(70_000);
     }
 
     @Test
-    void a_line_of_the_log_is_cut() {
+    void redis_log_truncates_long_messages() {
         script.run("local s=('x'):rep(2000) redis.log(3,s,s)");
 
         assertThat(script.called).containsExactly("log 3 " + "x".repeat(1024));
@@ -308,7 +308,7 @@ final class ScriptEngineTest {
     /// A search that restarts at each newline would take days. The timeout only ends such a hang.
     @Test
     @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void error_reply_scans_a_long_text_once() {
+    void error_reply_handles_ten_million_newlines() {
         assertThat(script.run("redis.error_reply(('\\n'):rep(1e7)..'x') return 1"))
                 .isEqualTo(":1\r\n");
     }
@@ -330,7 +330,7 @@ final class ScriptEngineTest {
     /// Charging the memory also checks whether the script may continue. That matters because a few steps of such a
     /// script can copy billions of values.
     @Test
-    void a_list_of_results_takes_memory_each_time_that_it_is_passed_on() {
+    void multiple_return_values_count_against_the_memory_limit_on_each_return() {
         script.allowance = 1 << 20;
 
         assertThat(script.run("local function f(n) if n>0 then return 1,1,1,f(n-1) end end return select('#',f(1000))"))

@@ -28,7 +28,7 @@ final class ScriptSourcesTest {
     }
 
     @Test
-    void only_a_loaded_script_displaces_a_loaded_one() {
+    void a_loaded_script_is_evicted_only_by_another_script_load() {
         for (int i = 0; i < FITTING; i++) {
             sources.add("loaded" + i, largest(true));
         }
@@ -41,7 +41,7 @@ final class ScriptSourcesTest {
     }
 
     @Test
-    void a_known_script_is_accepted_again_only_to_become_a_loaded_one() {
+    void a_stored_eval_script_is_added_again_only_by_script_load() {
         sources.add("a", largest(false));
         assertThat(sources.accepts("a", largest(false))).isFalse();
 

@@ -25,7 +25,7 @@ final class ArrivingRepliesTest {
     }
 
     @Test
-    void only_a_few_links_hold_much_and_small_replies_pass_meanwhile() {
+    void an_exhausted_buffer_budget_rejects_large_replies_but_not_small_ones() {
         exhaustBudget();
 
         assertThatThrownBy(() -> read(100, UNFINISHED_MEGABYTE)).isInstanceOf(RespProtocolException.class);
@@ -34,7 +34,7 @@ final class ArrivingRepliesTest {
     }
 
     @Test
-    void a_whole_reply_and_a_closed_link_release_their_budget() {
+    void completing_a_reply_or_closing_a_link_releases_its_budget() {
         exhaustBudget();
 
         assertThat(read(0, "\r\n")).hasSize(1);
@@ -45,7 +45,7 @@ final class ArrivingRepliesTest {
     }
 
     @Test
-    void many_replies_are_taken_but_not_one_of_many_values() {
+    void accepts_many_small_replies_but_rejects_one_with_too_many_elements() {
         String values = "+\r\n".repeat(100);
 
         assertThat(read(1, values)).hasSize(100);

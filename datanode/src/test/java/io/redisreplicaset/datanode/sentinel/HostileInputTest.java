@@ -42,7 +42,7 @@ final class HostileInputTest {
     }
 
     @Test
-    void a_sentinel_of_a_future_epoch_is_followed_and_the_next_election_counts_on_from_there() {
+    void a_higher_epoch_from_a_hello_is_adopted_for_the_next_election() {
         master.publish("10.0.0.9,26379," + STRANGER + ",1000000,m,10.0.0.1,6380,0");
         world.run(1000);
 
@@ -51,7 +51,7 @@ final class HostileInputTest {
     }
 
     @Test
-    void a_failover_that_others_made_in_a_far_epoch_is_followed_at_once_and_the_next_one_counts_on() {
+    void a_failover_announced_with_a_very_high_epoch_is_adopted_and_elections_continue() {
         long far = 1L << 61;
         world.servers.get(2).upstream = 0;
 
@@ -65,7 +65,7 @@ final class HostileInputTest {
     }
 
     @Test
-    void an_epoch_that_leaves_no_room_to_count_on_neither_wins_nor_stops_elections() {
+    void an_epoch_near_overflow_is_ignored_and_does_not_block_elections() {
         for (long epoch : List.of(Long.MAX_VALUE, SentinelContext.LAST_EPOCH)) {
             master.publish("10.0.0.9,26379," + STRANGER + "," + epoch + ",m,10.0.0.9,7000," + epoch);
             assertThat(sentinel.ask("is-master-down-by-addr 10.0.0.1 6380 " + epoch + " " + STRANGER))
@@ -78,7 +78,7 @@ final class HostileInputTest {
     }
 
     @Test
-    void info_of_a_megabyte_is_read_and_only_so_much_of_it_is_kept() {
+    void a_huge_info_reply_is_parsed_with_bounded_replica_count_and_cache_size() {
         String flood = IntStream.range(30_000, 60_000)
                 .mapToObj(port -> "slave1:ip=10.0.0.9,port=" + port + ",state=online\r\n")
                 .collect(Collectors.joining());
@@ -93,7 +93,7 @@ final class HostileInputTest {
     }
 
     @Test
-    void a_flood_of_sentinels_has_an_end() {
+    void the_number_of_discovered_sentinels_is_limited() {
         for (int port = 30_000; port < 31_000; port++) {
             sentinel.machine.published(
                     Hello.CHANNEL, "10.0.0.9," + port + "," + SimSentinel.id(port) + ",0,m,10.0.0.1,6380,0");
@@ -112,7 +112,7 @@ final class HostileInputTest {
     }
 
     @Test
-    void the_offset_of_a_replica_that_follows_a_stranger_does_not_count() {
+    void a_replica_of_another_master_is_not_promoted_despite_a_higher_offset() {
         world.servers.get(1).offset = 1_000_000;
         world.servers.get(1).infoRewriter = info -> info.replace("master_port:6380", "master_port:7000");
 
@@ -120,14 +120,14 @@ final class HostileInputTest {
     }
 
     @Test
-    void a_replica_whose_link_has_been_down_for_ever_is_not_promoted() {
+    void a_replica_with_a_huge_link_down_time_is_not_promoted() {
         world.servers.get(1).infoRewriter = info -> info + "master_link_down_since_seconds:" + Long.MAX_VALUE;
 
         assertFailsOverTo(6382);
     }
 
     @Test
-    void a_sentinel_that_has_the_address_of_a_former_peer_does_not_count_its_own_vote_twice() {
+    void a_sentinel_at_the_address_of_a_former_peer_does_not_count_its_own_vote_twice() {
         world.sentinels.get(1).kill();
         world.sentinels.get(2).kill();
         sentinel.file = sentinel.file.stream()
@@ -144,7 +144,7 @@ final class HostileInputTest {
     }
 
     @Test
-    void while_others_name_another_master_in_an_epoch_out_of_reach_no_server_is_converted() {
+    void a_conflicting_hello_with_an_out_of_range_epoch_suspends_replica_reconfiguration() {
         SimServer theirs = world.servers.get(1);
         theirs.upstream = 0;
         long far = SentinelContext.LAST_EPOCH;

@@ -86,7 +86,7 @@ final class SentinelEmulationTest {
     }
 
     @Test
-    void the_master_port_is_given_wherever_the_master_is_named_and_never_for_a_replica() {
+    void the_master_port_is_announced_for_the_master_but_never_for_replicas() {
         emulation.announceMasterAt(-1);
         observe(Role.REPLICA, 1, 1, false, peer("b", "master", 1, true), peer("c", "replica", 1, true));
 
@@ -106,7 +106,7 @@ final class SentinelEmulationTest {
     }
 
     @Test
-    void during_a_switchover_the_master_port_of_the_fenced_master_is_named() {
+    void a_switchover_still_announces_the_master_port_of_the_fenced_master() {
         PeerStatus other = peer("c", "replica", 1, true);
         emulation.announceMasterAt(-1);
         observe(Role.REPLICA, 1, 1, false, peer("b", "master", 1, true), other);
@@ -127,7 +127,7 @@ final class SentinelEmulationTest {
     }
 
     @Test
-    void a_fenced_master_names_its_own_master_port_unless_it_is_cut_off() {
+    void a_fenced_master_announces_its_own_master_port_unless_partitioned() {
         PeerStatus replica = peer("b", "replica", 1, true);
         emulation.announceMasterAt(-1);
         observe(Role.MASTER, 1, 1, false, replica);
@@ -143,7 +143,7 @@ final class SentinelEmulationTest {
     }
 
     @Test
-    void subscribers_are_notified_of_another_port_of_the_same_master() {
+    void a_change_of_the_announced_port_publishes_switch_master() {
         PeerStatus master = peer("b", "master", 1, true);
         emulation.announceMasterAt(-1);
         observe(Role.REPLICA, 1, 1, false, master);
@@ -155,7 +155,7 @@ final class SentinelEmulationTest {
     }
 
     @Test
-    void names_no_master_of_an_epoch_below_its_promise() {
+    void does_not_announce_a_master_older_than_the_promised_epoch() {
         observe(Role.REPLICA, 1, 2, false, peer("b", "master", 1, true));
 
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEmpty();
@@ -172,7 +172,7 @@ final class SentinelEmulationTest {
     }
 
     @Test
-    void an_epoch_that_no_election_can_have_reached_changes_nothing() {
+    void a_peer_with_an_implausibly_high_epoch_is_ignored() {
         PeerStatus master = peer("b", "master", 1, true);
 
         observe(Role.REPLICA, 1, 1, false, master, peer("c", "master", 2_000_000_000, true));
@@ -181,7 +181,7 @@ final class SentinelEmulationTest {
     }
 
     @Test
-    void a_master_that_is_cut_off_does_not_name_itself() {
+    void a_partitioned_master_does_not_announce_itself() {
         observe(Role.MASTER, 1, 1, false, peer("b", "replica", 1, true));
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEqualTo("[a, 6379]");
         assertThat(ask(Subcommand.CKQUORUM)).startsWith("OK 2 usable");
@@ -193,7 +193,7 @@ final class SentinelEmulationTest {
     }
 
     @Test
-    void a_replica_that_is_cut_off_does_not_name_the_master_that_it_knew() {
+    void a_partitioned_replica_announces_no_master() {
         observe(Role.REPLICA, 1, 1, false, peer("b", "master", 1, false), peer("c", "replica", 1, true));
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEqualTo("[b, 6379]");
 
@@ -205,7 +205,7 @@ final class SentinelEmulationTest {
     }
 
     @Test
-    void a_replica_that_is_cut_off_together_with_its_master_does_not_name_it() {
+    void a_replica_does_not_announce_a_master_in_a_minority_partition() {
         voters = List.of("a", "b", "c", "d", "e");
         PeerStatus master = peer("b", "master", 1, true);
         observe(Role.REPLICA, 1, 1, false, master, peer("c", "replica", 1, true));
@@ -217,7 +217,7 @@ final class SentinelEmulationTest {
     }
 
     @Test
-    void a_new_replica_that_knows_no_voters_yet_names_the_master_that_it_can_reach() {
+    void a_new_replica_without_a_voter_list_announces_the_reachable_master() {
         voters = List.of();
 
         observe(Role.REPLICA, 0, 0, false, peer("b", "master", 1, true));

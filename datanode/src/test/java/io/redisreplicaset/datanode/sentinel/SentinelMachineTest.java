@@ -18,7 +18,7 @@ final class SentinelMachineTest {
     private final SimServer master = world.servers.getFirst();
 
     @Test
-    void gives_one_vote_an_epoch_also_across_a_restart() {
+    void votes_once_per_epoch_even_across_a_restart() {
         assertThat(sentinel.ask(VOTE + "3 " + ONE)).isEqualTo("[0, " + ONE + ", 3]");
         assertThat(sentinel.ask(VOTE + "3 " + OTHER)).isEqualTo("[0, " + ONE + ", 3]");
 
@@ -29,7 +29,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void gives_one_vote_an_epoch_for_a_master_that_it_watches_under_two_names() {
+    void votes_once_per_epoch_for_a_master_monitored_under_two_names() {
         sentinel.ask("monitor alias 10.0.0.1 6380 1");
         world.run(1000);
         assertThat(sentinel.ask("failover alias")).isEqualTo("OK");
@@ -38,7 +38,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void gives_no_vote_that_its_disk_does_not_keep() {
+    void does_not_vote_if_the_vote_cannot_be_persisted() {
         sentinel.diskIsFull = true;
 
         assertThat(sentinel.ask(VOTE + "3 " + ONE)).isEqualTo("[0, *, 0]");
@@ -46,7 +46,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void remembers_a_promotion_that_it_crashed_after_and_brings_the_others_there() {
+    void completes_a_failover_after_crashing_right_after_the_promotion() {
         world.servers.get(2).priority = 1;
         sentinel.ask("simulate-failure crash-after-promotion");
         assertThat(sentinel.ask("failover m")).isEqualTo("OK");
@@ -61,7 +61,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void repoints_no_more_replicas_at_once_than_parallel_syncs() {
+    void reconfigures_at_most_parallel_syncs_replicas_at_a_time() {
         world.servers.add(new SimServer(world, 6383, 6380));
         world.run(2000);
 
@@ -74,7 +74,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void a_master_that_loads_is_alive_but_after_a_restart_only_for_the_period() {
+    void a_loading_master_is_failed_over_only_after_master_reboot_down_after_period() {
         master.pong = "LOADING";
         master.starts++;
         world.run(5000);
@@ -87,7 +87,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void lets_no_requests_pile_up_at_a_server_that_is_slow() {
+    void pending_commands_do_not_accumulate_for_an_unresponsive_server() {
         sentinel.ask("debug info-period 100 ping-period 60000 publish-period 60000");
         sentinel.ask("set m down-after-milliseconds 60000");
         world.run(150);
@@ -99,7 +99,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void a_replica_that_loads_is_passed_over() {
+    void a_loading_replica_is_not_promoted() {
         world.servers.get(1).pong = "LOADING";
 
         master.kill();
@@ -109,7 +109,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void a_replica_that_answers_with_errors_is_no_candidate_though_it_is_not_down_yet() {
+    void a_replica_that_answers_ping_with_errors_is_not_promoted() {
         sentinel.ask("set m down-after-milliseconds 30000");
         world.servers.forEach(server -> server.pong = "NOAUTH");
 
@@ -119,7 +119,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void names_no_promoted_master_that_its_disk_does_not_keep() {
+    void aborts_a_failover_that_cannot_be_persisted() {
         sentinel.ask("failover m");
         sentinel.diskIsFull = true;
 
@@ -130,7 +130,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void asks_a_busy_server_once_to_end_its_script() {
+    void sends_script_kill_once_to_a_busy_server() {
         world.servers.get(1).pong = "BUSY";
 
         world.run(6000);
@@ -139,7 +139,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void a_set_that_is_refused_changes_nothing_and_no_event_shows_a_password() {
+    void sentinel_set_is_atomic_and_redacts_passwords_in_events() {
         assertThat(sentinel.ask("set m quorum 5 parallel-syncs 0")).startsWith("ERR Invalid argument '0'");
         assertThat(sentinel.ask("set m auth-pass se\"cret")).isEqualTo("OK");
         world.run(200);
@@ -149,7 +149,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void its_file_keeps_order_and_comments_and_is_read_back_the_same() {
+    void the_config_file_keeps_order_and_comments_across_a_rewrite_and_restart() {
         sentinel.ask("set m auth-pass a\"\n#b rename-command CONFIG HIDDEN down-after-milliseconds 7");
         List<String> written = sentinel.file;
 
@@ -166,13 +166,13 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void a_wrong_line_is_reported_without_its_password() {
+    void a_config_error_redacts_the_password() {
         assertThatThrownBy(() -> World.converged(1, 1, 1, "sentinel auth-pass other secret"))
                 .hasMessage("file line 4: 'sentinel auth-pass ...': No such master with that name");
     }
 
     @Test
-    void reset_forgets_a_replica_that_is_gone_and_remove_closes_all() {
+    void reset_forgets_a_dead_replica_and_remove_closes_all_connections() {
         world.servers.get(2).kill();
 
         assertThat(sentinel.ask("reset *")).isEqualTo("1");
@@ -185,7 +185,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void a_host_name_is_taken_only_where_allowed_and_shown_only_where_wanted() {
+    void hostnames_follow_resolve_hostnames_and_announce_hostnames() {
         assertThat(sentinel.ask("monitor n known 7000 1")).startsWith("ERR Invalid IP");
         sentinel.ask("config set resolve-hostnames yes");
         BooleanSupplier isReady = sentinel.machine.prepare(Subcommand.MONITOR, List.of("n", "known", "7000", "1"));
@@ -199,7 +199,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void a_script_that_hangs_is_killed_and_run_ten_times_in_all() {
+    void a_hung_reconfig_script_is_killed_and_tried_ten_times() {
         sentinel.ask("debug script-max-runtime 200 script-retry-delay 10");
         sentinel.ask("set m client-reconfig-script /bin/tell");
 
@@ -214,7 +214,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void scripts_that_run_and_wait_are_bounded() {
+    void running_and_queued_scripts_are_limited() {
         for (int i = 0; i < 300; i++) {
             sentinel.ask("set m notification-script /bin/tell");
         }
@@ -238,7 +238,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void names_stay_on_while_a_master_is_known_by_its_name_alone() {
+    void resolve_hostnames_cannot_be_disabled_while_a_master_is_unresolved() {
         SimSentinel named = new SimSentinel(
                 world, 26390, List.of("sentinel resolve-hostnames yes", "sentinel monitor m unknown 6380 1"));
         world.run(1000);
@@ -252,7 +252,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void a_replica_that_a_dead_leader_has_promoted_is_chosen_again_and_not_one_that_lags() {
+    void a_replica_promoted_by_a_dead_leader_is_preferred_over_a_lagging_one() {
         SimServer ahead = world.servers.get(2);
         ahead.offset = 200;
         master.kill();
@@ -264,7 +264,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void a_replica_that_comes_back_as_a_master_has_another_stream_and_comes_last() {
+    void a_replica_that_restarted_as_a_master_is_the_last_choice() {
         SimServer stranger = world.servers.get(2);
         stranger.offset = 200;
         master.kill();
@@ -287,7 +287,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void replicas_that_are_gone_are_evicted_for_new_ones() {
+    void dead_replicas_are_evicted_from_a_full_list_for_new_ones() {
         SimSentinel crowded = withAListFullOfReplicasThatAreGone();
         world.run(4000);
 
@@ -299,7 +299,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void an_old_master_is_converted_however_many_replicas_are_gone() {
+    void the_old_master_is_demoted_even_if_the_replica_list_is_full() {
         world.servers.get(1).upstream = 0;
         world.servers.get(2).kill();
         SimSentinel crowded = withAListFullOfReplicasThatAreGone();

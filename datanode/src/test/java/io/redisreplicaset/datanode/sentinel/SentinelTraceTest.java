@@ -19,7 +19,7 @@ final class SentinelTraceTest {
     }
 
     @Test
-    void a_killed_master_is_replaced_by_the_replica_that_has_most_and_comes_back_as_a_replica() throws IOException {
+    void a_killed_master_is_replaced_by_the_most_up_to_date_replica_and_rejoins() throws IOException {
         World world = World.converged(1, 3, 2);
         world.servers.get(2).offset++;
 
@@ -32,7 +32,7 @@ final class SentinelTraceTest {
     }
 
     @Test
-    void a_minority_is_never_elected() throws IOException {
+    void a_minority_of_sentinels_never_elects_a_leader() throws IOException {
         World world = World.converged(1, 3, 1);
 
         world.sentinels.stream().skip(1).forEach(SimSentinel::kill);
@@ -43,7 +43,7 @@ final class SentinelTraceTest {
     }
 
     @Test
-    void another_sentinel_goes_on_where_the_leader_dies() throws IOException {
+    void another_sentinel_completes_the_failover_if_the_leader_dies() throws IOException {
         World world = World.converged(1, 3, 2);
         world.sentinels.getFirst().ask("simulate-failure crash-after-election");
 
@@ -54,7 +54,7 @@ final class SentinelTraceTest {
     }
 
     @Test
-    void a_replica_that_lies_about_its_offset_and_ignores_commands_costs_one_attempt() throws IOException {
+    void a_replica_that_ignores_its_promotion_fails_only_one_failover_attempt() throws IOException {
         World world = World.converged(1, 1, 1);
         world.servers.get(1).offset = Long.MAX_VALUE;
         world.servers.get(1).obeys = false;

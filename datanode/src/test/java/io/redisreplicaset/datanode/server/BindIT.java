@@ -30,7 +30,8 @@ final class BindIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"::* *", "0.0.0.0 ::", "127.0.0.1 ::*"})
-    void an_ipv6_wildcard_can_stand_beside_an_ipv4_address(String bind, @TempDir Path directory) throws IOException {
+    void can_bind_the_ipv6_wildcard_together_with_an_ipv4_address(String bind, @TempDir Path directory)
+            throws IOException {
         try (NodeProcess node = boundTo(bind, directory)) {
             new Socket(IPV6, node.port()).close();
             new Socket(IPV4, node.port()).close();

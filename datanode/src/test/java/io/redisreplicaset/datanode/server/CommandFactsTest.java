@@ -75,7 +75,7 @@ final class CommandFactsTest {
     }
 
     @Test
-    void categories_and_what_is_done_to_keys_are_those_of_redis() throws IOException {
+    void acl_categories_and_key_flags_match_redis() throws IOException {
         List<String> ours = all().stream().map(CommandFactsTest::access).toList();
 
         assertThat(factsOf("access.tsv"))
@@ -95,7 +95,7 @@ final class CommandFactsTest {
     }
 
     @Test
-    void what_is_not_in_redis_is_known_by_name() {
+    void every_command_listed_as_not_in_redis_exists() {
         Set<String> names = all().stream().map(CommandSpec::name).collect(Collectors.toCollection(TreeSet::new));
 
         assertThat(names).containsAll(NOT_IN_REDIS);
@@ -110,7 +110,7 @@ final class CommandFactsTest {
     }
 
     @Test
-    void every_command_runs_or_has_subcommands_that_do() {
+    void every_command_or_its_subcommands_have_a_handler() {
         CommandTable table = AllCommands.table();
         for (CommandSpec spec : table.all()) {
             Command command = Objects.requireNonNull(table.command(spec.name()));
@@ -124,7 +124,7 @@ final class CommandFactsTest {
     }
 
     @Test
-    void a_command_that_changes_data_is_not_one_that_reads_it() {
+    void no_command_is_flagged_both_write_and_readonly() {
         for (CommandSpec spec : all()) {
             assertThat(spec.has(CommandFlag.WRITE) && spec.has(CommandFlag.READONLY))
                     .as(spec.name())
@@ -133,7 +133,7 @@ final class CommandFactsTest {
     }
 
     @Test
-    void every_key_among_the_arguments_has_its_key_spec() {
+    void every_key_argument_has_a_key_spec() {
         for (CommandSpec spec : all()) {
             assertThat(withParts(spec.docs().arguments()))
                     .as(spec.name())

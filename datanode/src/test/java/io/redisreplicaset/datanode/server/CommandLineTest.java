@@ -16,7 +16,7 @@ final class CommandLineTest {
     }
 
     @Test
-    void takes_words_one_by_one_or_in_one_argument() throws ConfigException {
+    void accepts_values_as_separate_arguments_or_one_string() throws ConfigException {
         Settings settings = parse("--port", "7000", "--save", "60", "5", "--maxmemory-policy 'allkeys-lru'");
 
         assertThat(settings.getLong(Directives.PORT)).isEqualTo(7000);
@@ -25,7 +25,7 @@ final class CommandLineTest {
     }
 
     @Test
-    void lets_a_value_begin_as_a_directive_does() throws ConfigException {
+    void a_value_may_start_with_two_dashes() throws ConfigException {
         Settings settings = parse("--requirepass", "--port", "--port", "7000");
 
         assertThat(settings.get(Directives.REQUIRE_PASS)).isEqualTo("--port");
@@ -33,7 +33,7 @@ final class CommandLineTest {
     }
 
     @Test
-    void takes_no_save_points_for_none() throws ConfigException {
+    void an_empty_save_option_disables_save_points() throws ConfigException {
         assertThat(parse("--save", "--port", "7000").get(Directives.SAVE)).isEmpty();
         assertThat(parse("--port", "7000", "--save").get(Directives.SAVE)).isEmpty();
         assertThat(parse("--save", "").get(Directives.SAVE)).isEmpty();
@@ -50,7 +50,7 @@ final class CommandLineTest {
     }
 
     @Test
-    void refuses_a_password_whose_bytes_the_jvm_has_replaced() {
+    void rejects_a_password_with_undecodable_bytes() {
         assertThatThrownBy(() -> parse("--requirepass", "\uFFFDsecret"))
                 .hasMessageEndingWith("Put it in a config file")
                 .hasMessageNotContaining("secret");

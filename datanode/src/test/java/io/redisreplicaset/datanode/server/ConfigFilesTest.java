@@ -33,7 +33,7 @@ final class ConfigFilesTest {
     }
 
     @Test
-    void the_names_and_values_of_other_versions_load() throws Exception {
+    void accepts_directives_of_other_redis_and_valkey_versions() throws Exception {
         Settings settings = load("""
                 locale-collate ""
                 set-max-listpack-entries 128
@@ -81,7 +81,7 @@ final class ConfigFilesTest {
     }
 
     @Test
-    void a_byte_order_mark_is_skipped_unless_it_is_that_of_utf16() throws Exception {
+    void skips_a_utf8_byte_order_mark_and_rejects_utf16() throws Exception {
         assertThat(load("\357\273\277hz 20").getLong(Directives.HZ)).isEqualTo(20);
         assertThatThrownBy(() -> load("\377\376h\0z\0")).hasMessageContaining("UTF-16");
     }

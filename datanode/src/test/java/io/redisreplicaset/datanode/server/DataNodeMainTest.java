@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class DataNodeMainTest {
     @Test
-    void an_error_ends_the_node_as_a_fault_and_not_as_a_success() {
+    void an_uncaught_error_exits_with_status_70() {
         Error error = new StackOverflowError();
         List<Throwable> reported = new ArrayList<>();
 

@@ -16,7 +16,7 @@ final class HungConfigIT {
     Path directory = Path.of("");
 
     @Test
-    void a_node_goes_on_when_the_disk_of_its_configuration_hangs() throws IOException, InterruptedException {
+    void config_rewrite_times_out_on_a_hung_disk_and_the_node_keeps_serving() throws IOException, InterruptedException {
         Path file = Files.writeString(directory.resolve("redis.conf"), "hz 10\n");
         try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory).withConfigFile(file));
                 Wire client = new Wire(node.port())) {

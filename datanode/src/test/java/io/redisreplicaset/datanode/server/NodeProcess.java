@@ -193,7 +193,7 @@ public final class NodeProcess implements Server {
         process.destroyForcibly();
         awaitExit();
         if (hasFault) {
-            throw new AssertionError("the node met a fault of its own; its log:\n" + log());
+            throw new AssertionError("the node hit an internal error; its log:\n" + log());
         }
     }
 }

@@ -17,7 +17,7 @@ final class OtherSystemsIT {
     Path directory = Path.of("");
 
     @Test
-    void a_small_cache_evicts_and_saves_where_the_system_is_not_linux() throws IOException {
+    void eviction_and_save_work_on_non_linux_systems() throws IOException {
         LaunchOptions small = LaunchOptions.in(directory, "--maxmemory", "4mb", "--maxmemory-policy", "allkeys-lru");
         try (NodeProcess node = NodeProcess.serving(small.withJvmOptions(NOT_LINUX));
                 Jedis client = node.client()) {
@@ -31,7 +31,7 @@ final class OtherSystemsIT {
     }
 
     @Test
-    void more_memory_than_can_be_had_is_refused_in_one_line() throws IOException {
+    void an_unallocatable_maxmemory_fails_startup_without_a_stack_trace() throws IOException {
         LaunchOptions greedy = LaunchOptions.in(directory, "--maxmemory", "1gb");
         try (NodeProcess node = NodeProcess.started(greedy.withJvmOptions(
                 NOT_LINUX,
@@ -44,7 +44,7 @@ final class OtherSystemsIT {
     }
 
     @Test
-    void a_node_that_dies_of_an_error_of_the_jvm_does_not_report_success() throws IOException {
+    void a_fatal_jvm_error_exits_with_status_70() throws IOException {
         LaunchOptions crippled = LaunchOptions.in(directory).withJvmOptions("--limit-modules=java.base");
         NodeProcess node = NodeProcess.started(crippled); // not closed: close() throws on exit code 70
 

@@ -66,7 +66,7 @@ final class RuntimeStateTest {
     }
 
     @Test
-    void each_change_on_the_master_is_replicated_once() {
+    void script_cache_and_keyspace_event_changes_are_replicated_once() {
         node.promote(1);
         ClientUnderTest replica = attach();
 
@@ -88,7 +88,7 @@ final class RuntimeStateTest {
     }
 
     @Test
-    void the_reply_waits_for_the_quorum() {
+    void replicated_config_set_and_script_load_wait_for_the_quorum() {
         node.promote(1, OTHER_VOTER);
         node.ackedBy(OTHER_VOTER, 1);
         ClientUnderTest setter = node.client();
@@ -104,7 +104,7 @@ final class RuntimeStateTest {
     }
 
     @Test
-    void the_stream_stands_still_during_a_switchover() {
+    void runtime_state_changes_are_not_replicated_until_a_switchover_pause_ends() {
         node.promote(1);
         ClientUnderTest replica = attach();
         node.coordinatorCommand("PAUSE set-1 10000");
@@ -141,7 +141,7 @@ final class RuntimeStateTest {
     }
 
     @Test
-    void a_new_master_reports_an_expiry_before_any_client_has_set_anything() {
+    void a_promoted_replica_sends_expired_events_using_the_replicated_setting() {
         receive("events", "xE,");
         node.engine.fromUpstream("SET", "session", "1", "PX", "1000");
         node.promote(1);
@@ -174,7 +174,7 @@ final class RuntimeStateTest {
     }
 
     @Test
-    void a_flush_on_the_master_also_empties_the_cache_of_a_replica() {
+    void script_flush_on_the_master_clears_the_script_cache_of_a_replica() {
         receive("script-load", "return 1");
         ask("SCRIPT", "LOAD", "return 2");
         String exists = "SCRIPT EXISTS " + digest("return 1") + " " + digest("return 2");
@@ -186,7 +186,7 @@ final class RuntimeStateTest {
     }
 
     @Test
-    void a_client_cannot_send_a_record() {
+    void a_client_cannot_inject_replicated_state_through_replconf() {
         node.promote(1);
 
         ask("REPLCONF", "GETACK", "*", "replicaset-events", "AKE,");
@@ -195,7 +195,7 @@ final class RuntimeStateTest {
     }
 
     @Test
-    void a_later_change_of_the_configuration_wins_for_good() {
+    void a_config_change_permanently_overrides_runtime_keyspace_events() {
         node.promote(1);
         node.ask("CONFIG SET notify-keyspace-events Ex");
         ClientUnderTest replica = attach();
@@ -209,7 +209,7 @@ final class RuntimeStateTest {
     }
 
     @Test
-    void a_value_that_was_set_under_another_configuration_does_not_apply() {
+    void replicated_keyspace_events_apply_only_if_the_configured_value_matches() {
         receive("events", "xE,gK");
         assertThat(events()).isEmpty();
 
@@ -218,7 +218,7 @@ final class RuntimeStateTest {
     }
 
     @Test
-    void at_a_promotion_the_value_of_the_set_replaces_a_local_one() {
+    void promotion_replaces_local_keyspace_events_with_the_replicated_value() {
         receive("events", "xE,");
         node.ask("CONFIG SET notify-keyspace-events Kg");
         receive("events", "xE,");
@@ -230,7 +230,7 @@ final class RuntimeStateTest {
     }
 
     @Test
-    void a_local_value_becomes_that_of_a_set_which_has_none() {
+    void promotion_replicates_local_keyspace_events_if_none_were_replicated() {
         node.ask("CONFIG SET notify-keyspace-events Kg");
         node.promote(1);
 
@@ -238,7 +238,7 @@ final class RuntimeStateTest {
     }
 
     @Test
-    void a_value_set_during_an_import_is_replicated_after_it() {
+    void keyspace_events_set_during_an_import_are_replicated_after_it_ends() {
         node.promote(1);
         node.coordinatorCommand("SOURCE set-1 1 BEGIN");
         ClientUnderTest replica = attach();
@@ -251,7 +251,7 @@ final class RuntimeStateTest {
     }
 
     @Test
-    void a_standalone_data_node_neither_sends_nor_applies_records() {
+    void a_standalone_node_neither_replicates_nor_applies_runtime_state() {
         node = WiredNode.standalone(directory);
 
         receive("events", "xE,");
@@ -264,7 +264,7 @@ final class RuntimeStateTest {
     }
 
     @Test
-    void other_changes_are_in_the_status_by_name_until_they_are_undone() {
+    void status_lists_changed_settings_and_users_until_they_are_reverted() {
         node.promote(1);
 
         node.ask("CONFIG SET timeout 4711 hz 10 masterauth hunter2 notify-keyspace-events Ex");

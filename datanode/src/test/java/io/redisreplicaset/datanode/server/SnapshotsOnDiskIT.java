@@ -106,7 +106,7 @@ final class SnapshotsOnDiskIT {
     }
 
     @Test
-    void clients_get_loading_until_the_data_is_there() throws IOException {
+    void clients_get_a_loading_error_until_the_rdb_is_loaded() throws IOException {
         try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", NO_SAVE_POINTS));
                 Jedis client = node.client()) {
             populate(client, 5000, "key", 50);
@@ -132,7 +132,7 @@ final class SnapshotsOnDiskIT {
     }
 
     @Test
-    void a_node_that_is_told_to_stop_while_it_loads_leaves_the_file_alone() throws IOException {
+    void sigterm_during_loading_leaves_the_rdb_file_unchanged() throws IOException {
         try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", NO_SAVE_POINTS));
                 Jedis client = node.client()) {
             populate(client, 5000, "key", 50);
@@ -149,7 +149,7 @@ final class SnapshotsOnDiskIT {
     }
 
     @Test
-    void a_file_cut_in_half_ends_the_start_with_one_line_and_stays_as_it_is() throws IOException {
+    void a_truncated_rdb_file_fails_startup_and_is_left_unchanged() throws IOException {
         Path file = directory.resolve("dump.rdb");
         try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", NO_SAVE_POINTS));
                 Jedis client = node.client()) {
@@ -221,7 +221,7 @@ final class SnapshotsOnDiskIT {
     }
 
     @Test
-    void a_background_save_needs_no_second_heap() throws IOException {
+    void bgsave_does_not_copy_the_dataset_onto_the_heap() throws IOException {
         // 60 MB of values and a 110 MB heap: a second copy of the values, or of the RDB file, would not fit.
         LaunchOptions tight = LaunchOptions.in(directory, "--save", NO_SAVE_POINTS)
                 .withJvmOptions("-Xmx110m", "-XX:MaxDirectMemorySize=32m", "-XX:+ExitOnOutOfMemoryError");
@@ -246,7 +246,7 @@ final class SnapshotsOnDiskIT {
     }
 
     @Test
-    void shutdown_goes_on_if_it_can_not_save_and_ends_if_it_need_not() throws IOException {
+    void shutdown_fails_if_saving_fails_but_shutdown_nosave_exits() throws IOException {
         try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", "3600 1"));
                 Jedis client = node.client()) {
             client.set("a", "1");
@@ -263,7 +263,7 @@ final class SnapshotsOnDiskIT {
     }
 
     @Test
-    void a_second_sigint_ends_the_last_save_and_leaves_nothing_half_written() throws IOException {
+    void a_second_sigint_aborts_the_final_save_and_removes_its_temp_file() throws IOException {
         try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", "3600 1"));
                 Jedis client = node.client()) {
             populate(client, 50, "key", 10);
@@ -279,7 +279,7 @@ final class SnapshotsOnDiskIT {
     }
 
     @Test
-    void an_end_without_a_save_ends_the_one_that_goes_on() throws IOException {
+    void shutdown_nosave_aborts_a_running_bgsave() throws IOException {
         try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", "3600 1"));
                 Jedis client = node.client()) {
             populate(client, 50, "key", 10);
@@ -295,7 +295,7 @@ final class SnapshotsOnDiskIT {
     }
 
     @Test
-    void a_save_inside_of_a_transaction_holds_the_whole_transaction() throws IOException {
+    void bgsave_in_a_transaction_saves_the_whole_transaction() throws IOException {
         try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", NO_SAVE_POINTS));
                 Jedis client = node.client()) {
             var transaction = client.multi();
@@ -314,7 +314,7 @@ final class SnapshotsOnDiskIT {
     }
 
     @Test
-    void data_goes_to_disk_and_back_under_debug_reload() throws IOException {
+    void debug_reload_preserves_the_data() throws IOException {
         try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", NO_SAVE_POINTS));
                 Jedis client = node.client()) {
             client.sendCommand(() -> SafeEncoder.encode("DEBUG"), "POPULATE", "100000", "key", "100");

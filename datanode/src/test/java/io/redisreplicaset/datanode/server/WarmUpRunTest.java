@@ -21,7 +21,7 @@ final class WarmUpRunTest {
 
     @ParameterizedTest
     @CsvSource({"auto, false", "nio, false", "auto, true"})
-    void the_workload_succeeds_and_leaves_no_trace_in_another_engine(
+    void the_jit_warm_up_succeeds_without_affecting_the_real_engine(
             String transport, boolean isClusterMode, @TempDir Path directory) {
         WiredNode real = WiredNode.standalone(directory);
         String before = real.engine.control.info(SECTIONS);
@@ -43,7 +43,7 @@ final class WarmUpRunTest {
     }
 
     @Test
-    void pauses_meet_the_cpu_target_but_last_at_most_a_second() {
+    void warm_up_pauses_meet_the_cpu_target_but_last_at_most_a_second() {
         assertThat(WarmUpRun.pauseNanos(100, 150, 0.25)).isEqualTo(250);
         assertThat(WarmUpRun.pauseNanos(100, 500, 0.25)).isZero();
         assertThat(WarmUpRun.pauseNanos(9_000_000_000L, 0, 0.25)).isEqualTo(1_000_000_000);

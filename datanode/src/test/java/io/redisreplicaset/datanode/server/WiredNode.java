@@ -332,6 +332,6 @@ public final class WiredNode {
         }
 
         @Override
-        public void delaysSmallPackets(boolean wanted) {}
+        public void delaysSmallPackets(boolean enabled) {}
     }
 }

@@ -16,13 +16,13 @@ final class SlotHoldingsTest {
     }
 
     @Test
-    void gaining_slots_needs_a_save_but_giving_them_does_not() {
+    void gaining_slots_requires_a_new_save_but_losing_slots_does_not() {
         assertThat(before.covers(after)).isFalse();
         assertThat(after.covers(before)).isTrue();
     }
 
     @Test
-    void a_complete_copy_needs_a_save_in_a_round_but_not_while_writes_are_held() {
+    void a_fully_imported_slot_range_requires_a_save_only_once_the_shard_is_frozen() {
         String ready = BEFORE + " - READY 1.1.1.1:0:1.1:100-199";
 
         assertThat(before.covers(of("0 1 1 0 " + ready))).isTrue();
@@ -30,7 +30,7 @@ final class SlotHoldingsTest {
     }
 
     @Test
-    void the_digest_is_the_one_that_other_releases_compute() {
+    void the_digest_is_stable_across_releases() {
         assertThat(after.digest()).isEqualTo(587447197646169491L);
     }
 }

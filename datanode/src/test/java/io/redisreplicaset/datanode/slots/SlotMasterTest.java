@@ -55,7 +55,7 @@ final class SlotMasterTest {
     }
 
     @Test
-    void a_migration_that_does_not_fit_fails_with_both_sizes_and_its_order_is_spent() {
+    void a_migration_too_large_for_the_target_reports_both_sizes_and_is_not_retried() {
         assertThat(offerTo(999)).contains(new SlotEffect.StopCopy(MIGRATION));
 
         assertThat(report(source)).containsEntry("neededBytes", "1000").containsEntry("freeBytes", "999");
@@ -63,7 +63,7 @@ final class SlotMasterTest {
     }
 
     @Test
-    void writes_are_held_for_a_limited_time() {
+    void a_migration_is_aborted_when_its_write_pause_times_out() {
         assertThat(offerTo(1000)).containsExactly(new SlotEffect.StartCopy(MIGRATION));
         assertThat(sent(source.caughtUp(MIGRATION, 0)).kind()).isEqualTo(SlotMessage.Kind.END);
         assertThat(source.tick(SlotMaster.MAX_HOLD_NANOS - 1)).isEmpty();
@@ -74,7 +74,7 @@ final class SlotMasterTest {
     }
 
     @Test
-    void only_a_proven_promotion_of_shard_zero_adopts_all_slots() {
+    void only_shard_zero_takes_all_slots_and_only_after_a_lossless_promotion() {
         assertThat(SlotRecord.absent(0).atPromotion(true).served()).isEqualTo(SlotSet.ALL);
         assertThat(SlotRecord.absent(1).atPromotion(true).served()).isEqualTo(SlotSet.EMPTY);
         assertThat(SlotRecord.absent(0).atPromotion(false).atPromotion(true).served())
@@ -82,7 +82,7 @@ final class SlotMasterTest {
     }
 
     @Test
-    void restored_keys_are_reported_and_survive_the_first_round() {
+    void slots_with_restored_keys_are_reported_and_kept_by_the_first_assignment() {
         SlotMaster restored = master("0 1 0 1 -", new Keys(SlotSet.parse("7,100-200"), 0));
         assertThat(report(restored)).containsEntry("populated", "7,100-200");
 
@@ -91,7 +91,7 @@ final class SlotMasterTest {
     }
 
     @Test
-    void slots_with_an_unrelated_copy_are_not_served_until_it_is_deleted() {
+    void newly_assigned_slots_are_not_served_until_their_stale_keys_are_deleted() {
         SlotMaster master = master("1 2 1 1 " + OWNERS, new Keys(SlotSet.of(5, 5), 0));
         SlotOwners result = SlotOwners.parse("0-9:1:2.0:0.0.0.0,10-16383:0:2.0:0.0.0.0");
 

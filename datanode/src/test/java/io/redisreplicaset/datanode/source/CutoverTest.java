@@ -65,7 +65,7 @@ final class CutoverTest {
     }
 
     @Test
-    void a_source_that_is_lost_before_the_fence_is_in_its_file_is_fenced_again() {
+    void a_source_that_restarts_before_config_rewrite_is_fenced_again() {
         untilFenced();
         sourceEndsAt(20);
         assertThat(holding(20)).isEqualTo(REWRITE);
@@ -77,7 +77,7 @@ final class CutoverTest {
     }
 
     @Test
-    void a_source_that_comes_back_diverged_is_not_closed_again() {
+    void a_diverged_source_is_not_fenced_again_after_a_restart() {
         untilFenced();
         cutover.lost("it has restarted", now);
         cutover.answered(Optional.empty(), info(new ReplicationId("b".repeat(40)), 0), now);
@@ -92,7 +92,7 @@ final class CutoverTest {
     }
 
     @Test
-    void a_fence_that_a_restart_would_end_is_reported_as_such() {
+    void a_failed_config_rewrite_warns_that_the_fence_will_not_survive_a_restart() {
         untilFenced();
         sourceEndsAt(20);
         holding(20);
@@ -103,7 +103,7 @@ final class CutoverTest {
     }
 
     @Test
-    void opens_only_with_what_the_source_took_although_it_was_paused() {
+    void waits_for_writes_that_the_source_accepted_during_the_pause() {
         assertThat(untilFenced()).isEqualTo(FENCE);
         fencedAt(30);
 
@@ -113,7 +113,7 @@ final class CutoverTest {
     }
 
     @Test
-    void what_the_master_holds_alone_is_not_enough() {
+    void waits_until_the_final_source_offset_is_committed() {
         untilFenced();
         fencedAt(30);
 
@@ -122,7 +122,7 @@ final class CutoverTest {
     }
 
     @Test
-    void the_same_offset_of_another_replication_id_is_not_enough() {
+    void a_matching_offset_with_another_replication_id_does_not_complete_the_cutover() {
         untilFenced();
         sourceEndsAt(20);
         assertThat(holding(20)).isEqualTo(REWRITE);
@@ -132,7 +132,7 @@ final class CutoverTest {
     }
 
     @Test
-    void holds_no_write_while_the_set_is_slow_to_catch_up() {
+    void does_not_pause_the_source_while_catching_up_is_slow() {
         holding(10);
         sourceEndsAt(20);
         now += Cutover.REHEARSAL_NANOS + 1;
@@ -142,7 +142,7 @@ final class CutoverTest {
     }
 
     @Test
-    void lets_the_writes_go_on_where_the_last_ones_do_not_arrive() {
+    void fails_and_unpauses_the_source_if_the_last_writes_time_out() {
         untilPaused();
         sourceEndsAt(20);
         now += Cutover.HOLD_NANOS + 1;
@@ -153,7 +153,7 @@ final class CutoverTest {
     }
 
     @Test
-    void goes_on_without_a_pause_but_not_without_a_fence() {
+    void tolerates_a_failed_pause_but_not_a_failed_fence() {
         untilPaused();
         cutover.answered(Optional.of("ERR syntax error"), info(ID, 20), now);
         assertThat(holding(20)).isEqualTo(FENCE);
@@ -164,7 +164,7 @@ final class CutoverTest {
     }
 
     @Test
-    void a_fence_without_an_answer_may_stand_and_is_sent_again_however_long_it_takes() {
+    void an_unanswered_fence_is_retried_indefinitely() {
         untilFenced();
         cutover.lost("the link is cut", now);
         now += 100 * Cutover.HOLD_NANOS;
@@ -175,7 +175,7 @@ final class CutoverTest {
     }
 
     @Test
-    void the_answer_to_a_login_is_not_taken_for_that_to_the_fence() {
+    void an_info_reply_after_reconnecting_does_not_confirm_the_fence() {
         untilFenced();
         cutover.lost("the link is cut", now);
         sourceEndsAt(20);
@@ -184,7 +184,7 @@ final class CutoverTest {
     }
 
     @Test
-    void an_attempt_that_finds_the_source_closed_is_never_given_up() {
+    void never_gives_up_if_the_source_was_already_fenced() {
         isClosed = true;
         holding(10);
         sourceEndsAt(20);
@@ -199,7 +199,7 @@ final class CutoverTest {
     }
 
     @Test
-    void a_source_whose_scripts_would_write_on_is_not_touched() {
+    void fails_without_changing_a_source_whose_scripts_bypass_the_fence() {
         scripts = Scripts.PASS_FENCE;
         holding(10);
         sourceEndsAt(10);
@@ -210,7 +210,7 @@ final class CutoverTest {
     }
 
     @Test
-    void of_an_old_source_without_scripts_it_warns_that_one_could_write() {
+    void warns_that_scripts_could_still_write_on_an_old_source() {
         scripts = Scripts.WOULD_PASS_FENCE;
         untilPaused();
         scripts = Scripts.OBEY_FENCE;
@@ -221,7 +221,7 @@ final class CutoverTest {
     }
 
     @Test
-    void nothing_is_taken_over_from_a_replica() {
+    void fails_if_the_source_is_a_replica() {
         isMaster = false;
         holding(10);
         sourceEndsAt(10);
@@ -230,7 +230,7 @@ final class CutoverTest {
     }
 
     @Test
-    void another_set_is_closed_only_when_its_next_master_will_know_it() {
+    void a_source_replica_set_counts_as_fenced_only_once_its_yield_is_committed() {
         isSet = true;
         assertThat(untilFenced()).isEqualTo(new Step.Ask(Cutover.FENCE_OF_A_SET));
         sourceEndsAt(20);
@@ -243,7 +243,7 @@ final class CutoverTest {
     }
 
     @Test
-    void without_a_fence_it_catches_up_and_sends_the_source_nothing() {
+    void an_unfenced_cutover_catches_up_without_modifying_the_source() {
         cutover = new Cutover(false, 0);
         assertThat(holding(10)).isEqualTo(new Step.Ask(List.of()));
         sourceEndsAt(20);

@@ -21,7 +21,7 @@ final class FullSyncPolicyTest {
     }
 
     @Test
-    void the_same_replication_id_replaces_the_data_unless_it_is_behind() {
+    void the_same_replication_id_is_accepted_unless_its_offset_is_behind() {
         assertThat(FullSyncPolicy.allows(HELD, true, at("a", 100), Optional.empty()))
                 .isTrue();
         assertThat(FullSyncPolicy.allows(HELD, true, at("a", 99), Optional.empty()))
@@ -29,13 +29,13 @@ final class FullSyncPolicyTest {
     }
 
     @Test
-    void a_source_that_has_begun_anew_does_not_however_far_it_has_come() {
+    void an_unrelated_replication_id_is_rejected_at_any_offset() {
         assertThat(FullSyncPolicy.allows(HELD, true, at("b", 900), forked("b", -1)))
                 .isFalse();
     }
 
     @Test
-    void a_source_that_has_failed_over_does_where_it_has_kept_all_that_the_set_holds() {
+    void a_failed_over_source_is_accepted_only_if_it_kept_all_imported_writes() {
         assertThat(FullSyncPolicy.allows(HELD, true, at("b", 900), forked("b", 101)))
                 .isTrue();
         assertThat(FullSyncPolicy.allows(HELD, true, at("b", 900), forked("b", 100)))
@@ -49,7 +49,7 @@ final class FullSyncPolicyTest {
     }
 
     @Test
-    void a_set_with_nothing_to_lose_accepts_any_full_sync() {
+    void any_full_sync_is_accepted_if_there_is_no_imported_data() {
         assertThat(FullSyncPolicy.allows(HELD, false, at("b", 0), Optional.empty()))
                 .isTrue();
         assertThat(FullSyncPolicy.allows(Optional.empty(), true, at("b", 0), Optional.empty()))

@@ -20,10 +20,10 @@ final class SourceInfoTest {
         "7.0.0, 1, OBEY_FENCE",
         "10.0.0, 1, OBEY_FENCE"
     })
-    void scripts_pass_the_fence_before_redis_7(String version, int cached, Scripts wanted) {
+    void scripts_bypass_the_write_fence_before_redis_7(String version, int cached, Scripts expected) {
         assertThat(infoWith("redis_version:" + version, "number_of_cached_scripts:" + cached)
                         .scripts())
-                .isEqualTo(wanted);
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -33,7 +33,7 @@ final class SourceInfoTest {
         "source_stage:yielded, true",
         "source_stage:cut-over, false"
     })
-    void only_the_fence_of_a_cut_over_counts_as_closed(String line, boolean isClosed) {
+    void only_the_cutover_fence_marks_a_source_as_closed_to_writes(String line, boolean isClosed) {
         assertThat(infoWith(line).isClosed()).isEqualTo(isClosed);
     }
 }

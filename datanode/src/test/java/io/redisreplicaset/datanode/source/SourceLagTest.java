@@ -16,7 +16,7 @@ final class SourceLagTest {
     }
 
     @Test
-    void is_the_age_of_the_oldest_answer_that_the_set_has_not_reached() {
+    void lag_is_the_age_of_the_oldest_source_offset_not_yet_applied() {
         lag.recordSourcePosition(at(10), SECOND);
         lag.recordSourcePosition(at(20), 2 * SECOND);
         lag.recordSourcePosition(at(30), 3 * SECOND);
@@ -27,7 +27,7 @@ final class SourceLagTest {
     }
 
     @Test
-    void grows_while_the_source_is_silent() {
+    void lag_grows_while_the_source_is_unreachable() {
         lag.recordSourcePosition(at(10), SECOND);
         lag.recordAppliedPosition(at(10));
 

@@ -88,7 +88,7 @@ final class CountedBTreeTest {
     /// With few distinct numbers, most comparisons tie and are decided by the record.
     @ParameterizedTest
     @CsvSource({"CHECKED, 3", "REAL, 3", "REAL, 1000000000"})
-    void keeps_the_order_that_a_sorted_set_keeps(Memories memories, int numbers) {
+    void ordering_matches_a_reference_sorted_set(Memories memories, int numbers) {
         CountedBTree tree = use(memories, false);
         TreeSet<Entry> expected = new TreeSet<>(BY_NUMBER_AND_RECORD);
         Set<Integer> present = new HashSet<>();
@@ -133,7 +133,7 @@ final class CountedBTreeTest {
 
     @ParameterizedTest
     @EnumSource
-    void keeps_the_positions_that_a_list_keeps(Memories memories) {
+    void positions_match_a_reference_list(Memories memories) {
         CountedBTree tree = use(memories, true);
         List<Entry> expected = new ArrayList<>();
         for (int i = 1; i <= 20_000; i++) {
@@ -174,7 +174,7 @@ final class CountedBTreeTest {
     }
 
     @Test
-    void removes_a_run_and_leaves_what_it_holds_in_part() {
+    void range_removal_keeps_partially_covered_records() {
         CountedBTree tree = use(Memories.CHECKED, true);
         for (int i = 1; i <= 1_000; i++) {
             tree.at(tree.size()).insertBefore(0, i, 10);
@@ -186,7 +186,7 @@ final class CountedBTreeTest {
     }
 
     @Test
-    void a_cursor_goes_on_while_it_removes_and_adds() {
+    void a_cursor_stays_valid_across_inserts_and_removals() {
         CountedBTree tree = use(Memories.CHECKED, false);
         for (int i = 0; i < 3_000; i++) {
             tree.at(i).insertBefore(0, i + 1, 1);
@@ -209,7 +209,7 @@ final class CountedBTreeTest {
     }
 
     @Test
-    void a_snapshot_of_a_tree_stays_while_the_tree_goes() {
+    void a_snapshot_is_unaffected_by_later_removals() {
         CountedBTree tree = use(Memories.REAL, false);
         for (int i = 1; i <= 5_000; i++) {
             tree.add(seekTo(i, i), i, i, 1);

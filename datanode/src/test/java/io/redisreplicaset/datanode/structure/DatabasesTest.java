@@ -46,7 +46,7 @@ final class DatabasesTest {
     }
 
     @Test
-    void two_databases_trade_all_they_hold_and_a_snapshot_does_not_notice() {
+    void swapping_databases_does_not_affect_a_running_snapshot() {
         int record = add(3, 7);
         SnapshotView view = memory.beginSnapshot(1 << 30);
         databases.swap(3, 5);
@@ -61,7 +61,7 @@ final class DatabasesTest {
     }
 
     @Test
-    void a_database_is_emptied_at_once_and_taken_apart_in_slices() {
+    void a_flush_empties_the_database_immediately_and_frees_it_incrementally() {
         long before = memory.usedBytes();
         for (int number = 0; number < 1_000; number++) {
             databases.expiring(0).add(add(0, number));
@@ -81,7 +81,7 @@ final class DatabasesTest {
     }
 
     @Test
-    void others_that_were_filled_beside_them_take_their_place_at_once() {
+    void activating_loaded_databases_replaces_the_old_ones_without_affecting_a_snapshot() {
         int old = add(3, 7);
         SnapshotView view = memory.beginSnapshot(1 << 30);
         Databases before = databases;
@@ -99,7 +99,7 @@ final class DatabasesTest {
 
     @ParameterizedTest
     @EnumSource
-    void each_record_that_expires_knows_its_position(Memories memories) {
+    void each_volatile_record_stores_its_expiry_index_position(Memories memories) {
         memory.close();
         memory = memories.reserve();
         databases = newDatabases();

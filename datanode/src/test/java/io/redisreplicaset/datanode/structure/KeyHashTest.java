@@ -45,7 +45,7 @@ final class KeyHashTest {
         "2690177042846309536,-270527294849717104,31,-478538695",
         "2690177042846309536,-270527294849717104,64,-1821181435"
     })
-    void is_the_function_of_its_inventors(long secret0, long secret1, int length, int expected) {
+    void matches_the_reference_test_vectors(long secret0, long secret1, int length, int expected) {
         byte[] bytes = new byte[length];
         for (int i = 0; i < length; i++) {
             bytes[i] = (byte) (i * 7 + length);
@@ -55,7 +55,7 @@ final class KeyHashTest {
     }
 
     @Test
-    void does_not_depend_on_what_stands_around_the_key() {
+    void ignores_bytes_outside_the_key_range() {
         KeyHash hash = new KeyHash(1, 2);
         byte[] alone = "user:1000".getBytes(StandardCharsets.US_ASCII);
         byte[] within = "xxxuser:1000yyy".getBytes(StandardCharsets.US_ASCII);
@@ -64,7 +64,7 @@ final class KeyHashTest {
     }
 
     @Test
-    void tells_keys_apart_that_differ_by_zero_bytes() {
+    void all_zero_keys_of_different_lengths_hash_differently() {
         KeyHash hash = new KeyHash(1, 2);
 
         assertThat(hash.hash(new byte[7], 0, 7)).isNotEqualTo(hash.hash(new byte[8], 0, 8));
@@ -72,7 +72,7 @@ final class KeyHashTest {
     }
 
     @Test
-    void spreads_keys_that_are_counted_up() {
+    void sequential_keys_spread_evenly_over_buckets() {
         KeyHash hash = new KeyHash(3, 4);
         Map<Integer, Integer> inBucket = new HashMap<>();
         for (int i = 0; i < 1 << 16; i++) {

@@ -104,7 +104,7 @@ final class LinearHashTableTest {
 
     @ParameterizedTest
     @EnumSource
-    void holds_what_a_map_holds(Memories memories) {
+    void matches_a_reference_map_under_random_operations(Memories memories) {
         use(memories);
         int numbers = 4_000;
         for (int i = 1; i <= 60_000; i++) {
@@ -127,7 +127,7 @@ final class LinearHashTableTest {
     }
 
     @Test
-    void grows_in_slices_ahead_of_records_that_are_to_come() {
+    void reserve_presizes_the_table_incrementally() {
         add(1);
         int slices = 1;
         while (!table.reserve(10_000, 100)) {
@@ -146,7 +146,7 @@ final class LinearHashTableTest {
     }
 
     @Test
-    void a_snapshot_of_a_table_stays_while_the_table_goes() {
+    void a_snapshot_is_unaffected_by_later_removals() {
         for (int number = 0; number < 3_000; number++) {
             add(number);
         }
@@ -166,7 +166,7 @@ final class LinearHashTableTest {
     }
 
     @Test
-    void random_records_come_equally_often() {
+    void random_sampling_is_uniform() {
         for (int number = 0; number < 100; number++) {
             add(number);
         }
@@ -198,7 +198,7 @@ final class LinearHashTableTest {
     }
 
     @Test
-    void a_scan_returns_each_key_once_while_nothing_happens() {
+    void a_scan_of_an_unchanged_table_returns_each_key_once() {
         for (int number = 0; number < 1_000; number++) {
             add(number);
         }
@@ -211,7 +211,7 @@ final class LinearHashTableTest {
     }
 
     @RepeatedTest(30)
-    void a_scan_misses_no_key_that_stays_while_the_table_grows_and_shrinks() {
+    void a_scan_returns_every_stable_key_while_the_table_resizes() {
         int stayers = random.nextInt(1, 300);
         for (int number = 0; number < stayers; number++) {
             add(number);

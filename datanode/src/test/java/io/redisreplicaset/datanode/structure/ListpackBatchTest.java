@@ -8,14 +8,14 @@ final class ListpackBatchTest {
     private final ListpackBatch scratch = new ListpackBatch().add(1);
 
     @Test
-    void is_used_again_for_little() {
+    void the_buffer_is_reused_for_a_small_batch() {
         assertThat(scratch.reusedFor(2, 100)).isSameAs(scratch);
         assertThat(scratch.length).isZero();
         assertThat(scratch.size).isZero();
     }
 
     @Test
-    void keeps_no_large_array_on_the_heap() {
+    void a_large_batch_gets_a_separate_buffer() {
         assertThat(scratch.reusedFor(1, 1_000_000)).isNotSameAs(scratch);
         assertThat(scratch.reusedFor(100_000, 0)).isNotSameAs(scratch);
     }

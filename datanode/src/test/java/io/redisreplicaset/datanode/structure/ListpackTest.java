@@ -44,7 +44,7 @@ final class ListpackTest {
     }
 
     @Test
-    void prepending_fills_the_gap_and_another_change_closes_it() {
+    void prepend_uses_reserved_headroom_and_append_removes_it() {
         Listpack prepended = Listpack.createForPrepend(memory, 64);
         prepended.prepend(ascii("b"), 0, 1);
         memory.endCommand();
@@ -72,7 +72,7 @@ final class ListpackTest {
 
     /// The expected bytes are the listpack inside redis-server 7.0.15's DUMP payload for the same list.
     @Test
-    void is_a_listpack_byte_for_byte() {
+    void the_encoding_matches_redis_byte_for_byte() {
         Listpack listpack = Listpack.create(memory);
         for (String value : List.of("a", "1", "-1", "1000", "-40000", "5000000000", "x".repeat(70))) {
             listpack.append(ascii(value));
@@ -108,7 +108,7 @@ final class ListpackTest {
                 "9223372036854775807",
                 "-9223372036854775808"
             })
-    void keeps_numbers_as_numbers(String number) {
+    void integers_use_the_integer_encoding(String number) {
         Listpack listpack = Listpack.create(memory);
         listpack.append(ascii(number));
         assertThat(listpack.isNumber(listpack.first())).isTrue();
@@ -130,7 +130,7 @@ final class ListpackTest {
                 "-9223372036854775809",
                 "99999999999999999999"
             })
-    void keeps_all_else_as_it_came(String text) {
+    void non_canonical_numbers_and_text_stay_strings(String text) {
         Listpack listpack = Listpack.create(memory);
         listpack.append(ascii(text));
         assertThat(listpack.isNumber(listpack.first())).isFalse();
@@ -148,7 +148,7 @@ final class ListpackTest {
 
     @ParameterizedTest
     @EnumSource
-    void holds_what_a_list_holds(Memories memories) {
+    void matches_a_reference_list_under_random_operations(Memories memories) {
         memory.close();
         memory = memories.reserve();
         Listpack listpack = Listpack.create(memory);
@@ -197,7 +197,7 @@ final class ListpackTest {
     }
 
     @Test
-    void finds_values_among_fields_alone() {
+    void find_with_a_skip_matches_fields_but_not_values() {
         Listpack listpack = Listpack.create(memory);
         for (String value : List.of("name", "city", "city", "7", "7", "name")) {
             listpack.append(ascii(value));
@@ -209,7 +209,7 @@ final class ListpackTest {
     }
 
     @Test
-    void finds_an_element_of_each_encoding_behind_all_the_others() {
+    void find_locates_elements_of_every_encoding() {
         List<String> values = new ArrayList<>(List.of("0", "127", "-4096", "32767", "-8388608", "2147483647"));
         values.add(Long.toString(Long.MIN_VALUE));
         for (int length : new int[] {0, 1, 63, 64, 4095, 4096}) {

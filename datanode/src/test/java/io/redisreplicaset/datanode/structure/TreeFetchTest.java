@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class TreeFetchTest {
     @Test
-    void finds_the_last_records_of_trees_of_different_heights() {
+    void prefetch_finds_the_last_record_in_trees_of_any_height() {
         try (Memory memory = Memory.reserve(64 << 20)) {
             int[] sizes = {1, 3000, 41, 100};
             int[] pieces = Arrays.stream(sizes)

@@ -36,7 +36,7 @@ final class DecimalFractionTest {
         "9223372036854775808,9223372036854775808",
         "0.1000000000000000055511151231257827,0.10000000000000001"
     })
-    void reads_a_number_and_writes_it_plainly(String text, String plain) {
+    void parses_a_number_and_renders_it_in_plain_notation(String text, String plain) {
         BigDecimal number = Objects.requireNonNull(parse(text));
 
         assertThat(new String(DecimalFraction.render(number), StandardCharsets.US_ASCII))
@@ -47,12 +47,12 @@ final class DecimalFractionTest {
     @ValueSource(
             strings = {"", " 1", "1 ", "\t1", "1\n", "a", "1.2.3", "1,5", "--1", "1e", "e1", ".", "inf", "nan", "1_000"
             })
-    void refuses_what_is_no_number(String text) {
+    void rejects_malformed_numbers(String text) {
         assertThat(parse(text)).isNull();
     }
 
     @Test
-    void refuses_what_redis_could_not_hold() {
+    void rejects_numbers_outside_the_long_double_range() {
         assertThat(parse("1e4932")).isNotNull();
         assertThat(parse("1.2e4932")).isNull();
         assertThat(parse("-1.2e4932")).isNull();
@@ -63,21 +63,21 @@ final class DecimalFractionTest {
     }
 
     @Test
-    void does_not_read_a_text_of_any_length() {
+    void rejects_overlong_input() {
         assertThat(parse("1".repeat(4000))).isNotNull();
         assertThat(parse("1".repeat(6000))).isNull();
         assertThat(parse("0." + "1".repeat(6000))).isNull();
     }
 
     @Test
-    void reads_no_further_than_it_is_told() {
+    void does_not_read_past_the_given_length() {
         byte[] bytes = "1.59".getBytes(StandardCharsets.US_ASCII);
 
         assertThat(DecimalFraction.parse(bytes, 3)).isEqualByComparingTo("1.5");
     }
 
     @Test
-    void writes_no_more_than_seventeen_digits_behind_the_point() {
+    void rounds_to_seventeen_decimal_places() {
         assertThat(render("0.123456789012345674999")).isEqualTo("0.12345678901234567");
         assertThat(render("0.123456789012345675001")).isEqualTo("0.12345678901234568");
         assertThat(render("0.000000000000000001")).isEqualTo("0");
@@ -85,7 +85,7 @@ final class DecimalFractionTest {
     }
 
     @Test
-    void writes_no_exponent_and_no_zeros_at_the_end() {
+    void renders_without_an_exponent_or_trailing_zeros() {
         assertThat(render("1E+20")).isEqualTo("100000000000000000000");
         assertThat(render("1.500")).isEqualTo("1.5");
         assertThat(render("100")).isEqualTo("100");
@@ -93,7 +93,7 @@ final class DecimalFractionTest {
     }
 
     @Test
-    void knows_the_words_for_infinity() {
+    void recognizes_the_spellings_of_infinity() {
         for (String word : new String[] {"inf", "+inf", "-inf", "Infinity", "-INFINITY"}) {
             byte[] bytes = word.getBytes(StandardCharsets.US_ASCII);
             assertThat(DecimalFraction.isInfinite(bytes, bytes.length)).as(word).isTrue();
@@ -105,7 +105,7 @@ final class DecimalFractionTest {
     }
 
     @Test
-    void knows_a_sum_that_redis_could_not_hold() {
+    void detects_a_sum_outside_the_long_double_range() {
         BigDecimal large = Objects.requireNonNull(parse("1e4932"));
 
         assertThat(DecimalFraction.isInRange(large)).isTrue();

@@ -52,7 +52,7 @@ final class DecimalTextTest {
                 "100000000000000000000",
                 "\u0661"
             })
-    void takes_only_the_one_way_to_write_a_number(String text) {
+    void rejects_non_canonical_integers(String text) {
         assertThat(isLong(text)).isFalse();
     }
 
@@ -67,7 +67,7 @@ final class DecimalTextTest {
     }
 
     @RepeatedTest(200)
-    void agrees_with_java_about_numbers_of_any_size() {
+    void random_longs_format_and_parse_as_in_java() {
         long seed = TestSeed.next();
         SplittableRandom random = new SplittableRandom(seed);
         long number = random.nextLong() >> random.nextInt(64);
@@ -83,7 +83,7 @@ final class DecimalTextTest {
     }
 
     @RepeatedTest(200)
-    void agrees_with_java_about_what_is_no_number() {
+    void validation_of_random_text_agrees_with_java() {
         long seed = TestSeed.next();
         SplittableRandom random = new SplittableRandom(seed);
         StringBuilder text = new StringBuilder();

@@ -42,14 +42,14 @@ final class FloatTextTest {
     }
 
     @Test
-    void a_number_may_stand_between_other_bytes() {
+    void parses_a_number_from_a_buffer_slice() {
         byte[] bytes = "91.59".getBytes(StandardCharsets.US_ASCII);
 
         assertThat(FloatText.parse(bytes, 1, 3)).isEqualTo(1.5);
     }
 
     @Test
-    void digits_with_a_point_anywhere_are_rounded_as_java_rounds_them() {
+    void random_decimals_parse_to_the_same_double_as_in_java() {
         Random random = new Random(1);
         for (int i = 0; i < 5000; i++) {
             StringBuilder text = new StringBuilder();

@@ -85,14 +85,14 @@ final class GlobPatternTest {
     }
 
     @Test
-    void knows_bytes_that_are_no_text() {
+    void matching_is_binary_safe() {
         assertThat(matches("\u00FF?\u0000", "\u00FF\u0080\u0000")).isTrue();
         assertThat(matches("[\u0080-\u00FF]", "\u00C3")).isTrue();
         assertThat(matches("[\u0080-\u00FF]", "a")).isFalse();
     }
 
     @Test
-    void reads_only_the_part_of_the_text_that_it_is_given() {
+    void matches_only_the_given_byte_range() {
         byte[] text = bytes("xxabcxx");
 
         assertThat(GlobPattern.matches(bytes("a?c"), text, 2, 3, false)).isTrue();
@@ -100,13 +100,13 @@ final class GlobPatternTest {
     }
 
     @Test
-    void is_not_led_into_trying_everything() {
+    void many_stars_do_not_cause_exponential_backtracking() {
         // A matcher that backtracks to every star would take exponential time on this pattern.
         assertThat(matches("a*".repeat(500) + "b", "a".repeat(20_000))).isFalse();
     }
 
     @RepeatedTest(500)
-    void agrees_with_a_matcher_that_tries_everything() {
+    void agrees_with_a_backtracking_reference_matcher() {
         long seed = TestSeed.next();
         SplittableRandom random = new SplittableRandom(seed);
         String pattern = draw(random, "ab*?[]^-\\\\", 8);
@@ -188,7 +188,7 @@ final class GlobPatternTest {
     }
 
     @Test
-    void folds_letters_where_it_is_told_to() {
+    void supports_case_insensitive_matching() {
         assertThat(ignoringCase("MAX*", "maxclients")).isTrue();
         assertThat(ignoringCase("m[A-X]x", "mBx")).isTrue();
         assertThat(ignoringCase("m[a-x]x", "MBX")).isTrue();

@@ -18,7 +18,7 @@ final class LosslessUtf8Test {
     }
 
     @Test
-    void valid_text_decodes_as_usual_even_if_half_of_a_pair_looks_like_a_raw_byte() {
+    void a_valid_surrogate_pair_is_not_mistaken_for_an_escaped_byte() {
         String text = "Größe " + Character.toString(0x10080);
 
         assertThat(LosslessUtf8.decode(text.getBytes(StandardCharsets.UTF_8))).isEqualTo(text);

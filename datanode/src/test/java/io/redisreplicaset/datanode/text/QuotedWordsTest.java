@@ -10,36 +10,36 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class QuotedWordsTest {
     @Test
-    void splits_at_blanks() {
+    void splits_on_whitespace() {
         assertThat(QuotedWords.split("  set\ta  b\r\n")).containsExactly("set", "a", "b");
         assertThat(QuotedWords.split("")).isEmpty();
         assertThat(QuotedWords.split(" \t ")).isEmpty();
     }
 
     @Test
-    void lets_a_vertical_tab_stand_before_a_word_but_not_end_it() {
+    void a_vertical_tab_is_skipped_before_a_word_but_does_not_end_it() {
         assertThat(QuotedWords.split("\u000B\fset a\u000Bb c\fd")).containsExactly("set", "a\u000Bb", "c\fd");
     }
 
     @Test
-    void knows_the_escapes_of_double_quotes() {
+    void decodes_escapes_in_double_quotes() {
         assertThat(QuotedWords.split("\"a b\" \"\\n\\r\\t\\b\\a\" \"\\\"\\\\\\q\" \"\\x41\\x7a\""))
                 .containsExactly("a b", "\n\r\t\b\u0007", "\"\\q", "Az");
     }
 
     @Test
-    void takes_an_escape_of_hex_digits_that_are_none_for_the_letter() {
+    void an_invalid_hex_escape_is_kept_as_literal_characters() {
         assertThat(QuotedWords.split("\"\\x4g\" \"\\x4\" \"\\xg4\"")).containsExactly("x4g", "x4", "xg4");
     }
 
     @Test
-    void knows_one_escape_in_single_quotes() {
+    void single_quotes_decode_only_an_escaped_quote() {
         assertThat(QuotedWords.split("'a b' 'it\\'s' '\\n' 'a\\\\b' '\"'"))
                 .containsExactly("a b", "it's", "\\n", "a\\\\b", "\"");
     }
 
     @Test
-    void knows_an_empty_word() {
+    void empty_quotes_yield_an_empty_word() {
         assertThat(QuotedWords.split("a \"\" ''")).containsExactly("a", "", "");
     }
 
@@ -50,14 +50,14 @@ final class QuotedWordsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"", "'", "\"a", "'a", "a\"", "\"a\\\"", "'a\\'", "\"a\"b", "'a'b", "\"a\"\"b\"", "\"a\\"})
-    void refuses_quotes_that_are_not_closed_or_closed_too_early(String line) {
+    void rejects_unbalanced_quotes(String line) {
         assertThatThrownBy(() -> QuotedWords.split(line))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("unbalanced quotes in request");
     }
 
     @Test
-    void keeps_bytes_that_are_no_text() {
+    void splitting_is_binary_safe() {
         byte[] line = "x \u00FF\"\\xfe\u0080\"y".getBytes(StandardCharsets.ISO_8859_1);
 
         assertThat(QuotedWords.split(line, 2, line.length - 1))
@@ -66,7 +66,7 @@ final class QuotedWordsTest {
     }
 
     @Test
-    void reads_text_beyond_ascii() {
+    void preserves_non_ascii_text() {
         assertThat(QuotedWords.split("gr\u00FCn \"\u2713 \u2713\"")).containsExactly("gr\u00FCn", "\u2713 \u2713");
     }
 }

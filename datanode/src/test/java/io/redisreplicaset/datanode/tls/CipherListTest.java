@@ -32,7 +32,7 @@ final class CipherListTest {
             ALL:+AESGCM                                                | 24513
             RC4-MD5:-:+                                                | ''
             """)
-    void chooses_and_orders_as_openssl_does(String text, String places) {
+    void selects_and_orders_ciphers_as_openssl_does(String text, String places) {
         assertThat(CipherList.ofTls12(text, OFFERED).stream()
                         .map(suite -> Integer.toString(OFFERED.indexOf(suite)))
                         .collect(Collectors.joining()))
@@ -40,7 +40,7 @@ final class CipherListTest {
     }
 
     @Test
-    void takes_the_suites_of_the_newer_version_by_their_names() {
+    void selects_tls_1_3_suites_by_name() {
         assertThat(CipherList.ofTls13("", OFFERED)).containsExactly(OFFERED.get(0), OFFERED.get(6));
         assertThat(CipherList.ofTls13("TLS_CHACHA20_POLY1305_SHA256:TLS_AES_128_CCM_SHA256", OFFERED))
                 .containsExactly(OFFERED.get(6));

@@ -52,7 +52,8 @@ final class TlsContextTest {
             ec -pkeyopt ec_paramgen_curve:P-384   | pkey -aes256              | BEGIN ENCRYPTED PRIVATE KEY
             ed25519                               | pkey                      | BEGIN PRIVATE KEY
             """)
-    void reads_a_key_in_each_of_its_forms(String kind, String conversion, String mark) throws ConfigException {
+    void loads_a_private_key_in_each_supported_format(String kind, String conversion, String mark)
+            throws ConfigException {
         Pair issued = authority.issue("node", kind);
         Path key = directory.resolve("converted.key");
         openssl(conversion, "-passout pass:1234 -in", issued.key(), "-out", key);
@@ -64,11 +65,11 @@ final class TlsContextTest {
     }
 
     @Test
-    void tells_a_missing_password_from_a_wrong_one() {
+    void distinguishes_a_missing_key_password_from_a_wrong_one() {
         Path key = directory.resolve("locked.key");
         openssl("pkey -aes256 -passout pass:1234 -in", pair.key(), "-out", key);
         settings.set(Directives.TLS_KEY_FILE, key.toString());
-        assertThatThrownBy(this::load).hasMessageContaining("wanted a password");
+        assertThatThrownBy(this::load).hasMessageContaining("expected a password");
 
         settings.set(Directives.TLS_KEY_FILE_PASS, "4321");
         assertThatThrownBy(this::load).hasMessageContaining("the password is wrong");
@@ -76,20 +77,20 @@ final class TlsContextTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            tls-cert-file        | ''             | wanted a file for TLS, got none
-            tls-ca-cert-file     | ''             | wanted a file for checking the certificates
+            tls-cert-file        | ''             | expected a file for TLS, got none
+            tls-ca-cert-file     | ''             | expected a file for checking the certificates
             tls-key-file         | /nowhere       | No such file or directory
-            tls-key-file         | /dev/zero      | wanted at most 2097152 bytes
+            tls-key-file         | /dev/zero      | expected at most 2097152 bytes
             tls-key-file         | @authority.key | the private key does not match the certificate
-            tls-key-file         | @node.crt      | wanted a private key in PEM form, got none
-            tls-cert-file        | @node.key      | wanted a certificate in PEM form, got none
-            tls-client-cert-file | @node.crt      | tls-client-key-file: wanted a file
-            tls-protocols        | TLSv1.1        | wanted TLSv1.2, TLSv1.3 or both, got 'TLSv1.1'
-            tls-protocols        | TLSv1.2 SSLv3  | wanted TLSv1.2, TLSv1.3 or both
-            tls-ciphers          | RC4            | wanted at least one cipher
-            tls-ciphersuites     | HIGH           | wanted at least one cipher
+            tls-key-file         | @node.crt      | expected a private key in PEM form, got none
+            tls-cert-file        | @node.key      | expected a certificate in PEM form, got none
+            tls-client-cert-file | @node.crt      | tls-client-key-file: expected a file
+            tls-protocols        | TLSv1.1        | expected TLSv1.2, TLSv1.3 or both, got 'TLSv1.1'
+            tls-protocols        | TLSv1.2 SSLv3  | expected TLSv1.2, TLSv1.3 or both
+            tls-ciphers          | RC4            | expected at least one cipher
+            tls-ciphersuites     | HIGH           | expected at least one cipher
             """)
-    void names_the_directive_that_is_wrong(String name, String value, String why) throws ConfigException {
+    void an_error_names_the_invalid_tls_directive(String name, String value, String why) throws ConfigException {
         settings.apply(settings.check(
                 Objects.requireNonNull(Directives.find(name)), List.of(value.replace("@", directory + "/"))));
 
@@ -97,7 +98,7 @@ final class TlsContextTest {
     }
 
     @Test
-    void trusts_all_of_a_bundle_and_the_hashed_files_of_a_directory() throws IOException, ConfigException {
+    void trusts_every_ca_in_the_bundle_and_the_hashed_directory() throws IOException, ConfigException {
         Pair second = Authority.in(directory, "second").own();
         Pair third = Authority.in(directory, "third").own();
         String both =
@@ -111,7 +112,7 @@ final class TlsContextTest {
     }
 
     @Test
-    void takes_changed_files_once() throws ConfigException {
+    void a_renewed_certificate_is_reloaded_once() throws ConfigException {
         TlsReloader renewal = new TlsReloader(load());
         assertThat(renewal.poll()).isEqualTo(new PollResult.Nothing());
 
@@ -123,7 +124,7 @@ final class TlsContextTest {
     }
 
     @Test
-    void keeps_what_it_has_while_a_file_is_half_written_and_reports_it_once() throws IOException, ConfigException {
+    void a_partially_written_file_keeps_the_old_context_and_is_reported_once() throws IOException, ConfigException {
         TlsContext first = load();
         TlsReloader renewal = new TlsReloader(first);
         Path bundle = authority.own().certificate();
@@ -133,7 +134,7 @@ final class TlsContextTest {
                 .containsExactly(
                         new PollResult.Nothing(),
                         new PollResult.Unusable("tls-ca-cert-file " + bundle
-                                + ": wanted the line END CERTIFICATE, got the end of the file"),
+                                + ": expected the line END CERTIFICATE, got the end of the file"),
                         new PollResult.Nothing(),
                         new PollResult.Nothing());
         assertThat(renewal.active()).isSameAs(first);

@@ -54,7 +54,7 @@ final class IdlePollingTest {
     }
 
     @Test
-    void pauses_continue_while_each_collects_several_requests() {
+    void the_loop_keeps_pausing_while_each_pause_batches_several_requests() {
         arrivalsPerPause = 2;
 
         runIdle(1000);
@@ -63,7 +63,7 @@ final class IdlePollingTest {
     }
 
     @Test
-    void pauses_become_rare_if_each_only_delays_one_request() {
+    void the_loop_rarely_pauses_if_pausing_batches_nothing() {
         arrivalsPerPause = 1;
 
         runIdle(1000);
@@ -87,7 +87,7 @@ final class IdlePollingTest {
     }
 
     @Test
-    void nothing_starts_that_would_outlast_the_next_timer() {
+    void never_polls_or_pauses_past_the_next_timer() {
         polling.run(IdlePolling.BUSY_POLL_NANOS - 1, true);
         assertThat(polls).isZero();
 

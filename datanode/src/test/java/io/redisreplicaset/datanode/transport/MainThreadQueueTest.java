@@ -27,7 +27,7 @@ final class MainThreadQueueTest {
     }
 
     @Test
-    void what_comes_during_a_batch_waits_for_the_next_iteration() throws InterruptedException {
+    void a_task_queued_during_a_batch_runs_in_the_next_batch() throws InterruptedException {
         inbox.put(() -> put("late"), 0);
 
         inbox.runBatch();
@@ -37,7 +37,7 @@ final class MainThreadQueueTest {
     }
 
     @Test
-    void lets_a_thread_wait_while_it_is_full() throws InterruptedException {
+    void put_blocks_while_the_queue_is_full() throws InterruptedException {
         inbox.put(() -> {}, MainThreadQueue.MAX_BYTES);
 
         // With the interrupt flag set, a put that would block throws immediately instead.

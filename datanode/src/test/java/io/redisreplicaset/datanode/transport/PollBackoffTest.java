@@ -35,7 +35,7 @@ final class PollBackoffTest {
     }
 
     @Test
-    void one_that_was_calm_notices_that_it_is_busy() {
+    void polling_resumes_when_an_idle_loop_becomes_busy() {
         triesIn(10_000, _ -> false);
 
         assertThat(triesIn(1000, _ -> true)).isGreaterThan(930);

@@ -11,7 +11,7 @@ final class QueryBufferPoolTest {
     private final byte[] given = new byte[BYTES];
 
     @Test
-    void an_array_serves_the_next_request_of_about_its_length_and_no_second_one() {
+    void a_returned_buffer_is_reused_once_for_a_similar_size() {
         pool.give(given);
 
         assertThat(pool.take(BYTES - 10)).isSameAs(given);
@@ -19,7 +19,7 @@ final class QueryBufferPoolTest {
     }
 
     @Test
-    void a_longer_request_and_a_much_shorter_one_get_arrays_of_their_own() {
+    void a_larger_or_much_smaller_request_gets_a_new_buffer() {
         pool.give(given);
 
         assertThat(pool.take(BYTES + 1)).hasSize(BYTES + 1);
@@ -27,7 +27,7 @@ final class QueryBufferPoolTest {
     }
 
     @Test
-    void a_huge_array_is_not_kept() {
+    void a_huge_buffer_is_not_pooled() {
         byte[] huge = new byte[QueryBufferPool.MAX_BYTES + 1];
         pool.give(huge);
 

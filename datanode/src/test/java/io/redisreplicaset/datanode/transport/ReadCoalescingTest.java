@@ -29,7 +29,7 @@ final class ReadCoalescingTest {
     }
 
     @Test
-    void many_clients_without_a_pipeline_are_coalesced() {
+    void reads_are_batched_for_many_non_pipelining_clients() {
         pausesInRound(MANY_CLIENTS, 1);
         pausesInRound(MANY_CLIENTS, 1);
 
@@ -38,7 +38,7 @@ final class ReadCoalescingTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, ReadCoalescing.FREQUENT_WITHIN_READS - 1})
-    void few_clients_that_take_turns_are_never_delayed(int clients) {
+    void a_few_alternating_clients_are_never_delayed(int clients) {
         for (int round = 0; round < 100; round++) {
             assertThat(pausesInRound(clients, 1)).isZero();
         }

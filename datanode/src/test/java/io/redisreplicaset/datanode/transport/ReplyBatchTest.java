@@ -15,7 +15,7 @@ final class ReplyBatchTest {
     }
 
     @Test
-    void small_replies_leave_together_and_once_while_a_large_one_does_not_wait() {
+    void small_replies_are_flushed_as_a_batch_and_large_ones_immediately() {
         answer(1, 5);
         answer(2, ReplyBatch.MAX_BYTES + 1);
         answer(3, ReplyBatch.MAX_BYTES);
@@ -27,7 +27,7 @@ final class ReplyBatchTest {
     }
 
     @Test
-    void no_reply_waits_for_all_of_many_connections() {
+    void a_batch_is_flushed_when_it_reaches_the_connection_limit() {
         for (int connection = 0; connection <= ReplyBatch.MAX_CONNECTIONS; connection++) {
             answer(connection, 5);
         }

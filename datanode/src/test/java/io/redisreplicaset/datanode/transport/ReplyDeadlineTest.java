@@ -8,7 +8,7 @@ final class ReplyDeadlineTest {
     private final ReplyDeadline deadline = new ReplyDeadline(10);
 
     @Test
-    void is_exceeded_after_the_timeout_and_begins_again_with_a_reply() {
+    void expires_after_the_timeout_and_restarts_on_a_reply() {
         assertThat(deadline.isExceeded(10, 20)).isFalse();
         assertThat(deadline.isExceeded(20, 20)).isFalse();
         assertThat(deadline.isExceeded(21, 20)).isTrue();
@@ -19,7 +19,7 @@ final class ReplyDeadlineTest {
     }
 
     @Test
-    void a_pause_of_this_process_is_not_the_silence_of_the_peer() {
+    void a_local_process_freeze_does_not_count_as_a_timeout() {
         assertThat(deadline.isExceeded(1_000_000, 20)).isFalse();
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class ExpiringHashTest {
     @ParameterizedTest
     @EnumSource
-    void is_like_a_map_whose_entries_expire(Memories memories) {
+    void matches_a_reference_map_with_ttls_under_random_operations(Memories memories) {
         assertThat(new Trial().run(memories))
                 .contains(Encoding.SHORT_HASH, Encoding.SHORT_EXPIRING_HASH, Encoding.EXPIRING_HASH);
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class HashValueTest {
     @ParameterizedTest
     @EnumSource
-    void is_like_a_map(Memories memories) {
+    void matches_a_reference_map_under_random_operations(Memories memories) {
         assertThat(new Trial().run(memories)).containsExactlyInAnyOrder(Encoding.SHORT_HASH, Encoding.HASH);
     }
 

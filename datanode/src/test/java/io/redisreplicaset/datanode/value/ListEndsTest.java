@@ -46,7 +46,7 @@ final class ListEndsTest {
     }
 
     @Test
-    void the_outer_listpack_of_a_long_list_fills_without_moving() {
+    void pushes_fill_the_end_listpack_of_a_long_list_without_reallocating() {
         push(20 * ELEMENTS_PER_LISTPACK + 1, ELEMENT);
         long before = memory.usedBytes();
 
@@ -63,7 +63,7 @@ final class ListEndsTest {
     }
 
     @Test
-    void a_listpack_that_ends_early_frees_its_preallocated_space() {
+    void a_listpack_closed_before_it_is_full_frees_its_preallocated_space() {
         push(20 * ELEMENTS_PER_LISTPACK + 1, ELEMENT);
 
         push(1, new byte[LISTPACK_BYTES - 20]);

@@ -11,19 +11,19 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class ListValueTest {
     @ParameterizedTest
     @EnumSource
-    void is_like_a_list(Memories memories) {
+    void matches_a_reference_list_under_random_operations(Memories memories) {
         assertThat(new Trial(0).run(memories)).containsExactlyInAnyOrder(Encoding.SHORT_LIST, Encoding.LIST);
     }
 
     @ParameterizedTest
     @EnumSource
-    void is_like_a_list_when_most_elements_have_their_own_listpack(Memories memories) {
+    void matches_a_reference_list_when_most_elements_have_their_own_listpack(Memories memories) {
         assertThat(new Trial(2).run(memories)).containsExactlyInAnyOrder(Encoding.SHORT_LIST, Encoding.LIST);
     }
 
     @ParameterizedTest
     @EnumSource
-    void is_like_a_list_when_long_enough_to_preallocate(Memories memories) {
+    void matches_a_reference_list_when_long_enough_to_preallocate(Memories memories) {
         Trial longLists = new Trial(0) {
             @Override
             ListValue create(ValueParts parts) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class SetValueTest {
     @ParameterizedTest
     @EnumSource
-    void is_like_a_set(Memories memories) {
+    void matches_a_reference_set_under_random_operations(Memories memories) {
         assertThat(new Trial().run(memories))
                 .containsExactlyInAnyOrder(Encoding.NUMBER_SET, Encoding.SHORT_SET, Encoding.SET);
     }

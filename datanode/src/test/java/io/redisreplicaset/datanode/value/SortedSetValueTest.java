@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class SortedSetValueTest {
     @ParameterizedTest
     @EnumSource
-    void is_like_a_list_sorted_by_score_and_member(Memories memories) {
+    void matches_a_reference_sorted_list_under_random_operations(Memories memories) {
         assertThat(new Trial().run(memories)).containsExactlyInAnyOrder(Encoding.SHORT_SORTED_SET, Encoding.SORTED_SET);
     }
 

@@ -108,10 +108,10 @@ final class StreamValueTest {
         StreamId other = anyId();
         StreamId from = one.isBefore(other) ? one : other;
         StreamId to = one.isBefore(other) ? other : one;
-        List<String> wanted = shown(entries.subMap(from, true, to, true));
+        List<String> expected = shown(entries.subMap(from, true, to, true));
 
-        assertThat(read(stream.entries(from, to, false))).as("seed %s", seed).isEqualTo(wanted);
-        assertThat(read(stream.entries(from, to, true))).as("seed %s", seed).isEqualTo(wanted.reversed());
+        assertThat(read(stream.entries(from, to, false))).as("seed %s", seed).isEqualTo(expected);
+        assertThat(read(stream.entries(from, to, true))).as("seed %s", seed).isEqualTo(expected.reversed());
     }
 
     private void trim() {
@@ -136,7 +136,7 @@ final class StreamValueTest {
     }
 
     @Test
-    void keeps_the_entries_that_a_map_keeps() {
+    void entries_match_a_reference_map_under_random_operations() {
         for (int i = 1; i <= 12_000; i++) {
             int what = random.nextInt(100);
             if (what < 60) {
@@ -189,19 +189,19 @@ final class StreamValueTest {
     }
 
     private void requirePending(GroupReader group) {
-        List<String> wanted = pending.entrySet().stream()
+        List<String> expected = pending.entrySet().stream()
                 .map(one -> one.getKey() + " " + one.getValue())
                 .toList();
         List<String> read = new ArrayList<>();
         group.pending().forEachRemaining(entry -> read.add(shown(entry)));
-        assertThat(read).as("seed %s", seed).isEqualTo(wanted);
+        assertThat(read).as("seed %s", seed).isEqualTo(expected);
         List<String> ofConsumers = new ArrayList<>();
         group.consumers().forEachRemaining(consumer -> {
             long before = ofConsumers.size();
             consumer.pending().forEachRemaining(entry -> ofConsumers.add(shown(entry)));
             assertThat(consumer.pendingCount()).isEqualTo(ofConsumers.size() - before);
         });
-        assertThat(ofConsumers).as("seed %s", seed).containsExactlyInAnyOrderElementsOf(wanted);
+        assertThat(ofConsumers).as("seed %s", seed).containsExactlyInAnyOrderElementsOf(expected);
     }
 
     private static String shown(PendingEntry entry) {
@@ -214,9 +214,9 @@ final class StreamValueTest {
         String name = CONSUMERS[random.nextInt(CONSUMERS.length)];
         int what = random.nextInt(1000);
         if (what < 650) {
-            Pending wanted = new Pending(name, random.nextInt(100), random.nextInt(9));
-            group().assign(id, consumer(name), wanted.delivered, wanted.deliveries);
-            pending.put(id, wanted);
+            Pending expected = new Pending(name, random.nextInt(100), random.nextInt(9));
+            group().assign(id, consumer(name), expected.delivered, expected.deliveries);
+            pending.put(id, expected);
         } else if (what < 998) {
             PendingEntry present = group().pending(id);
             assertThat(present != null).as("seed %s", seed).isEqualTo(pending.remove(id) != null);
@@ -230,7 +230,7 @@ final class StreamValueTest {
     }
 
     @Test
-    void keeps_what_consumers_have_not_acknowledged() {
+    void pending_entries_match_a_reference_model_under_random_operations() {
         stream.addGroup(ascii("others"));
         stream.addGroup(ascii("readers")).delivered(new StreamId(5, 6), 7);
         for (int i = 1; i <= 12_000; i++) {
@@ -284,7 +284,7 @@ final class StreamValueTest {
     }
 
     @Test
-    void a_copy_has_the_same_entries_and_is_another_stream() {
+    void a_copy_is_equal_and_independent() {
         for (int i = 0; i < 500; i++) {
             addAny();
         }
@@ -300,7 +300,7 @@ final class StreamValueTest {
     }
 
     @Test
-    void a_snapshot_has_the_entries_of_its_instant() {
+    void a_snapshot_is_unaffected_by_later_changes() {
         for (int i = 0; i < 1000; i++) {
             addAny();
         }

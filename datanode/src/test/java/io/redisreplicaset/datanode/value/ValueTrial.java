@@ -118,9 +118,9 @@ abstract class ValueTrial<V extends CollectionValue> {
 
     /// Opens the value from its encoding and root, as every command does.
     private V open(ValueParts parts) {
-        return type.cast(CollectionValue.of(parts, encoding, root, (itsEncoding, itsRoot) -> {
-            encoding = itsEncoding;
-            root = itsRoot;
+        return type.cast(CollectionValue.of(parts, encoding, root, (newEncoding, newRoot) -> {
+            encoding = newEncoding;
+            root = newRoot;
         }));
     }
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /// The rehearsal links only the steps that it reaches.
 final class HandoverRehearsalTest {
     @Test
-    void the_rehearsed_migration_runs_to_its_end() {
+    void the_warm_up_slot_migration_completes() {
         assertThat(HandoverRehearsal.run()).hasSize(2).allSatisfy(record -> {
             assertThat(record.owners().slotsOf(1)).isEqualTo(SlotSet.of(100, 199));
             assertThat(record.pending()).isEmpty();

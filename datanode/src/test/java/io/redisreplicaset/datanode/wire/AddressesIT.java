@@ -30,7 +30,7 @@ final class AddressesIT {
 
     @ParameterizedTest
     @EnumSource(names = {"NODE_OF_REDIS", "REDIS_OF_NODE"})
-    void a_master_names_its_replica_by_the_address_that_was_announced(Pairing pairing) throws IOException {
+    void info_and_role_show_the_announced_replica_address(Pairing pairing) throws IOException {
         String[] announcing = {"--replica-announce-ip", ELSEWHERE, "--replica-announce-port", "4711"};
         try (Server master = pairing.master.start(directory, "master");
                 Server replica = pairing.replica.start(directory, "replica", announcing);
@@ -49,7 +49,7 @@ final class AddressesIT {
     @ParameterizedTest
     @CsvSource({"auto, 700, rwx------", "nio, 764, rwxrw-r--"})
     @Timeout(180)
-    void a_unix_socket_serves_with_its_permissions_and_goes_with_the_node(
+    void the_unix_socket_has_the_configured_permissions_and_is_removed_on_shutdown(
             String transport, String octal, String symbolic) throws IOException {
         Path socket = directory.resolve("node.sock");
         String[] words = {"--transport", transport, "--unixsocket", socket.toString(), "--unixsocketperm", octal};

@@ -55,7 +55,7 @@ final class AppendOnlyIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"yes", "no"})
-    void each_server_resumes_from_the_aof_directory_of_the_other(String preamble)
+    void redis_and_the_data_node_load_each_others_aof_directory(String preamble)
             throws IOException, InterruptedException {
         String digest = "0".repeat(40);
         for (Program program : List.of(Program.REDIS, Program.NODE, Program.REDIS)) {
@@ -73,7 +73,7 @@ final class AppendOnlyIT {
     }
 
     @Test
-    void a_replica_that_was_killed_goes_on_from_its_file() throws IOException, InterruptedException {
+    void a_killed_replica_resumes_from_its_aof() throws IOException, InterruptedException {
         String digest;
         try (Server master = Program.NODE.start(directory, "master", ALWAYS);
                 Wire client = master.wire()) {

@@ -69,7 +69,8 @@ final class BusyIT {
 
     @ParameterizedTest
     @CsvSource({"no, 1", "required, 3"})
-    void old_and_new_connections_are_answered_during_a_plain_command(String tls, String ioThreads) throws IOException {
+    void status_requests_are_answered_while_a_long_command_blocks_the_main_thread(String tls, String ioThreads)
+            throws IOException {
         Authority authority = Authority.in(directory, "authority");
         Pair pair = authority.issue("node");
         List<String> directives = new ArrayList<>(authority.directives(pair));
@@ -156,7 +157,7 @@ final class BusyIT {
     }
 
     @Test
-    void endless_scripts_end_and_every_member_returns_intact() throws IOException {
+    void endless_scripts_are_killed_and_every_node_recovers_with_its_data() throws IOException {
         try (MemberSet set = MemberSet.start(
                         directory, 3, "--replicaset-durability", "quorum", "--replicaset-busy-timeout", "1000");
                 Wire client = set.node(0).client()) {
@@ -217,7 +218,7 @@ final class BusyIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"while true do end", ENDLESS_WRITER})
-    void sigterm_ends_a_script_and_the_member_stays_intact(String script) throws IOException {
+    void sigterm_kills_a_running_script_and_the_node_restarts_with_its_data(String script) throws IOException {
         try (MemberSet set = MemberSet.start(
                         directory, 1, "--shutdown-timeout", "1", "--replicaset-busy-timeout", "3600000");
                 Wire client = set.node(0).client()) {

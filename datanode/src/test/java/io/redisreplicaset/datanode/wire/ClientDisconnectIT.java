@@ -34,7 +34,7 @@ final class ClientDisconnectIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"1", "3"})
-    void a_client_that_ends_its_side_behind_a_request_is_answered(String threads) throws IOException {
+    void a_client_that_half_closes_after_a_request_gets_its_reply(String threads) throws IOException {
         try (Server node = node(threads);
                 Socket socket = sendAndEnd(node, "DEBUG SLEEP 0.05\r\n")) {
             assertThat(socket.getInputStream()).hasContent("+OK\r\n");
@@ -43,7 +43,7 @@ final class ClientDisconnectIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"1", "3"})
-    void scripts_before_the_end_of_the_requests_are_run_and_answered(String threads) throws IOException {
+    void scripts_sent_before_a_half_close_are_run_and_answered(String threads) throws IOException {
         String scripts = "EVAL \"return redis.call('incr','n')\" 0\r\n".repeat(3);
         try (Server node = node(threads)) {
             try (Socket socket = sendAndEnd(node, "DEBUG SLEEP 0.05\r\n" + scripts + "INCR n\r\n")) {
@@ -59,7 +59,7 @@ final class ClientDisconnectIT {
     }
 
     @Test
-    void a_blocked_client_that_was_closed_takes_no_element() throws IOException {
+    void a_killed_blpop_client_consumes_no_element() throws IOException {
         try (Server node = node("1");
                 Wire blocked = node.wire();
                 Wire other = node.wire()) {
@@ -74,7 +74,7 @@ final class ClientDisconnectIT {
     }
 
     @Test
-    void a_client_that_is_killed_in_the_same_iteration_gets_its_reply() throws IOException {
+    void a_client_killed_right_after_its_command_still_gets_the_reply() throws IOException {
         try (Server node = node("1");
                 Wire one = node.wire();
                 Wire other = node.wire()) {
@@ -111,7 +111,7 @@ final class ClientDisconnectIT {
     }
 
     @Test
-    void a_paused_client_that_was_closed_writes_nothing() throws IOException {
+    void the_paused_write_of_a_killed_client_is_not_executed() throws IOException {
         try (Server node = node("3");
                 Wire paused = node.wire();
                 Wire other = node.wire()) {
@@ -127,7 +127,7 @@ final class ClientDisconnectIT {
     }
 
     @Test
-    void a_client_that_goes_during_a_script_of_its_transaction_leaves_nothing_behind() throws IOException {
+    void a_client_that_disconnects_during_exec_leaks_no_subscription() throws IOException {
         try (Server node = node("1");
                 Wire other = node.wire()) {
             other.callText("CONFIG", "SET", "busy-reply-threshold", "10");

@@ -79,7 +79,7 @@ final class ClientHandoverIT {
     }
 
     @Test
-    void user_database_protocol_and_name_go_along() {
+    void a_switchover_preserves_user_database_protocol_and_client_name() {
         for (int node = 0; node < NODES; node++) {
             callOn(node, "ACL", "SETUSER", "shop", "on", ">secret", "~cart:*", "+@all");
         }
@@ -97,7 +97,7 @@ final class ClientHandoverIT {
     }
 
     @Test
-    void a_reply_that_was_to_be_skipped_is_skipped_by_the_next_master() {
+    void client_reply_skip_survives_a_switchover() {
         try (Wire client = served("PING")) {
             for (int round = 1; round <= NODES; round++) {
                 switchOver(() -> client.sendText("CLIENT REPLY SKIP\r\nINCR n\r\nINCR n\r\n"));
@@ -108,7 +108,7 @@ final class ClientHandoverIT {
     }
 
     @Test
-    void a_large_request_that_is_held_and_one_that_is_half_sent_arrive_whole() {
+    void paused_and_partially_sent_large_requests_survive_a_switchover() {
         String half = "x".repeat(400_000);
         try (Wire client = served("PING")) {
             for (int round = 1; round <= NODES; round++) {
@@ -127,7 +127,7 @@ final class ClientHandoverIT {
     }
 
     @Test
-    void a_transaction_goes_on_and_one_that_watches_is_to_be_tried_again() {
+    void multi_survives_a_switchover_but_watch_aborts_exec() {
         try (Wire plain = served("MULTI");
                 Wire watching = served("WATCH", "n")) {
             for (int round = 1; round <= NODES; round++) {
@@ -143,7 +143,7 @@ final class ClientHandoverIT {
     }
 
     @Test
-    void a_worker_goes_on_waiting_for_its_job() {
+    void blpop_stays_blocked_across_switchovers_and_is_then_served() {
         try (Wire worker = served("PING")) {
             worker.send("BLPOP", "jobs", "0");
             await(() -> callOn(master, "INFO", "clients").contains("blocked_clients:1"));
@@ -176,7 +176,7 @@ final class ClientHandoverIT {
     }
 
     @Test
-    void a_subscriber_gets_what_was_published_before_it_arrived() {
+    void a_subscriber_receives_messages_published_during_its_handover() {
         Member from = cluster.set.node(master);
         try (Wire subscriber = served("PSUBSCRIBE", "news.*")) {
             cluster.holdWrites(master, next());
@@ -200,7 +200,7 @@ final class ClientHandoverIT {
     }
 
     @Test
-    void a_client_that_depends_on_a_specific_node_is_closed() {
+    void a_switchover_closes_clients_whose_state_cannot_be_handed_over() {
         callOn(master, "ACL", "SETUSER", "local", "on", "nopass", "+@all");
         try (Wire ofNode = cluster.set.node(master).client();
                 Wire tracking = served("CLIENT", "TRACKING", "ON");
@@ -216,7 +216,7 @@ final class ClientHandoverIT {
 
     /// The client would keep trusting its cache, and the REDIRECT id would name another connection on the new master.
     @Test
-    void a_tracking_redirect_target_is_closed() {
+    void a_switchover_closes_a_tracking_redirect_target() {
         try (Wire listener = served("SUBSCRIBE", "__redis__:invalidate");
                 Wire pushed = served("HELLO", "3");
                 Wire _ = served("CLIENT", "TRACKING", "ON", "REDIRECT", pushed.callText("CLIENT", "ID"))) {
@@ -227,7 +227,7 @@ final class ClientHandoverIT {
     }
 
     @Test
-    void a_migration_that_has_only_its_keys_left_to_delete_does_not_run_again() throws IOException {
+    void a_client_in_the_last_step_of_migrate_is_closed_instead_of_handed_over() throws IOException {
         try (ServerSocket target = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Wire client = served("SET", "k", "v")) {
             target.setSoTimeout((int) TIMEOUT.toMillis());
@@ -249,7 +249,7 @@ final class ClientHandoverIT {
     }
 
     @Test
-    void a_worker_that_hangs_up_on_its_way_takes_no_job() {
+    void a_blpop_client_that_disconnects_during_its_handover_consumes_no_element() {
         Member from = cluster.set.node(master);
         int entryNode = master;
         try (Wire worker = served("PING")) {
@@ -278,7 +278,7 @@ final class ClientHandoverIT {
 
     /// On the new master, WAIT would count replicas for a write that none of them has.
     @Test
-    void a_client_with_a_write_that_the_next_master_lacks_is_closed() {
+    void a_switchover_closes_a_client_whose_write_did_not_reach_the_new_master() {
         try (Wire client = served("PING")) {
             List<Integer> replicas = List.of(next(), (master + 2) % NODES);
             Member from = cluster.set.node(master);
@@ -298,7 +298,7 @@ final class ClientHandoverIT {
     }
 
     @Test
-    void a_write_that_no_quorum_has_is_never_answered_with_ok() {
+    void an_uncommitted_write_is_never_answered_with_ok() {
         try (Wire client = served("PING")) {
             List<Integer> replicas = List.of(next(), (master + 2) % NODES);
             replicas.forEach(node -> callOn(node, "CLIENT", "PAUSE", "60000", "WRITE"));
@@ -315,7 +315,7 @@ final class ClientHandoverIT {
     }
 
     @Test
-    void only_a_node_of_the_set_vouches_and_never_for_the_user_of_the_set() {
+    void only_a_peer_can_hand_over_a_client_and_never_as_the_internal_user() {
         String state = "*2\r\n$4\r\nuser\r\n$10\r\nreplicaset\r\n";
         String[] carry = {"REPLICASET", "CARRY", MemberSet.SET_ID, Long.toString(epoch), "plain", state};
         try (Wire ordinary = cluster.client(next());

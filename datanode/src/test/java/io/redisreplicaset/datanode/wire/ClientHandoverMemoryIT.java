@@ -33,7 +33,7 @@ final class ClientHandoverMemoryIT {
     }
 
     @Test
-    void large_values_that_are_held_go_along_or_are_refused(@TempDir Path directory) throws IOException {
+    void large_paused_writes_are_handed_over_or_rejected_with_readonly(@TempDir Path directory) throws IOException {
         try (MasterPortSet cluster = pods(directory, 51);
                 Wire largest = cluster.client(0);
                 Wire large = cluster.client(0)) {
@@ -50,7 +50,7 @@ final class ClientHandoverMemoryIT {
     }
 
     @Test
-    void subscribers_that_read_nothing_keep_no_more_than_their_messages(@TempDir Path directory) throws IOException {
+    void proxied_subscribers_that_never_read_do_not_exhaust_memory(@TempDir Path directory) throws IOException {
         List<Wire> subscribers = new ArrayList<>();
         try (MasterPortSet cluster = pods(directory, 32);
                 Wire publisher = cluster.set.node(1).client();

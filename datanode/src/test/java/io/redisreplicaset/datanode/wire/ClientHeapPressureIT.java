@@ -60,7 +60,7 @@ final class ClientHeapPressureIT {
     }
 
     @Test
-    void idle_connections_keep_nothing_of_their_requests_of_many_arguments() throws IOException {
+    void idle_connections_retain_no_memory_from_large_requests() throws IOException {
         String[] exists = withNumbers("EXISTS", 600);
         try (NodeProcess node = node()) {
             connect(node, 3500, client -> assertThat(client.callText(exists)).isEqualTo("0"));
@@ -68,7 +68,7 @@ final class ClientHeapPressureIT {
     }
 
     @Test
-    void connections_keep_nothing_of_what_they_watched_or_listened_to() throws IOException {
+    void connections_retain_no_memory_after_unwatch_and_unsubscribe() throws IOException {
         String[] watch = withNumbers("WATCH", 15_000);
         String[] subscribe = withNumbers("SUBSCRIBE", 13_000);
         try (NodeProcess node = node()) {
@@ -113,7 +113,7 @@ final class ClientHeapPressureIT {
     }
 
     @Test
-    void elements_of_megabytes_are_saved_while_requests_take_half_of_the_heap() throws IOException {
+    void large_elements_are_saved_while_requests_use_half_of_the_heap() throws IOException {
         try (NodeProcess node = node()) {
             Wire client = connect(node);
             addLongElements(client);
@@ -149,7 +149,7 @@ final class ClientHeapPressureIT {
     }
 
     @Test
-    void a_list_of_clients_that_is_too_long_is_refused() throws IOException {
+    void an_oversized_client_list_reply_is_rejected() throws IOException {
         String name = "n".repeat(1024);
         try (NodeProcess node = node()) {
             connect(node, 4000, client -> {
@@ -164,7 +164,7 @@ final class ClientHeapPressureIT {
     }
 
     @Test
-    void as_many_connections_as_are_let_in_fit_beside_the_requests_that_wait() throws IOException {
+    void maxclients_connections_fit_in_the_heap_beside_a_full_request_budget() throws IOException {
         try (NodeProcess node = node()) {
             int max = Integer.parseInt(node.info("maxclients"));
             Wire holder = exhaustRequestBudget(node);

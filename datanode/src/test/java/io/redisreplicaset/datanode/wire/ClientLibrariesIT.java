@@ -51,7 +51,7 @@ final class ClientLibrariesIT {
     @EnumSource(
             value = RedisProtocol.class,
             names = {"RESP2", "RESP3"})
-    void jedis(RedisProtocol protocol) throws IOException {
+    void jedis_runs_common_commands_and_pubsub(RedisProtocol protocol) throws IOException {
         try (Server node = Program.NODE.start(directory, "node", "--requirepass", "secret");
                 Jedis client = new Jedis(
                         new HostAndPort("127.0.0.1", node.port()),
@@ -108,7 +108,7 @@ final class ClientLibrariesIT {
 
     @ParameterizedTest
     @EnumSource(ProtocolVersion.class)
-    void lettuce(ProtocolVersion protocol) throws IOException {
+    void lettuce_runs_common_commands_and_pubsub(ProtocolVersion protocol) throws IOException {
         try (Server node = Program.NODE.start(directory, "node", "--requirepass", "secret");
                 RedisClient client = RedisClient.create(RedisURI.builder()
                         .withHost("127.0.0.1")
@@ -168,7 +168,7 @@ final class ClientLibrariesIT {
     }
 
     @Test
-    void the_cache_of_jedis_forgets_what_another_client_has_changed() throws IOException {
+    void the_jedis_client_side_cache_is_invalidated_by_another_client() throws IOException {
         CacheForAnyVersion cache = new CacheForAnyVersion();
         try (Server node = Program.NODE.start(directory, "node");
                 Jedis other = node.client();
@@ -190,7 +190,7 @@ final class ClientLibrariesIT {
     }
 
     @Test
-    void the_cache_of_lettuce_forgets_what_another_client_has_changed() throws IOException {
+    void the_lettuce_client_side_cache_is_invalidated_by_another_client() throws IOException {
         Map<String, String> cache = new ConcurrentHashMap<>();
         try (Server node = Program.NODE.start(directory, "node");
                 Jedis other = node.client();

@@ -182,7 +182,7 @@ final class CommandsLikeRedisIT {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
-    void every_reply_is_the_same(int protocol) throws IOException {
+    void random_commands_get_the_same_replies_as_from_redis(int protocol) throws IOException {
         long seed = TestSeed.next();
         Random random = new Random(seed);
         List<String> differences = new ArrayList<>();

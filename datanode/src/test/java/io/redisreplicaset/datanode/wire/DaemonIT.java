@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests `daemonize yes`.
 final class DaemonIT {
     @Test
-    void the_command_returns_when_the_node_listens_or_reports_why_it_does_not(@TempDir Path directory)
+    void daemonize_returns_once_the_node_listens_or_reports_the_startup_error(@TempDir Path directory)
             throws IOException {
         Path pidFile = directory.resolve("node.pid");
         LaunchOptions options =

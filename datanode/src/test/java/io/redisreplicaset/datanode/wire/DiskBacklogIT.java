@@ -68,7 +68,7 @@ final class DiskBacklogIT {
     }
 
     @Test
-    void a_redis_replica_resumes_from_disk_and_a_stop_removes_the_segments() throws IOException {
+    void a_redis_replica_resumes_from_the_disk_backlog_and_shutdown_removes_the_segments() throws IOException {
         try (Server master = start("master", "1gb");
                 Server replica = Program.REDIS.start(directory, "replica")) {
             writeWithout(replica, master);

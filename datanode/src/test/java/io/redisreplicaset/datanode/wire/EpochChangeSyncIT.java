@@ -11,8 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// New epochs cost no full sync, for a Redis replica and for a member, even one that restarts from an old RDB.
 final class EpochChangeSyncIT {
     @Test
-    void a_full_sync_survives_a_change_of_voters_and_serves_through_several_promotions(@TempDir Path directory)
-            throws IOException {
+    void voter_changes_and_promotions_cause_no_extra_full_sync(@TempDir Path directory) throws IOException {
         try (MemberSet set = MemberSet.start(directory, 2);
                 Server redis = Program.REDIS.start(directory, "redis")) {
             Member master = set.node(0);

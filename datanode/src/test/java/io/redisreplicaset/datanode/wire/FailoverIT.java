@@ -75,7 +75,7 @@ final class FailoverIT {
     }
 
     @Test
-    void writes_go_on_after_a_timeout_an_abort_and_a_refusal() throws IOException {
+    void writes_resume_after_a_failover_times_out_is_aborted_or_is_rejected() throws IOException {
         attached(Pairing.REDIS_OF_NODE, (master, replica, toMaster, toReplica) -> {
             toReplica.callText("ACL", "SETUSER", "default", "-psync");
             replica.signal("STOP");
@@ -98,7 +98,7 @@ final class FailoverIT {
     }
 
     @Test
-    void a_target_whose_answer_was_lost_gives_it_again() throws IOException {
+    void a_retried_psync_failover_gets_the_same_continue_reply() throws IOException {
         attached(Pairing.NODE_OF_REDIS, (master, replica, toMaster, toReplica) -> {
             String id = master.info("master_replid");
             long next = Long.parseLong(master.info("master_repl_offset")) + 1;
@@ -115,7 +115,7 @@ final class FailoverIT {
     }
 
     @Test
-    void a_forced_target_that_lacked_writes_gives_its_lost_answer_again() throws IOException {
+    void a_retried_forced_psync_failover_gets_fullresync_again() throws IOException {
         attached(Pairing.NODE_OF_REDIS, (master, replica, toMaster, toReplica) -> {
             String id = master.info("master_replid");
             String ahead = "" + (Long.parseLong(master.info("master_repl_offset")) + 100);
@@ -129,7 +129,7 @@ final class FailoverIT {
     }
 
     @Test
-    void a_master_does_not_follow_its_own_replica_before_that_is_promoted() throws IOException {
+    void a_master_refuses_to_replicate_from_its_replica_until_that_is_promoted() throws IOException {
         attached(Pairing.REDIS_OF_NODE, (master, replica, toMaster, toReplica) -> {
             master.follow(replica);
             master.awaitLog("refusing a replication cycle");

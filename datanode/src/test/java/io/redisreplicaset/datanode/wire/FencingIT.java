@@ -24,7 +24,7 @@ final class FencingIT {
     Path directory = Path.of("");
 
     @Test
-    void a_promise_is_on_disk_when_it_is_answered_and_outlives_the_process() throws IOException {
+    void a_promised_epoch_is_persisted_before_the_reply_and_survives_a_restart() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1)) {
             Member node = set.node(0);
             node.fence(7, COORDINATOR);
@@ -81,7 +81,7 @@ final class FencingIT {
     }
 
     @Test
-    void a_node_of_no_set_has_no_replicaset_commands() throws IOException {
+    void a_standalone_node_rejects_replicaset_commands() throws IOException {
         try (var node = NodeProcess.serving(NodeProcess.LaunchOptions.in(directory));
                 Wire wire = new Wire(node.port())) {
             assertThat(wire.callText("REPLICASET", "STATUS")).isEqualTo("-ERR This node belongs to no set");
@@ -90,7 +90,7 @@ final class FencingIT {
     }
 
     @Test
-    void a_member_is_not_steered_by_redis_commands() throws IOException {
+    void a_managed_node_rejects_replicaof() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1);
                 Wire client = set.node(0).client()) {
             String refusal =
@@ -106,7 +106,7 @@ final class FencingIT {
     }
 
     @Test
-    void nothing_is_written_before_a_promotion() throws IOException {
+    void a_new_node_is_read_only_until_promoted() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1);
                 Wire client = set.node(0).client()) {
             assertThat(client.callText("SET", "key", "value")).isEqualTo(READONLY);
@@ -127,7 +127,7 @@ final class FencingIT {
     }
 
     @Test
-    void a_fenced_master_parks_clients_and_then_closes_them() throws IOException {
+    void a_fenced_master_delays_clients_and_then_disconnects_them() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 3)) {
             set.elect(1, 0);
             set.awaitSynced(0);
@@ -165,7 +165,7 @@ final class FencingIT {
     }
 
     @Test
-    void a_master_that_is_promoted_again_takes_up_what_waits() throws IOException {
+    void a_re_promoted_master_runs_the_writes_delayed_by_fencing() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 3, "--replicaset-detection-timeout", "30000")) {
             set.elect(1, 0);
             set.awaitSynced(0);
@@ -188,7 +188,7 @@ final class FencingIT {
     }
 
     @Test
-    void a_fenced_replica_takes_and_acks_nothing_more_of_the_old_master() throws IOException {
+    void a_fenced_replica_stops_replicating_and_acking() throws IOException {
         // Use a long heartbeat interval, or the master would learn of the promise and fence itself.
         try (MemberSet set = MemberSet.start(
                 directory, 3, "--replicaset-detection-timeout", "600000", "--replicaset-isolation", "keep-writing")) {
@@ -222,7 +222,7 @@ final class FencingIT {
     }
 
     @Test
-    void a_replica_restarted_goes_on_with_its_upstream() throws IOException {
+    void a_restarted_replica_reconnects_to_its_upstream() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 3)) {
             set.elect(1, 0);
             set.awaitSynced(0);

@@ -16,7 +16,7 @@ final class FirstMasterIT {
     Path directory = Path.of("");
 
     @Test
-    void three_new_nodes_become_a_set() throws IOException {
+    void three_new_nodes_get_a_master_and_replicate() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 3)) {
             for (Member each : set.all()) {
                 assertThat(each.status("role")).isEqualTo("joining");

@@ -69,7 +69,7 @@ final class FullDiskIT {
     }
 
     @Test
-    void a_promise_that_the_disk_refuses_is_an_error_and_the_node_lives_on_with_its_data() throws IOException {
+    void a_disk_write_error_fails_fence_but_the_node_keeps_running_with_its_data() throws IOException {
         try (MemberSet set = withKey(MemberSet.start(directory, 3))) {
             List<String> voters = set.voters();
             set.node(1).process().refuseWrites(true);
@@ -97,7 +97,7 @@ final class FullDiskIT {
     }
 
     @Test
-    void a_disk_that_fails_while_nothing_is_to_be_promised_is_found_out() throws IOException {
+    void an_idle_node_detects_disk_failure_and_recovery() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 3)) {
             set.node(0).process().refuseWrites(true);
 
@@ -110,7 +110,7 @@ final class FullDiskIT {
     }
 
     @Test
-    void full_disks_forbid_no_election() throws IOException {
+    void an_election_succeeds_with_full_disks() throws IOException {
         try (MemberSet set = setOnSmallDisks()) {
             List<String> voters = set.voters();
             for (SmallDisk disk : disks) {
@@ -128,7 +128,7 @@ final class FullDiskIT {
     }
 
     @Test
-    void a_disk_that_hangs_holds_up_a_promise_and_nothing_else() throws IOException {
+    void a_hung_disk_delays_fence_but_not_other_commands() throws IOException {
         try (MemberSet set = setOnSmallDisks("--replicaset-isolation", "keep-writing");
                 Wire coordinator = set.node(1).coordinator();
                 Wire client = set.node(1).client()) {
@@ -152,7 +152,7 @@ final class FullDiskIT {
     }
 
     @Test
-    void a_stop_on_a_disk_that_hangs_comes_to_an_end() throws IOException {
+    void shutdown_on_a_hung_disk_times_out_with_status_1() throws IOException {
         try (MemberSet set = setOnSmallDisks("--shutdown-timeout", "0")) {
             disks.get(2).freeze();
 
@@ -226,7 +226,7 @@ final class FullDiskIT {
     }
 
     @Test
-    void a_master_that_can_not_save_names_the_disk_in_its_status() throws IOException {
+    void a_master_reports_a_failed_save_as_a_disk_error_in_its_status() throws IOException {
         try (MemberSet set = setOnSmallDisks("--save", "1 1");
                 Wire client = set.node(0).client()) {
             assertThat(set.node(0).status("diskError")).isEmpty();

@@ -29,7 +29,7 @@ final class FullSyncIT {
 
     @ParameterizedTest(name = "{0}, repl-diskless-sync {1}, repl-diskless-load {2}")
     @MethodSource("ways")
-    void a_replica_with_data_of_its_own_becomes_its_masters_copy(Pairing pairing, String diskless, String load)
+    void a_full_sync_replaces_the_existing_data_of_a_replica(Pairing pairing, String diskless, String load)
             throws IOException {
         Traffic traffic = Traffic.random();
         try (Server master = pairing.master.start(directory, "master", "--repl-diskless-sync", diskless);
@@ -50,7 +50,7 @@ final class FullSyncIT {
 
     @ParameterizedTest
     @EnumSource
-    void replicas_that_come_together_share_one_snapshot(Pairing pairing) throws IOException {
+    void replicas_that_connect_together_share_one_snapshot(Pairing pairing) throws IOException {
         // The long delay makes the master wait for the third replica.
         try (Server master = pairing.master.start(
                         directory,
@@ -79,7 +79,7 @@ final class FullSyncIT {
 
     @ParameterizedTest
     @EnumSource
-    void an_empty_master_makes_an_empty_replica(Pairing pairing) throws IOException {
+    void syncing_from_an_empty_master_empties_the_replica(Pairing pairing) throws IOException {
         try (Server master = pairing.master.start(directory, "master");
                 Server replica = pairing.replica.start(directory, "replica")) {
             Traffic.random().run(replica, 500);
@@ -138,7 +138,7 @@ final class FullSyncIT {
     /// An intermediate replica is sending a full sync downstream when a full sync from a new master replaces its data.
     @ParameterizedTest
     @ValueSource(strings = {"yes", "no"})
-    void a_full_sync_of_replaced_data_is_aborted(String diskless) throws IOException {
+    void a_sub_replica_sync_is_aborted_when_its_upstream_does_a_full_sync(String diskless) throws IOException {
         try (Server first = Program.REDIS.start(directory, "first");
                 Server second = Program.REDIS.start(directory, "second");
                 Server relay = Program.NODE.start(directory, "relay", "--repl-diskless-sync", diskless);

@@ -58,7 +58,7 @@ final class FullSyncStagingIT {
     }
 
     @Test
-    void a_node_that_crashed_needs_memory_for_only_one_data_set() throws IOException {
+    void a_crashed_replica_needs_memory_for_only_one_dataset_during_a_full_sync() throws IOException {
         try (MemberSet set = withFullReplica()) {
             try (Wire client = set.node(1).client()) {
                 assertThat(client.callText("SAVE")).isEqualTo("OK");
@@ -100,7 +100,7 @@ final class FullSyncStagingIT {
     }
 
     @Test
-    void a_voter_promises_nothing_while_it_loads_a_full_sync_from_disk() throws IOException {
+    void fence_gets_a_loading_error_while_a_full_sync_loads_from_disk() throws IOException {
         try (MemberSet set = withFullReplica();
                 Wire client = set.node(1).client()) {
             client.callText("CONFIG", "SET", "key-load-delay", "1000");
@@ -120,7 +120,7 @@ final class FullSyncStagingIT {
     }
 
     @Test
-    void an_intact_voter_keeps_its_data_until_the_full_sync_is_on_disk() throws IOException {
+    void a_voting_replica_keeps_its_data_until_the_full_sync_is_on_disk() throws IOException {
         try (MemberSet set = withFullReplica()) {
             forceFullSync(set.node(0));
             awaitSame(set);

@@ -158,14 +158,14 @@ final class HostileUpstreamIT {
     }
 
     @Test
-    void garbage_instead_of_a_greeting() throws IOException {
+    void rejects_a_non_resp_reply_to_ping() throws IOException {
         refuses(
                 "MASTER answered PING with 'HTTP/1.1 400 Bad Request'",
                 (_, out) -> sendText(out, "HTTP/1.1 400 Bad Request\r\n\r\n"));
     }
 
     @Test
-    void bytes_without_an_end() throws IOException {
+    void rejects_an_unterminated_handshake_line() throws IOException {
         refuses("Protocol error from MASTER: expected a line of at most 4096 bytes", (socket, out) -> {
             out.write(new byte[100_000]);
             out.flush();
@@ -174,42 +174,42 @@ final class HostileUpstreamIT {
     }
 
     @Test
-    void a_malformed_fullresync_reply() throws IOException {
+    void rejects_a_malformed_fullresync_reply() throws IOException {
         refuses(
                 "expected '+FULLRESYNC <id> <offset>' from MASTER, got '+FULLRESYNC abc 1'",
                 (socket, out) -> handshake(socket, out, "+FULLRESYNC abc 1\r\n"));
     }
 
     @Test
-    void a_malformed_announcement() throws IOException {
+    void rejects_a_malformed_rdb_length_header() throws IOException {
         refuses(
                 "expected '$<length>' or '$EOF:<mark>' from MASTER, got '*3'",
                 (socket, out) -> handshake(socket, out, "+FULLRESYNC " + ID + " 1\r\n*3\r\n"));
     }
 
     @Test
-    void a_snapshot_that_is_none() throws IOException {
+    void rejects_an_invalid_rdb() throws IOException {
         refuses(
                 "Internal error in RDB from MASTER: ",
                 (socket, out) -> handshake(socket, out, "+FULLRESYNC " + ID + " 1\r\n$20\r\nthis is no snapshot!"));
     }
 
     @Test
-    void a_snapshot_that_breaks_off() throws IOException {
+    void rejects_a_truncated_rdb_transfer() throws IOException {
         refuses(
                 "Connection with MASTER lost in the middle of a transfer",
                 (socket, out) -> handshake(socket, out, "+FULLRESYNC " + ID + " 1\r\n$1000\r\nREDIS0010"));
     }
 
     @Test
-    void an_unrequested_partial_sync() throws IOException {
+    void rejects_an_unrequested_partial_resync() throws IOException {
         refuses(
                 "MASTER answered a full sync request with a partial sync: +CONTINUE " + ID,
                 (socket, out) -> handshake(socket, out, "+CONTINUE " + ID + "\r\n"));
     }
 
     @Test
-    void an_upstream_that_closes_at_once() throws IOException {
+    void survives_a_disconnect_during_the_handshake() throws IOException {
         refuses("Connection with MASTER lost in the middle of: handshake", (_, _) -> {});
     }
 
@@ -240,24 +240,24 @@ final class HostileUpstreamIT {
     private static final String SET = "*3\r\n$3\r\nSET\r\n$3\r\nkey\r\n$5\r\nvalue\r\n";
 
     @Test
-    void a_stream_that_is_cut_in_the_middle_of_a_command() throws IOException {
+    void survives_a_disconnect_in_the_middle_of_a_command() throws IOException {
         breaksOff("Connection with master lost.", SET + "*3\r\n$3\r\nSET\r\n$3\r\nke");
     }
 
     @Test
-    void a_stream_that_is_no_stream_of_commands() throws IOException {
+    void survives_a_protocol_error_in_the_replication_stream() throws IOException {
         breaksOff("Protocol error from MASTER: ", SET + "*3\r\n$3\r\nSET\r\n:12\r\n");
     }
 
     @Test
-    void a_transaction_that_never_ends_changes_nothing() throws IOException {
+    void a_replicated_multi_without_exec_changes_nothing() throws IOException {
         breaksOff(
                 "Connection with master lost.",
                 SET + "*1\r\n$5\r\nMULTI\r\n*3\r\n$3\r\nSET\r\n$3\r\nkey\r\n$5\r\nother\r\n");
     }
 
     @Test
-    void a_command_that_this_node_does_not_know() throws IOException {
+    void logs_an_unknown_replicated_command_as_critical() throws IOException {
         breaksOff(
                 "== CRITICAL == This replica is sending an error to its master: 'ERR unknown command 'NONSENSE''",
                 SET + "*1\r\n$8\r\nNONSENSE\r\n");
@@ -283,7 +283,7 @@ final class HostileUpstreamIT {
     }
 
     @Test
-    void commands_that_would_steer_the_node() throws IOException {
+    void rejects_shutdown_in_the_replication_stream() throws IOException {
         breaksOff("'ERR 'shutdown' is not allowed in the replication stream'", SET + "*1\r\n$8\r\nSHUTDOWN\r\n");
     }
 

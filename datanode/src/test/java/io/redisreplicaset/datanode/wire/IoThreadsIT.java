@@ -24,7 +24,7 @@ final class IoThreadsIT {
     }
 
     @Test
-    void pipelines_keep_their_order_and_a_real_replica_gets_all() throws IOException {
+    void pipelines_stay_in_order_and_replicate_fully_to_redis() throws IOException {
         try (Server node = node("3");
                 Server replica = Program.REDIS.start(directory, "replica")) {
             replica.follow(node);

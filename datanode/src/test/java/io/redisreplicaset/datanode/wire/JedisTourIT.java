@@ -100,7 +100,7 @@ final class JedisTourIT {
     // ------------------------------------------------------------------ data types
 
     @Test
-    void strings_and_bits() {
+    void string_and_bitmap_commands_work() {
         assertThat(client.set("key", "value", SetParams.setParams().nx().px(100_000)))
                 .isEqualTo("OK");
         assertThat(client.getEx("key", GetExParams.getExParams().persist())).isEqualTo("value");
@@ -121,7 +121,7 @@ final class JedisTourIT {
     }
 
     @Test
-    void lists() {
+    void list_commands_work() {
         assertThat(client.rpush("list", "a", "b", "c", "d", "b")).isEqualTo(5);
         assertThat(client.lrange("list", 1, 2)).containsExactly("b", "c");
         assertThat(client.lpos("list", "none")).isNull();
@@ -134,7 +134,7 @@ final class JedisTourIT {
     }
 
     @Test
-    void sets() {
+    void set_commands_work() {
         client.sadd("odd", "1", "3", "5");
         client.sadd("small", "1", "2", "3");
         assertThat(client.smembers("odd")).containsExactlyInAnyOrder("1", "3", "5");
@@ -146,7 +146,7 @@ final class JedisTourIT {
     }
 
     @Test
-    void sorted_sets() {
+    void sorted_set_commands_work() {
         client.zadd("ranking", Map.of("a", 1.0, "b", 2.5, "c", Double.POSITIVE_INFINITY));
         assertThat(client.zrangeWithScores("ranking", 0, -1))
                 .containsExactly(new Tuple("a", 1.0), new Tuple("b", 2.5), new Tuple("c", Double.POSITIVE_INFINITY));
@@ -161,7 +161,7 @@ final class JedisTourIT {
     }
 
     @Test
-    void hashes() {
+    void hash_commands_work() {
         assertThat(client.hset("hash", Map.of("a", "1", "b", "2"))).isEqualTo(2);
         assertThat(client.hgetAll("hash")).isEqualTo(Map.of("a", "1", "b", "2"));
         assertThat(client.hmget("hash", "b", "none")).containsExactly("2", null);
@@ -171,7 +171,7 @@ final class JedisTourIT {
     }
 
     @Test
-    void geo_and_hyperloglog() {
+    void geo_and_hyperloglog_commands_work() {
         client.geoadd("places", 13.361389, 38.115556, "Palermo");
         client.geoadd("places", 15.087269, 37.502669, "Catania");
         assertThat(client.geodist("places", "Palermo", "Catania", GeoUnit.KM)).isEqualTo(166.2742);
@@ -192,7 +192,7 @@ final class JedisTourIT {
     }
 
     @Test
-    void streams_with_a_group() {
+    void stream_and_consumer_group_commands_work() {
         assertThat(client.xgroupCreate("stream", "group", new StreamEntryID(), true))
                 .isEqualTo("OK");
         StreamEntryID first = client.xadd("stream", StreamEntryID.NEW_ENTRY, Map.of("field", "1"));
@@ -225,7 +225,7 @@ final class JedisTourIT {
     // ------------------------------------------------------------------ blocking commands and Pub/Sub
 
     @Test
-    void a_pop_that_waits_gets_what_another_connection_pushes() {
+    void blpop_receives_an_element_pushed_by_another_connection() {
         CompletableFuture<String> popped = CompletableFuture.supplyAsync(
                 () -> client.blpop(60.0, "first", "second").getValue());
         node.awaitInfo("blocked_clients", "1");
@@ -236,7 +236,7 @@ final class JedisTourIT {
     }
 
     @Test
-    void channels_and_patterns() {
+    void channel_and_pattern_subscribers_receive_messages() {
         Queue<String> received = new ConcurrentLinkedQueue<>();
         JedisPubSub listener = new JedisPubSub() {
             @Override
@@ -267,7 +267,7 @@ final class JedisTourIT {
     }
 
     @Test
-    void sharded_channels() {
+    void shard_channel_subscribers_receive_messages() {
         Queue<String> received = new ConcurrentLinkedQueue<>();
         JedisShardedPubSub listener = new JedisShardedPubSub() {
             @Override
@@ -292,7 +292,7 @@ final class JedisTourIT {
     // ------------------------------------------------------------------ several commands at once
 
     @Test
-    void a_transaction_fails_where_a_watched_key_was_changed() {
+    void exec_aborts_if_a_watched_key_changed() {
         client.set("balance", "5");
         try (AbstractTransaction transaction = client.transaction(false)) {
             transaction.watch("balance");
@@ -310,7 +310,7 @@ final class JedisTourIT {
     }
 
     @Test
-    void scripts() {
+    void script_load_evalsha_and_eval_ro_work() {
         String script = "return {KEYS[1], redis.call('INCRBY', KEYS[1], ARGV[1]), false}";
         String digest = client.scriptLoad(script);
         assertThat(client.scriptExists(List.of(digest, "0".repeat(40)))).containsExactly(true, false);
@@ -322,7 +322,7 @@ final class JedisTourIT {
     }
 
     @Test
-    void a_pipeline() {
+    void a_pipeline_of_a_thousand_writes_succeeds() {
         try (var pipeline = client.pipelined()) {
             IntStream.range(0, 1_000).forEach(i -> pipeline.set("key:" + i, "value"));
             var size = pipeline.get("key:999");
@@ -342,7 +342,7 @@ final class JedisTourIT {
     // ------------------------------------------------------------------ keys
 
     @Test
-    void scans_find_everything() {
+    void scan_sscan_hscan_and_zscan_return_matching_elements() {
         IntStream.range(0, 300).forEach(i -> {
             client.set("key:" + i, "value");
             client.sadd("set", "member:" + i);
@@ -357,7 +357,7 @@ final class JedisTourIT {
     }
 
     @Test
-    void expiry() {
+    void expire_ttl_and_persist_work() {
         client.set("key", "value");
         assertThat(client.expire("key", 100, ExpiryOption.XX)).isZero();
         assertThat(client.expire("key", 100)).isEqualTo(1);
@@ -369,7 +369,7 @@ final class JedisTourIT {
     }
 
     @Test
-    void introspection_commands() {
+    void introspection_commands_work() {
         client.set("key", "value");
         assertThat(client.objectEncoding("key")).isEqualTo("embstr");
         assertThat(client.memoryUsage("key")).isPositive();

@@ -50,7 +50,7 @@ final class LargeDataIT {
 
     @ParameterizedTest
     @EnumSource
-    void a_value_of_a_hundred_megabytes(Pairing pairing) throws IOException {
+    void a_100_mb_value_replicates_by_full_sync_and_by_stream(Pairing pairing) throws IOException {
         try (Server master = pairing.master.start(directory, "master");
                 Server replica = pairing.replica.start(directory, "replica");
                 Jedis client = master.client()) {
@@ -74,7 +74,7 @@ final class LargeDataIT {
     }
 
     @Test
-    void a_string_grows_to_512_megabytes_and_no_further_and_comes_back_from_a_snapshot() throws IOException {
+    void a_string_is_limited_to_512_mb_and_survives_a_restart() throws IOException {
         String longest = Integer.toString(LONGEST_STRING_BYTES);
         String tooLong = "-ERR string exceeds maximum allowed size (proto-max-bulk-len)";
         try (Server node = Program.NODE.start(directory, "node");
@@ -99,7 +99,7 @@ final class LargeDataIT {
 
     @ParameterizedTest
     @CsvSource({"NODE_OF_REDIS,disabled", "REDIS_OF_NODE,disabled"})
-    void a_million_keys(Pairing pairing, String load) throws IOException {
+    void a_full_sync_copies_a_million_keys(Pairing pairing, String load) throws IOException {
         try (Server master = pairing.master.start(directory, "master");
                 Server replica = pairing.replica.start(directory, "replica", "--repl-diskless-load", load)) {
             populate(master, 1_000_000, 100);
@@ -143,7 +143,8 @@ final class LargeDataIT {
         "NODE_OF_NODE,yes,swapdb",
         "NODE_OF_NODE,no,disabled"
     })
-    void a_sync_survives_the_death_of_either_side(Pairing pairing, String diskless, String load) throws IOException {
+    void replication_recovers_after_either_side_is_killed_during_a_full_sync(
+            Pairing pairing, String diskless, String load) throws IOException {
         // Saving all keys takes 20 s, so neither sync finishes before the test observes it.
         String[] slow = {"--repl-diskless-sync", diskless, "--rdb-key-save-delay", "2000"};
         Server master = pairing.master.start(directory, "master", slow);

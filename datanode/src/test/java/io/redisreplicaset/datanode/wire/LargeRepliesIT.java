@@ -40,7 +40,7 @@ final class LargeRepliesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"async", "quorum"})
-    void a_pipeline_of_large_reads_is_answered_whole(String durability) throws IOException {
+    void a_pipeline_of_large_reads_gets_every_reply(String durability) throws IOException {
         try (MemberSet set = smallSet(durability);
                 Wire client = set.node(0).client()) {
             client.sendText("INCR n\r\nGET large\r\n".repeat(100));
@@ -53,7 +53,7 @@ final class LargeRepliesIT {
     }
 
     @Test
-    void a_pipeline_that_is_slowed_down_is_not_closed_for_what_it_has_sent_ahead() throws IOException {
+    void a_throttled_pipeline_is_not_closed_by_the_query_buffer_limit() throws IOException {
         try (MemberSet set = smallSet("async");
                 Wire client = set.node(0).client()) {
             assertThat(client.callText("CONFIG", "SET", "client-query-buffer-limit", "1mb"))

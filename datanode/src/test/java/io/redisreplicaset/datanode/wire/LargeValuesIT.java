@@ -65,7 +65,8 @@ final class LargeValuesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"1", "3"})
-    void strings_reach_clients_a_chain_of_replicas_and_the_aof_without_the_heap(String ioThreads) throws IOException {
+    void large_strings_reach_clients_replicas_and_the_aof_without_growing_the_heap(String ioThreads)
+            throws IOException {
         String digest;
         try (NodeProcess master = node("master", ioThreads);
                 NodeProcess relay = node("relay", ioThreads);
@@ -118,7 +119,7 @@ final class LargeValuesIT {
     }
 
     @Test
-    void a_slow_reader_gets_the_value_as_it_was_at_its_get() throws IOException {
+    void a_slowly_read_get_reply_is_unaffected_by_later_writes() throws IOException {
         try (NodeProcess node = node("node", "1");
                 Wire writer = node.wire();
                 Wire reader = node.wire()) {
@@ -165,7 +166,7 @@ final class LargeValuesIT {
     }
 
     @Test
-    void a_client_that_leaves_frees_its_queued_and_incomplete_values() throws IOException {
+    void a_disconnect_frees_the_queued_and_partial_large_values_of_a_client() throws IOException {
         try (NodeProcess node = node("node", "1")) {
             try (Wire client = node.wire()) {
                 client.callText("MULTI");

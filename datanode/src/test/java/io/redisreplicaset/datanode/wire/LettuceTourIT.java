@@ -94,7 +94,7 @@ final class LettuceTourIT {
     // ------------------------------------------------------------------ data types
 
     @Test
-    void strings_and_bits() {
+    void string_and_bitmap_commands_work() {
         assertThat(commands.set("key", "value", SetArgs.Builder.nx().px(100_000)))
                 .isEqualTo("OK");
         assertThat(commands.getex("key", GetExArgs.Builder.persist())).isEqualTo("value");
@@ -109,7 +109,7 @@ final class LettuceTourIT {
     }
 
     @Test
-    void lists() {
+    void list_commands_work() {
         assertThat(commands.rpush("list", "a", "b", "c", "d")).isEqualTo(4);
         assertThat(commands.lrange("list", 1, 2)).containsExactly("b", "c");
         assertThat(commands.lmove("list", "other", LMoveArgs.Builder.rightLeft()))
@@ -121,7 +121,7 @@ final class LettuceTourIT {
     }
 
     @Test
-    void sets() {
+    void set_commands_work() {
         commands.sadd("odd", "1", "3", "5");
         commands.sadd("small", "1", "2", "3");
         assertThat(commands.smembers("odd")).containsExactlyInAnyOrder("1", "3", "5");
@@ -131,7 +131,7 @@ final class LettuceTourIT {
     }
 
     @Test
-    void sorted_sets() {
+    void sorted_set_commands_work() {
         commands.zadd("ranking", 1.0, "a", 2.5, "b", 9.0, "c");
         assertThat(commands.zrangeWithScores("ranking", 0, 1))
                 .containsExactly(ScoredValue.just(1, "a"), ScoredValue.just(2.5, "b"));
@@ -147,7 +147,7 @@ final class LettuceTourIT {
     }
 
     @Test
-    void hashes() {
+    void hash_commands_work() {
         assertThat(commands.hset("hash", Map.of("a", "1", "b", "2"))).isEqualTo(2);
         assertThat(commands.hgetall("hash")).isEqualTo(Map.of("a", "1", "b", "2"));
         assertThat(commands.hmget("hash", "b", "none"))
@@ -157,7 +157,7 @@ final class LettuceTourIT {
     }
 
     @Test
-    void geo_and_hyperloglog() {
+    void geo_and_hyperloglog_commands_work() {
         commands.geoadd("places", 13.361389, 38.115556, "Palermo", 15.087269, 37.502669, "Catania");
         assertThat(commands.geodist("places", "Palermo", "Catania", GeoArgs.Unit.km))
                 .isEqualTo(166.2742);
@@ -171,7 +171,7 @@ final class LettuceTourIT {
 
     @Test
     @SuppressWarnings("unchecked") // The library has generic varargs.
-    void streams_with_a_group() {
+    void stream_and_consumer_group_commands_work() {
         commands.xgroupCreate(StreamOffset.from("stream", "0"), "group", XGroupCreateArgs.Builder.mkstream());
         String first = commands.xadd("stream", Map.of("field", "1"));
         String second = commands.xadd("stream", Map.of("field", "2"));
@@ -197,7 +197,7 @@ final class LettuceTourIT {
     // ------------------------------------------------------------------ blocking commands and Pub/Sub
 
     @Test
-    void a_pop_that_waits_gets_what_another_connection_pushes() {
+    void blpop_receives_an_element_pushed_by_another_connection() {
         try (StatefulRedisConnection<String, String> waiting = client.connect()) {
             var popped = waiting.async().blpop(60.0, "first", "second").toCompletableFuture();
             node.awaitInfo("blocked_clients", "1");
@@ -209,7 +209,7 @@ final class LettuceTourIT {
     }
 
     @Test
-    void channels_patterns_and_shards() {
+    void channel_pattern_and_shard_subscribers_receive_messages() {
         Queue<String> received = new ConcurrentLinkedQueue<>();
         try (StatefulRedisPubSubConnection<String, String> listening = client.connectPubSub()) {
             listening.addListener(new RedisPubSubAdapter<>() {
@@ -243,7 +243,7 @@ final class LettuceTourIT {
     // ------------------------------------------------------------------ several commands at once
 
     @Test
-    void a_transaction_fails_where_a_watched_key_was_changed() {
+    void exec_aborts_if_a_watched_key_changed() {
         try (StatefulRedisConnection<String, String> other = client.connect()) {
             commands.watch("balance");
             commands.multi();
@@ -259,7 +259,7 @@ final class LettuceTourIT {
     }
 
     @Test
-    void scripts() {
+    void script_load_evalsha_and_eval_ro_work() {
         String script = "return {KEYS[1], redis.call('INCRBY', KEYS[1], ARGV[1]), false}";
         String digest = commands.scriptLoad(script);
         assertThat(digest).isEqualTo(commands.digest(script));
@@ -271,7 +271,7 @@ final class LettuceTourIT {
     }
 
     @Test
-    void a_pool_of_connections() throws Exception {
+    void a_connection_pool_reuses_its_connection() throws Exception {
         try (var pool =
                 ConnectionPoolSupport.createGenericObjectPool(client::connect, new GenericObjectPoolConfig<>())) {
             for (int i = 0; i < 20; i++) {
@@ -287,7 +287,7 @@ final class LettuceTourIT {
     // ------------------------------------------------------------------ keys
 
     @Test
-    void scans_find_everything() {
+    void scan_sscan_hscan_and_zscan_return_every_element() {
         for (int i = 0; i < 300; i++) {
             commands.set("key:" + i, "value");
             commands.sadd("set", "member:" + i);
@@ -307,7 +307,7 @@ final class LettuceTourIT {
     }
 
     @Test
-    void expiry() {
+    void expire_ttl_and_persist_work() {
         commands.set("key", "value");
         assertThat(commands.expire("key", 100, ExpireArgs.Builder.xx())).isFalse();
         assertThat(commands.expire("key", 100)).isTrue();
@@ -318,7 +318,7 @@ final class LettuceTourIT {
     }
 
     @Test
-    void introspection_commands() {
+    void introspection_commands_work() {
         IntStream.range(0, 3).forEach(i -> commands.set("key:" + i, "value"));
         assertThat(commands.dbsize()).isEqualTo(3);
         assertThat(commands.configGet("maxmemory*")).containsKeys("maxmemory", "maxmemory-policy");

@@ -27,7 +27,7 @@ final class LineagesIT {
     }
 
     @Test
-    void an_empty_master_never_takes_the_data_of_its_replicas() throws IOException {
+    void a_master_that_restarted_empty_never_wipes_its_replicas() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 2)) {
             set.elect(1, 0);
             set.awaitSynced(0);
@@ -60,7 +60,7 @@ final class LineagesIT {
     }
 
     @Test
-    void an_upstream_that_holds_less_is_not_copied() throws IOException {
+    void a_replica_does_not_sync_from_an_upstream_with_older_data() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 3)) {
             set.elect(1, 0);
             set.awaitSynced(0);
@@ -81,7 +81,7 @@ final class LineagesIT {
     }
 
     @Test
-    void a_deposed_master_gives_up_what_only_it_has() throws IOException {
+    void a_deposed_master_discards_its_unreplicated_writes() throws IOException {
         // Use a long heartbeat interval, so that the old master does not learn of the new epoch.
         try (MemberSet set = MemberSet.start(
                 directory, 3, "--replicaset-detection-timeout", "600000", "--replicaset-isolation", "keep-writing")) {
@@ -108,7 +108,7 @@ final class LineagesIT {
     }
 
     @Test
-    void a_replica_of_another_set_is_turned_away() throws IOException {
+    void a_replica_of_another_replica_set_is_rejected_with_wrongset() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1);
                 Member stranger = Member.start(
                         "other-set",
@@ -135,7 +135,7 @@ final class LineagesIT {
     }
 
     @Test
-    void a_directory_of_another_set_is_refused_at_start() throws IOException {
+    void startup_fails_on_the_data_directory_of_another_replica_set() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1)) {
             set.node(0).fence(1, MemberSet.COORDINATOR);
         }
@@ -149,7 +149,7 @@ final class LineagesIT {
     }
 
     @Test
-    void a_redis_server_is_a_master_to_import_from() throws IOException {
+    void a_managed_node_can_replicate_from_redis_and_then_be_promoted() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1);
                 var redis = PeerServer.start(Files.createDirectory(directory.resolve("redis")));
                 var client = redis.client()) {

@@ -70,7 +70,7 @@ final class LinearizableReadsIT {
     }
 
     @Test
-    void a_replaced_master_returns_no_data() throws IOException {
+    void a_replaced_master_never_returns_stale_data() throws IOException {
         try (MemberSet set = start("quorum", "yes")) {
             replaceMasterUnnoticed(set);
             try (Wire reader = set.node(0).client()) {
@@ -89,7 +89,7 @@ final class LinearizableReadsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"quorum", "quorum-fsync"})
-    void reads_are_answered_and_keep_the_offset_still_during_a_switchovers_pause(String durability) throws IOException {
+    void reads_wait_out_a_switchover_pause_without_advancing_the_offset(String durability) throws IOException {
         try (MemberSet set = start(durability, "yes");
                 Wire reader = set.node(0).client()) {
             Member master = set.node(0);

@@ -15,7 +15,7 @@ final class ManyArgumentsIT {
     private static final String ARGUMENT = "$1\r\na\r\n";
 
     @Test
-    void its_buffer_is_not_made_anew_for_each_piece(@TempDir Path directory) throws IOException {
+    void the_query_buffer_is_not_reallocated_for_each_chunk_of_a_request(@TempDir Path directory) throws IOException {
         try (Server node = Program.NODE.start(directory, "node");
                 Wire sender = node.wire();
                 Wire other = node.wire()) {

@@ -30,7 +30,7 @@ final class MasterPortIT {
     Path directory = Path.of("");
 
     @Test
-    void leads_to_the_master_from_every_node_and_the_plain_port_does_not() throws IOException {
+    void the_master_port_of_every_node_reaches_the_master_but_the_regular_port_does_not() throws IOException {
         try (MasterPortSet cluster = new MasterPortSet(directory, 3)) {
             cluster.set.elect(1, 1);
             cluster.set.awaitSynced(1);
@@ -72,7 +72,7 @@ final class MasterPortIT {
     }
 
     @Test
-    void a_demoted_master_lets_its_clients_go_and_leads_them_on_when_they_come_back() throws IOException {
+    void a_demoted_master_closes_its_clients_and_proxies_them_after_they_reconnect() throws IOException {
         try (MasterPortSet cluster = new MasterPortSet(directory, 3)) {
             cluster.set.elect(1, 0);
             cluster.set.awaitSynced(0);
@@ -137,7 +137,7 @@ final class MasterPortIT {
     }
 
     @Test
-    void a_client_that_closes_its_side_is_still_answered() throws IOException {
+    void a_half_closed_client_still_gets_its_replies() throws IOException {
         try (MasterPortSet cluster = new MasterPortSet(directory, 2)) {
             cluster.set.elect(1, 0);
             cluster.set.awaitSynced(0);
@@ -157,7 +157,7 @@ final class MasterPortIT {
     }
 
     @Test
-    void a_worker_that_is_gone_takes_no_element() throws IOException {
+    void a_disconnected_blpop_client_consumes_no_element() throws IOException {
         try (MasterPortSet cluster = new MasterPortSet(directory, 2)) {
             cluster.set.elect(1, 0);
             cluster.set.awaitSynced(0);
@@ -180,7 +180,7 @@ final class MasterPortIT {
     }
 
     @Test
-    void the_master_wants_the_clients_own_password() throws IOException {
+    void a_proxied_client_must_authenticate_with_the_master() throws IOException {
         try (MasterPortSet cluster = new MasterPortSet(directory, 1)) {
             cluster.set.elect(1, 0);
             try (Wire plain = cluster.set.node(0).client()) {
@@ -228,7 +228,7 @@ final class MasterPortIT {
     }
 
     @Test
-    void a_persistent_proxied_connection_outlives_a_younger_ordinary_one() throws IOException {
+    void a_persistent_proxied_connection_is_exempt_from_the_maximum_age() throws IOException {
         try (MasterPortSet cluster = new MasterPortSet(directory, 2)) {
             cluster.set.elect(1, 0);
             cluster.set.awaitSynced(0);
@@ -252,7 +252,7 @@ final class MasterPortIT {
     }
 
     @Test
-    void a_write_that_the_master_holds_is_answered_behind_the_end_of_the_requests() throws IOException {
+    void a_paused_write_is_answered_after_the_client_half_closes() throws IOException {
         try (MasterPortSet cluster = new MasterPortSet(directory, 2)) {
             cluster.set.elect(1, 0);
             cluster.set.awaitSynced(0);
@@ -269,7 +269,7 @@ final class MasterPortIT {
     }
 
     @Test
-    void takes_as_many_clients_as_maxclients_says_and_answers_the_next_one() throws IOException {
+    void clients_beyond_maxclients_are_rejected_with_an_error() throws IOException {
         int max = 200;
         try (MasterPortSet cluster = new MasterPortSet(directory, 1, "--maxclients", Integer.toString(max))) {
             List<Wire> waiting = new ArrayList<>();

@@ -42,7 +42,8 @@ final class MemberCommandsIT {
     Path directory = Path.of("");
 
     @Test
-    void master_and_replica_refuse_what_the_page_lists() throws IOException, NoSuchAlgorithmException {
+    void master_and_replica_reject_the_commands_documented_as_restricted()
+            throws IOException, NoSuchAlgorithmException {
         String[] directives = {
             "--replicaset-durability", "quorum-fsync",
             "--replicaset-isolation", "keep-writing",
@@ -66,7 +67,7 @@ final class MemberCommandsIT {
     }
 
     @Test
-    void what_a_member_adapts_leaves_the_members_equal_and_intact() throws IOException {
+    void commands_adapted_for_managed_nodes_keep_master_and_replica_consistent() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 2, "--replicaset-isolation", "keep-writing")) {
             set.elect(1, 0);
             set.awaitSynced(0);
@@ -97,7 +98,7 @@ final class MemberCommandsIT {
     }
 
     @Test
-    void shutdown_nosave_during_an_endless_script_leaves_every_member_intact() throws IOException {
+    void shutdown_nosave_during_an_endless_script_loses_no_data_on_managed_nodes() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 2, "--busy-reply-threshold", "50", "--shutdown-timeout", "1")) {
             set.elect(1, 0);
             set.awaitSynced(0);

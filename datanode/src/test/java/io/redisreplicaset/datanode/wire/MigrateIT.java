@@ -44,7 +44,7 @@ final class MigrateIT {
 
     @ParameterizedTest
     @CsvSource({"NODE, NODE", "NODE, REDIS", "REDIS, NODE"})
-    void keys_of_every_type_move_whole(Program from, Program to) throws IOException {
+    void migrates_keys_of_every_type(Program from, Program to) throws IOException {
         try (Server source = from.start(directory, "source");
                 Server target = to.start(directory, "target");
                 Wire client = source.wire()) {
@@ -83,7 +83,7 @@ final class MigrateIT {
     }
 
     @Test
-    void a_connection_that_the_other_server_has_closed_is_opened_again() throws IOException {
+    void reconnects_after_the_target_closes_the_cached_connection() throws IOException {
         try (Server source = Program.NODE.start(directory, "source");
                 Server target = Program.NODE.start(directory, "target", "--requirepass", "secret");
                 Wire client = source.wire();

@@ -60,7 +60,7 @@ final class MigrationIT {
     }
 
     @Test
-    void a_node_stands_between_two_valkeys_and_each_of_the_three_is_promoted_in_turn() throws IOException {
+    void each_server_of_a_chain_with_valkey_is_promoted_without_a_second_full_sync() throws IOException {
         try (Server a = startValkey("a");
                 Server b = start(Program.NODE, "b");
                 Server c = startValkey("c")) {
@@ -109,7 +109,7 @@ final class MigrationIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"lru", "lfu"})
-    void each_server_loads_the_directory_of_the_other_with_lru_and_lfu_data(String policy) throws IOException {
+    void redis_and_the_data_node_load_each_others_files_with_lru_and_lfu_data(String policy) throws IOException {
         String measure = policy.equals("lru") ? "IDLETIME" : "FREQ";
         List<String> left = List.of();
         for (Program program : List.of(Program.REDIS, Program.NODE, Program.REDIS)) {

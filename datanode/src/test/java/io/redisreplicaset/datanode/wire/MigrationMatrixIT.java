@@ -128,13 +128,13 @@ final class MigrationMatrixIT {
     @ParameterizedTest
     @Tag("long")
     @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = OLDEST_AND_NEWEST)
-    void the_data_of_each_release_in_between_is_equal_too(MigrationSource source) throws IOException {
-        the_data_is_equal_whichever_way_it_moves(source);
+    void data_from_intermediate_releases_migrates_unchanged(MigrationSource source) throws IOException {
+        data_migrates_unchanged_by_replication_rdb_and_aof(source);
     }
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = OLDEST_AND_NEWEST)
-    void the_data_is_equal_whichever_way_it_moves(MigrationSource source) throws IOException {
+    void data_migrates_unchanged_by_replication_rdb_and_aof(MigrationSource source) throws IOException {
         Map<String, String> expected;
         try (Server old = start(source)) {
             MixedWrites.prepare(old);
@@ -165,7 +165,7 @@ final class MigrationMatrixIT {
 
     @ParameterizedTest
     @EnumSource(names = {"REDIS_6_2", "REDIS_7_0", "REDIS_7_4", "REDIS_8_8", "VALKEY_9_1"})
-    void an_import_has_equal_data(MigrationSource source) throws IOException {
+    void an_import_copies_the_source_data_exactly(MigrationSource source) throws IOException {
         try (Server old = start(source);
                 MemberSet set = MemberSet.start(directory, 1)) {
             MixedWrites.prepare(old);
@@ -176,7 +176,7 @@ final class MigrationMatrixIT {
     }
 
     @Test
-    void a_replica_is_down_while_it_lacks_a_key_and_then_takes_over_the_streams() throws IOException {
+    void replication_from_redis_8_fails_on_an_unsupported_key_and_recovers_once_it_is_deleted() throws IOException {
         try (Server old = start(MigrationSource.REDIS_8_8);
                 Server node = Program.NODE.start(directory, "node")) {
             call(old, "XGROUP CREATE jobs group 0 MKSTREAM");
@@ -201,7 +201,7 @@ final class MigrationMatrixIT {
     }
 
     @Test
-    void the_check_of_a_server_needs_only_the_permissions_of_an_import() throws IOException {
+    void the_compatibility_check_needs_only_the_acl_permissions_of_an_import() throws IOException {
         try (Server old = start(MigrationSource.REDIS_8_8)) {
             call(old, "ACL SETUSER importer on >secret +psync +replconf +info");
             call(old, "VADD vectors VALUES 2 1 2 element");

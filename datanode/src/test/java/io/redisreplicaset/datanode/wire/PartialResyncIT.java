@@ -37,7 +37,7 @@ final class PartialResyncIT {
 
     @ParameterizedTest
     @EnumSource
-    void a_lost_link_is_taken_up_again(Pairing pairing) throws IOException {
+    void a_dropped_link_reconnects_with_a_partial_resync(Pairing pairing) throws IOException {
         Traffic traffic = Traffic.random();
         try (Server master = start(pairing.master, "master");
                 Server replica = start(pairing.replica, "replica")) {
@@ -78,7 +78,7 @@ final class PartialResyncIT {
 
     @ParameterizedTest
     @EnumSource
-    void a_restarted_replica_goes_on_from_its_snapshot(Pairing pairing) throws IOException {
+    void a_restarted_replica_gets_a_partial_resync_from_its_rdb_offset(Pairing pairing) throws IOException {
         Traffic traffic = Traffic.random();
         try (Server master = start(pairing.master, "master")) {
             Server replica = start(pairing.replica, "replica");
@@ -101,7 +101,7 @@ final class PartialResyncIT {
 
     @ParameterizedTest
     @EnumSource
-    void a_restarted_master_is_known_by_its_second_id(Pairing pairing) throws IOException {
+    void a_restarted_master_accepts_a_partial_resync_through_replid2(Pairing pairing) throws IOException {
         Traffic traffic = Traffic.random();
         Server master = start(pairing.master, "master");
         try (master;
@@ -128,7 +128,8 @@ final class PartialResyncIT {
     /// Runs with Redis and a data node in each role: old master, promoted replica and sibling.
     @ParameterizedTest
     @EnumSource
-    void siblings_and_the_old_master_go_on_with_the_promoted_replica(Pairing pairing) throws IOException {
+    void other_replicas_and_the_old_master_partially_resync_with_the_promoted_replica(Pairing pairing)
+            throws IOException {
         Traffic traffic = Traffic.random();
         // Without replication pings, the old master's offset stays where it was at the promotion.
         try (Server master = start(pairing.master, "master", "--repl-ping-replica-period", "3600");
@@ -162,7 +163,7 @@ final class PartialResyncIT {
 
     @ParameterizedTest
     @EnumSource
-    void a_master_that_went_on_alone_can_not_be_resumed_from_behind_the_fork(Pairing pairing) throws IOException {
+    void an_old_master_with_diverged_writes_needs_a_full_sync(Pairing pairing) throws IOException {
         try (Server master = start(pairing.master, "master");
                 Server replica = start(pairing.replica, "replica")) {
             Traffic traffic = Traffic.random();
@@ -183,7 +184,7 @@ final class PartialResyncIT {
 
     /// The downstream replicas adopt the new replication ID without a full sync.
     @Test
-    void the_end_of_a_chain_follows_a_promotion_in_its_middle() throws IOException {
+    void sub_replicas_follow_a_promotion_mid_chain_without_a_full_sync() throws IOException {
         try (Server top = start(Program.REDIS, "top");
                 Server middle = start(Program.NODE, "middle");
                 Server below = start(Program.NODE, "below");

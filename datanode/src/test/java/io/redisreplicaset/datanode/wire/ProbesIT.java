@@ -50,7 +50,7 @@ final class ProbesIT {
     }
 
     @Test
-    void a_member_is_ready_when_its_role_is_known_and_its_link_is_up() throws IOException {
+    void a_managed_node_is_ready_when_it_has_a_role_and_its_link_is_up() throws IOException {
         int admin = PeerServer.freePort();
         try (MemberSet set = MemberSet.start(directory, 2);
                 Member probed =
@@ -71,7 +71,7 @@ final class ProbesIT {
     }
 
     @Test
-    void a_synced_replica_is_ready_only_once_its_vote_is_committed() throws IOException {
+    void a_synced_replica_is_ready_only_once_its_voter_status_is_committed() throws IOException {
         int admin = PeerServer.freePort();
         try (MemberSet set = MemberSet.start(directory, 1)) {
             Member master = set.node(0);
@@ -152,7 +152,7 @@ final class ProbesIT {
     }
 
     @Test
-    void a_flood_of_clients_keeps_no_probe_waiting() throws IOException {
+    void the_liveness_probe_answers_while_the_main_thread_is_blocked() throws IOException {
         int admin = PeerServer.freePort();
         try (MemberSet set = MemberSet.start(
                         directory, 1, "--admin-port", Integer.toString(admin), "--admin-bind", "127.0.0.1");

@@ -94,7 +94,7 @@ final class ProtocolErrorsIT {
     }
 
     @Test
-    void a_browser_is_sent_away_without_the_answer_to_its_first_line() {
+    void an_http_request_is_closed_without_a_reply() {
         // Send in one write: Redis discards unsent replies when it closes, so the result depends on how the bytes are
         // split.
         String request = "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n";
@@ -103,19 +103,19 @@ final class ProtocolErrorsIT {
 
     @ParameterizedTest
     @MethodSource("requests")
-    void a_request_is_answered_as_by_redis(String request) {
+    void unusual_and_malformed_requests_get_the_same_reply_as_from_redis(String request) {
         assertThat(answer(node, request)).isEqualTo(answer(redis, request));
     }
 
     @ParameterizedTest
     @MethodSource("requests")
-    void it_does_not_matter_how_the_bytes_arrive(String request) {
+    void replies_are_the_same_when_a_request_arrives_byte_by_byte(String request) {
         assertThat(answerBytewise(node, request)).isEqualTo(answer(node, request));
     }
 
     @ParameterizedTest
     @MethodSource("sizes")
-    void what_never_ends_is_cut_off(String beginning, int bytes) {
+    void an_unterminated_request_is_rejected_as_by_redis(String beginning, int bytes) {
         String request = beginning + "x".repeat(bytes);
         assertThat(answer(node, request)).isEqualTo(answer(redis, request));
     }

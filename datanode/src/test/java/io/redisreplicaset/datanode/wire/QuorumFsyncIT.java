@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests `replicaset-durability quorum-fsync`: a write that is only in a replica's memory is not acknowledged.
 final class QuorumFsyncIT {
     @Test
-    void an_ok_waits_for_the_disk_of_a_replica_which_is_intact_after_a_kill(@TempDir Path directory)
+    void a_write_waits_for_the_replica_fsync_and_survives_killing_all_nodes(@TempDir Path directory)
             throws IOException {
         try (MemberSet set = MemberSet.start(
                 directory, 2, "--replicaset-durability", "quorum-fsync", "--replicaset-quorum-timeout", "60000")) {

@@ -122,7 +122,7 @@ final class QuorumIT {
     }
 
     @Test
-    void without_a_quorum_in_time_the_outcome_is_said_to_be_unknown() throws IOException {
+    void a_quorum_timeout_reports_an_unknown_outcome() throws IOException {
         try (MemberSet set = quorumSet("5500")) {
             set.elect(1, 0);
             set.awaitSynced(0);
@@ -177,7 +177,7 @@ final class QuorumIT {
     }
 
     @Test
-    void acks_of_a_chain_commit_at_its_head() throws IOException {
+    void acks_relayed_through_a_replica_chain_count_towards_the_quorum() throws IOException {
         try (MemberSet set = quorumSet(LONG_TIMEOUT)) {
             List<String> voters = set.voters();
             set.all().forEach(each -> each.fence(1, MemberSet.COORDINATOR));
@@ -203,7 +203,7 @@ final class QuorumIT {
     }
 
     @Test
-    void a_node_with_a_new_disk_is_a_new_node_and_no_voter() throws IOException {
+    void a_node_with_a_replaced_disk_does_not_count_towards_the_quorum() throws IOException {
         try (MemberSet set = quorumSet(SHORT_TIMEOUT)) {
             set.elect(1, 0);
             set.awaitSynced(0);

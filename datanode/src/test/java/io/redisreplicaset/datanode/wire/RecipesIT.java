@@ -19,7 +19,7 @@ final class RecipesIT {
     private Path directory;
 
     @Test
-    void the_demo_of_the_recipe_fails_over_and_takes_the_old_master_back() throws IOException, InterruptedException {
+    void the_sentinel_demo_fails_over_and_the_old_master_rejoins() throws IOException, InterruptedException {
         assumeTrue(new ProcessBuilder("sh", "-c", "command -v python3").start().waitFor() == 0, "no python3");
         Process demo = new ProcessBuilder("../config/samples/compose-style/demo", "--free-ports")
                 .redirectErrorStream(true)
@@ -35,7 +35,7 @@ final class RecipesIT {
     }
 
     @Test
-    void a_manual_failover_with_slaveof_works_as_old_guides_describe() throws IOException {
+    void a_manual_failover_with_slaveof_works() throws IOException {
         try (NodeProcess old = serving("old");
                 NodeProcess next = serving("next");
                 NodeProcess other = serving("other")) {

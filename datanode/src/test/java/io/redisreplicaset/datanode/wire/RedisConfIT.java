@@ -43,7 +43,7 @@ final class RedisConfIT {
     private Path directory;
 
     @Test
-    void the_one_that_comes_with_redis_starts_a_node() throws IOException {
+    void starts_with_the_debian_redis_conf() throws IOException {
         assumeTrue(Files.isReadable(STOCK), "no redis.conf of Debian's package that this user may read");
         Path conf = Files.copy(STOCK, directory.resolve("redis.conf"));
         String[] inTheForeground = {"--daemonize", "no", "--logfile", "", "--pidfile", ""};
@@ -59,7 +59,7 @@ final class RedisConfIT {
     /// Each resource is the `redis.conf` of one Redis release, without its comments.
     @ParameterizedTest
     @ValueSource(strings = {"3.2", "5.0", "6.0", "6.2", "7.0"})
-    void the_one_of_each_release_starts_a_node(String release) throws IOException {
+    void starts_with_the_default_redis_conf_of_each_release(String release) throws IOException {
         Path conf = Path.of("src/test/resources/config/shipped", release + ".conf");
 
         try (NodeProcess node = NodeProcess.serving(

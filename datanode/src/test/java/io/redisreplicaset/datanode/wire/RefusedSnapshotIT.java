@@ -19,7 +19,8 @@ final class RefusedSnapshotIT {
 
     @ParameterizedTest(name = "repl-diskless-sync {0}, repl-diskless-load {1}")
     @CsvSource({"yes,disabled", "no,disabled", "yes,swapdb", "no,swapdb", "yes,on-empty-db"})
-    void a_database_too_many_is_refused_and_the_old_data_stays(String diskless, String load) throws IOException {
+    void a_snapshot_with_an_out_of_range_database_is_rejected_and_the_old_data_is_kept(String diskless, String load)
+            throws IOException {
         try (Server redis = Program.REDIS.start(directory, "redis", "--repl-diskless-sync", diskless);
                 Server node = Program.NODE.start(directory, "node", "--databases", "9", "--repl-diskless-load", load);
                 Jedis toRedis = redis.client();

@@ -13,7 +13,7 @@ final class ReplicaCycleIT {
     Path directory = Path.of("");
 
     @Test
-    void a_replica_leaves_the_cycle_that_it_has_closed_until_another_is_promoted() throws IOException {
+    void a_replication_cycle_is_broken_and_recovers_after_a_promotion() throws IOException {
         try (Server master = Program.REDIS.start(directory, "master");
                 Server a = Program.NODE.start(directory, "a");
                 Server b = Program.NODE.start(directory, "b");
@@ -37,7 +37,7 @@ final class ReplicaCycleIT {
             toC.callText("SET", "key", "value");
             b.awaitSyncedWith(c);
             assertThat(b.digest()).isEqualTo(c.digest());
-            assertThat(master.log()).as("Redis passes over a probe").doesNotContain("generated a reply");
+            assertThat(master.log()).as("Redis ignores a cycle probe").doesNotContain("generated a reply");
         }
     }
 }

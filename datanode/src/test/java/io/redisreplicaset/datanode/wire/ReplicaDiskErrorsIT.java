@@ -14,7 +14,7 @@ final class ReplicaDiskErrorsIT {
     Path directory = Path.of("");
 
     @Test
-    void a_replica_that_can_not_save_applies_nothing_unless_it_is_told_to() throws IOException {
+    void a_replica_that_cannot_save_stops_applying_writes_unless_configured_to_ignore_disk_errors() throws IOException {
         try (Server master = Program.REDIS.start(directory, "master");
                 Server replica = Program.NODE.start(directory, "replica", "--repl-diskless-load", "swapdb");
                 Wire toMaster = master.wire();

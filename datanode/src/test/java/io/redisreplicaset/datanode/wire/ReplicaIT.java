@@ -50,7 +50,7 @@ final class ReplicaIT {
     }
 
     @Test
-    void info_has_the_fields_of_a_real_server_in_its_order() throws IOException {
+    void info_replication_has_the_same_fields_and_order_as_redis() throws IOException {
         String[] demanding = {"--min-replicas-to-write", "1"};
         try (Server redis = Program.REDIS.start(directory, "redis", demanding);
                 Server node = Program.NODE.start(directory, "node", demanding);
@@ -72,7 +72,7 @@ final class ReplicaIT {
     }
 
     @Test
-    void info_lacks_no_field_of_a_real_server_in_any_section() throws IOException {
+    void info_sections_include_every_redis_field() throws IOException {
         String[] withFile = {"--appendonly", "yes"};
         try (Server redis = Program.REDIS.start(directory, "redis", withFile);
                 Server node = Program.NODE.start(directory, "node", withFile)) {
@@ -83,7 +83,7 @@ final class ReplicaIT {
     }
 
     @Test
-    void info_has_the_fields_of_a_real_server_during_a_sync() throws IOException {
+    void info_has_the_same_fields_as_redis_during_a_full_sync() throws IOException {
         String[] slow = {"--rdb-key-save-delay", "10000000", "--repl-diskless-load", "swapdb"};
         try (Server redis = Program.REDIS.start(directory, "redis", slow);
                 Server node = Program.NODE.start(directory, "node", slow);
@@ -159,7 +159,7 @@ final class ReplicaIT {
     }
 
     @Test
-    void a_replica_is_read_only_unless_it_is_told_otherwise() throws IOException {
+    void a_replica_is_read_only_unless_configured_as_writable() throws IOException {
         try (Server master = Program.REDIS.start(directory, "master");
                 Server replica = Program.NODE.start(directory, "replica");
                 Wire client = replica.wire()) {
@@ -177,7 +177,7 @@ final class ReplicaIT {
 
     @ParameterizedTest
     @EnumSource
-    void stale_data_can_be_hidden(Program program) throws IOException {
+    void replica_serve_stale_data_controls_reads_while_the_link_is_down(Program program) throws IOException {
         try (Server master = Program.NODE.start(directory, "master");
                 Server replica = program.start(directory, "replica", "--replica-serve-stale-data", "no");
                 Wire client = replica.wire()) {
@@ -228,7 +228,7 @@ final class ReplicaIT {
 
     @ParameterizedTest
     @EnumSource
-    void writes_can_demand_replicas(Pairing pairing) throws IOException {
+    void min_replicas_to_write_rejects_writes_without_enough_replicas(Pairing pairing) throws IOException {
         try (Server master = pairing.master.start(
                         directory, "master", "--min-replicas-to-write", "1", "--min-replicas-max-lag", "2");
                 Server replica = pairing.replica.start(directory, "replica");
@@ -254,7 +254,7 @@ final class ReplicaIT {
 
     @ParameterizedTest
     @EnumSource
-    void a_test_can_send_a_command_to_replicas_alone(Pairing pairing) throws IOException {
+    void debug_replicate_runs_a_command_only_on_replicas(Pairing pairing) throws IOException {
         attached(pairing, (master, replica, toMaster, toReplica) -> {
             assertThat(toMaster.callText("DEBUG", "REPLICATE", "SET", "key", "value"))
                     .isEqualTo("OK");
@@ -294,7 +294,7 @@ final class ReplicaIT {
 
     @ParameterizedTest
     @EnumSource
-    void replicaof_is_answered_as_a_real_server_answers(Program program) throws IOException {
+    void replicaof_and_replconf_replies_match_redis(Program program) throws IOException {
         try (Server server = program.start(directory, "server");
                 Wire client = server.wire()) {
             assertThat(client.callText("REPLICAOF", "NO", "ONE")).isEqualTo("OK");

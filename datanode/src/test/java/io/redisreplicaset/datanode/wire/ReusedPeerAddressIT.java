@@ -98,12 +98,12 @@ final class ReusedPeerAddressIT {
     }
 
     @Test
-    void a_fake_member_receives_only_a_nonce() throws IOException {
+    void an_impostor_at_a_peer_address_receives_only_a_login_nonce() throws IOException {
         assertThat(sentToFakeServer("+OK")).allSatisfy(sent -> assertThat(sent).matches(HELLO));
     }
 
     @Test
-    void a_plain_server_receives_nothing_about_the_set() throws IOException {
+    void an_unrelated_server_at_a_peer_address_receives_no_password_or_set_id() throws IOException {
         assertThat(sentToFakeServer("-ERR syntax error"))
                 .allSatisfy(sent -> assertThat(sent)
                         .matches("(?s)" + HELLO + ".*")

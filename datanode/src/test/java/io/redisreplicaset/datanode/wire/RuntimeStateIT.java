@@ -52,7 +52,7 @@ final class RuntimeStateIT {
     }
 
     @Test
-    void the_state_survives_a_full_sync_a_chain_a_failover_and_a_restart() throws IOException {
+    void scripts_and_keyspace_event_settings_survive_full_sync_failover_and_restart() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 3, "--replicaset-isolation", "keep-writing")) {
             Member first = set.node(0);
             Member relay = set.node(1);
@@ -88,7 +88,7 @@ final class RuntimeStateIT {
     }
 
     @Test
-    void the_state_is_in_the_aof_of_master_and_replica_and_harmless_to_redis() throws IOException {
+    void scripts_and_keyspace_event_settings_persist_in_the_aof_and_do_not_break_a_redis_replica() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 2, "--replicaset-durability", "quorum-fsync");
                 Server redis = Program.REDIS.start(directory, "redis", "--propagation-error-behavior", "panic")) {
             Member master = set.node(0);
@@ -119,7 +119,7 @@ final class RuntimeStateIT {
 
     /// The recording has the state as aux fields in its RDB base, and as records in its incremental file.
     @Test
-    void a_recorded_aof_opens_with_its_state() throws IOException {
+    void a_recorded_aof_restores_its_cached_scripts() throws IOException {
         Path target = Files.createDirectories(directory.resolve("kv-0/appendonlydir"));
         try (Stream<Path> files = Files.list(Path.of("src/test/resources/runtime-state"))) {
             for (Path file : files.toList()) {

@@ -15,7 +15,7 @@ final class SameIterationIT {
     Path directory = Path.of("");
 
     @Test
-    void a_coordinator_sees_the_write_before_its_command() throws IOException {
+    void the_offset_reported_to_the_operator_includes_the_immediately_preceding_write() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1)) {
             set.elect(1, 0);
             set.awaitSynced(0);

@@ -23,7 +23,8 @@ final class SavedFullSyncIT {
 
     @ParameterizedTest
     @CsvSource({"--save, 3600 1", "--appendonly, yes"})
-    void a_replica_saves_its_full_sync(String directive, String value) throws IOException {
+    void a_replica_persists_a_full_sync_and_keeps_its_keys_after_a_kill(String directive, String value)
+            throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1)) {
             set.elect(1, 0);
             populate(set.node(0).process());

@@ -53,7 +53,7 @@ final class SentinelDiscoveryIT {
     }
 
     @Test
-    void jedis_and_lettuce_follow_a_killed_master() throws IOException {
+    void jedis_and_lettuce_find_the_new_master_after_a_failover() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 0)) {
             start(set, 3);
             List<String> voters = set.voters();
@@ -77,7 +77,7 @@ final class SentinelDiscoveryIT {
     }
 
     @Test
-    void an_epoch_observed_between_queries_is_not_forgotten() throws IOException {
+    void an_old_master_is_not_announced_again_once_a_newer_epoch_was_seen() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 0)) {
             start(set, 3);
             List<String> voters = set.voters();
@@ -96,7 +96,7 @@ final class SentinelDiscoveryIT {
     }
 
     @Test
-    void a_stalled_replica_is_down_at_every_member_until_it_applies_again() throws IOException {
+    void every_node_reports_a_stalled_replica_as_down_until_it_resumes() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 0)) {
             start(set, 2, 1500);
             Member replica = set.node(1);
@@ -122,7 +122,7 @@ final class SentinelDiscoveryIT {
     }
 
     @Test
-    void a_set_of_one_names_its_address_while_the_coordinator_is_away() throws IOException {
+    void a_single_node_announces_its_address_without_the_operator() throws IOException {
         int sentinelPort = PeerServer.freePort();
         String directives = "--bind 127.0.0.1 127.0.0.2 --replicaset-id s --replicaset-name kv-0 --requirepass "
                 + PASSWORD + " --replicaset-sentinel-port " + sentinelPort;
@@ -140,7 +140,7 @@ final class SentinelDiscoveryIT {
     }
 
     @Test
-    void a_user_without_admin_commands_needs_the_rule_for_sentinel() throws IOException {
+    void a_non_admin_user_needs_the_sentinel_acl_permission_for_discovery() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 0)) {
             start(set, 1);
             try (Wire node = new Wire(set.node(0).port());
@@ -161,7 +161,7 @@ final class SentinelDiscoveryIT {
     }
 
     @Test
-    void a_subscriber_of_a_deposed_master_gets_switch_master_and_no_forgery() throws IOException {
+    void a_subscriber_gets_the_real_switch_master_event_but_not_a_forged_one() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 0)) {
             start(set, 2);
             try (Wire wire = new Wire(ports.getFirst())) {

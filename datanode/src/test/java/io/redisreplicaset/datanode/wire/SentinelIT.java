@@ -51,7 +51,7 @@ final class SentinelIT {
     }
 
     @Test
-    void jedis_lettuce_and_a_script_follow_a_killed_master() throws IOException {
+    void jedis_lettuce_and_a_reconfig_script_switch_to_the_new_master_after_a_failover() throws IOException {
         Server master = server("master");
         Server replica = server("replica", "--slaveof", "127.0.0.1 " + master.port());
         Path script = Files.writeString(directory.resolve("tell"), "#!/bin/sh\necho \"$@\" >>told\n");
@@ -90,7 +90,7 @@ final class SentinelIT {
     @ParameterizedTest
     @EnumSource(Program.class)
     @EnabledIfSystemProperty(named = "sentinel.figures", matches = "true", disabledReason = "a measurement")
-    void jedis_and_lettuce_follow_three_sentinels(Program program) throws IOException {
+    void jedis_and_lettuce_find_the_new_master_through_three_sentinels(Program program) throws IOException {
         Server master = server("master");
         Server replica = server("replica", "--slaveof", "127.0.0.1 " + master.port());
         replica.awaitLog("MASTER <-> REPLICA sync: Finished");
@@ -139,7 +139,7 @@ final class SentinelIT {
     }
 
     @Test
-    void a_sentinel_has_users_and_leaves_the_data_in_its_directory_alone() throws IOException {
+    void a_sentinel_supports_acl_users_and_never_touches_data_files() throws IOException {
         Path snapshot = Files.writeString(directory.resolve("dump.rdb"), "of a server");
         Server sentinel = sentinel("sentinel.conf", "appendonly yes\nuser app on >secret +sentinel|masters\n");
 

@@ -54,7 +54,7 @@ final class SentinelRobustnessIT {
     }
 
     @Test
-    void a_file_that_was_emptied_gets_its_password_back_and_a_slip_in_it_stops_no_vote() throws IOException {
+    void flushconfig_restores_an_emptied_file_and_tolerates_a_malformed_line() throws IOException {
         try (NodeProcess sentinel = NodeProcess.serving(options(""))) {
             Files.writeString(file(), "");
             ask(sentinel.port(), "SENTINEL", "FLUSHCONFIG");
@@ -68,7 +68,7 @@ final class SentinelRobustnessIT {
     }
 
     @Test
-    void what_a_killed_rewrite_has_left_is_removed_at_the_next_start() throws IOException {
+    void startup_removes_the_temp_file_of_an_interrupted_config_rewrite() throws IOException {
         Path left = Files.writeString(directory.resolve("sentinel.conf.new-4711"), "requirepass old\n");
         Path foreign = Files.writeString(directory.resolve("sentinel.conf.new-idea"), "");
 
@@ -79,7 +79,7 @@ final class SentinelRobustnessIT {
     }
 
     @Test
-    void a_name_that_moves_is_followed_however_long_the_jvm_would_keep_it() throws IOException {
+    void a_dns_change_is_picked_up_despite_the_jvm_dns_cache() throws IOException {
         Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.2 master\n");
         LaunchOptions options = options("sentinel resolve-hostnames yes\nsentinel monitor m master 1 2\n")
                 .withJvmOptions("-Djdk.net.hosts.file=" + hosts, "-Dsun.net.inetaddr.ttl=3600");
@@ -93,7 +93,7 @@ final class SentinelRobustnessIT {
     }
 
     @Test
-    void hellos_from_an_address_that_never_answers_use_up_no_descriptors() throws IOException {
+    void hellos_from_an_unresponsive_address_leak_no_file_descriptors() throws IOException {
         assumeTrue(Files.isDirectory(Path.of("/proc/self/fd")), "no /proc");
         InetAddress loopback = InetAddress.getLoopbackAddress();
         // With a full backlog, further attempts to connect get no answer.
@@ -122,7 +122,7 @@ final class SentinelRobustnessIT {
     }
 
     @Test
-    void the_help_is_that_of_a_sentinel() throws IOException, InterruptedException {
+    void help_prints_the_rrs_sentinel_usage() throws IOException, InterruptedException {
         Process help = new ProcessBuilder("target/dist/bin/rrs-sentinel", "--help").start();
 
         assertThat(help.inputReader().lines().toList()).first().asString().startsWith("Usage: rrs-sentinel ");
@@ -130,7 +130,7 @@ final class SentinelRobustnessIT {
     }
 
     @Test
-    void an_error_at_the_start_bears_the_name_of_the_sentinel() throws IOException, InterruptedException {
+    void a_startup_error_is_prefixed_with_rrs_sentinel() throws IOException, InterruptedException {
         Process start = new ProcessBuilder("target/dist/bin/rrs-sentinel", file().toString()).start();
 
         assertThat(start.errorReader().lines().toList()).last().asString().startsWith("rrs-sentinel: can't read ");

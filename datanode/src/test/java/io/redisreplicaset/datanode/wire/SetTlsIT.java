@@ -99,7 +99,7 @@ final class SetTlsIT {
     }
 
     @Test
-    void a_client_that_asked_the_sentinel_port_is_carried_over_and_given_back_with_tls() throws IOException {
+    void a_tls_client_that_used_sentinel_discovery_survives_repeated_switchovers() throws IOException {
         List<Node> both =
                 List.of(start("required", "--replicaset-sentinel-announce-master-port", "yes"), start("required"));
         join(both.getFirst(), both.getLast());
@@ -132,7 +132,7 @@ final class SetTlsIT {
     }
 
     @Test
-    void a_switchover_that_was_expected_opens_no_connection() throws IOException {
+    void a_prepared_switchover_hands_over_clients_on_preopened_connections() throws IOException {
         Node from = start("required");
         Node to = start("required");
         join(from, to);
@@ -172,7 +172,7 @@ final class SetTlsIT {
 
     @ParameterizedTest
     @CsvSource({"no, allowed", "allowed, preferred", "preferred, required"})
-    void adjacent_modes_replicate_exchange_heartbeats_and_proxy_clients(String ofMaster, String ofReplica)
+    void nodes_in_adjacent_tls_modes_replicate_exchange_heartbeats_and_proxy_clients(String ofMaster, String ofReplica)
             throws IOException {
         Node master = start(ofMaster);
         Node replica = start(ofReplica);

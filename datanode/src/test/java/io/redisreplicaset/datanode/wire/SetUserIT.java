@@ -22,7 +22,7 @@ final class SetUserIT {
     private Path directory;
 
     @Test
-    void a_client_can_not_steer_a_node() throws IOException {
+    void an_ordinary_client_cannot_run_replicaset_commands() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1, "--requirepass", CLIENTS)) {
             set.elect(1, 0);
             try (Wire client = set.node(0).client()) {
@@ -41,7 +41,7 @@ final class SetUserIT {
     }
 
     @Test
-    void each_user_of_the_set_is_refused_the_work_of_the_others_and_of_clients() throws IOException {
+    void each_internal_user_is_limited_to_its_own_commands() throws IOException {
         String ofClients = "GET a,SET a 1,KEYS *,EVAL return 0,MONITOR,SUBSCRIBE c,CONFIG GET *,ACL SETUSER u on,"
                 + "SLOWLOG GET,CLIENT KILL ID 1,SHUTDOWN,REPLICASET YIELD";
         String steering = "REPLICASET FENCE,REPLICASET PROMOTE,REPLICASET FOLLOW,REPLICASET PAUSE,REPLICASET PEERS,"
@@ -99,7 +99,7 @@ final class SetUserIT {
     }
 
     @Test
-    void the_password_is_shown_nowhere() throws IOException {
+    void the_internal_password_never_appears_in_logs_or_command_output() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 2, "--slowlog-log-slower-than", "0");
                 Wire client = set.node(0).client();
                 Wire monitor = set.node(0).client()) {
@@ -123,7 +123,7 @@ final class SetUserIT {
     }
 
     @Test
-    void a_member_without_the_password_does_not_start() throws IOException {
+    void a_managed_node_fails_to_start_without_the_internal_password_file() throws IOException {
         try (NodeProcess node = NodeProcess.started(LaunchOptions.in(
                 directory, "--replicaset-id", "set", "--replicaset-name", "kv-0", "--replicaset-password-file", ""))) {
             assertThat(node.exitCode()).isEqualTo(1);
@@ -134,7 +134,7 @@ final class SetUserIT {
     }
 
     @Test
-    void a_redis_server_replicates_from_a_member_by_the_password_of_the_clients() throws IOException {
+    void redis_replicates_from_a_managed_node_with_the_client_password() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1, "--requirepass", CLIENTS);
                 PeerServer redis = PeerServer.start(Files.createDirectory(directory.resolve("redis")));
                 Wire client = set.node(0).client();
@@ -151,7 +151,7 @@ final class SetUserIT {
     }
 
     @Test
-    void a_member_copies_from_a_redis_server_by_the_password_of_that_one() throws IOException {
+    void a_managed_node_replicates_from_redis_with_masterauth() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1, "--masterauth", "theirs");
                 PeerServer redis = PeerServer.start(Files.createDirectory(directory.resolve("redis")));
                 Wire client = new Wire(redis.port())) {

@@ -56,7 +56,7 @@ final class ShardFilesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " --replicaset-shard 2"})
-    void a_member_does_not_start_on_the_files_of_a_shard_that_it_is_not(String directive) throws IOException {
+    void startup_fails_on_the_data_files_of_another_shard(String directive) throws IOException {
         copy("appendonlydir");
         try (NodeProcess node = NodeProcess.started(options(MemberSet.SET_ID, directive))) {
             assertThat(node.exitCode()).isEqualTo(1);
@@ -65,7 +65,7 @@ final class ShardFilesIT {
     }
 
     @Test
-    void a_restored_backup_gives_a_new_set_no_slots() throws IOException {
+    void a_backup_restored_into_a_new_shard_serves_no_slots() throws IOException {
         copy("dump.rdb");
         Files.createFile(directory.resolve("restored"));
         try (Member node = Member.start("new", "kv-0", options("new", " --replicaset-shard 1"))) {
@@ -75,7 +75,7 @@ final class ShardFilesIT {
     }
 
     @Test
-    void a_standalone_node_warns_that_it_has_only_one_shard() throws IOException {
+    void a_standalone_node_warns_when_loading_the_rdb_of_a_shard() throws IOException {
         copy("dump.rdb");
         try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory))) {
             assertThat(node.log()).contains("The data comes from one shard of a sharded set");

@@ -143,7 +143,7 @@ final class SlotMigrationIT {
     }
 
     @Test
-    void writes_during_the_scan_arrive_once_and_stay_hidden_until_the_handover() {
+    void writes_during_a_migration_are_copied_once_and_hidden_until_the_handover() {
         repeat(100, "SADD {a}set #");
         Migration migration = startStalled();
         repeat(3000, "INCR {a}counter");
@@ -205,7 +205,7 @@ final class SlotMigrationIT {
     }
 
     @Test
-    void only_a_shard_without_slots_takes_the_functions_and_scripts() {
+    void functions_and_scripts_are_copied_only_to_a_shard_without_slots() {
         if (source == 1) {
             set.migrate(SLOTS, 0);
         }
@@ -227,7 +227,7 @@ final class SlotMigrationIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void slots_that_do_not_fit_stay_at_the_source(boolean growsDuringCopy) {
+    void slots_too_large_for_the_target_stay_at_the_source(boolean growsDuringCopy) {
         ok(source, "SET {a}small v");
         long used = set.master(target).number("usedMemory");
         ok(target, "CONFIG SET maxmemory " + (used + 4_000_000));
@@ -249,7 +249,7 @@ final class SlotMigrationIT {
 
     @ParameterizedTest
     @CsvSource({"true, FLUSHDB", "false, FLUSHALL"})
-    void a_flush_on_either_side_ends_the_copy(boolean isOnSource, String command) {
+    void a_flush_on_either_side_aborts_the_migration(boolean isOnSource, String command) {
         repeat(10, "SET {a}# v");
         Migration migration = startStalled();
 
@@ -260,7 +260,7 @@ final class SlotMigrationIT {
     }
 
     @Test
-    void a_blocking_save_ends_the_scan_instead_of_waiting_for_it() {
+    void a_blocking_save_aborts_the_migration() {
         ok(source, "SET {a} v");
         Migration migration = startStalled();
         ok(source, "DEL {a}");
@@ -272,7 +272,7 @@ final class SlotMigrationIT {
     }
 
     @Test
-    void after_an_unproven_election_no_node_serves_slots_until_a_round() {
+    void after_a_possibly_lossy_election_slots_are_down_until_reassigned() {
         ok(source, "SET {a} v");
         set.awaitReplicas(source);
 
@@ -285,7 +285,7 @@ final class SlotMigrationIT {
     }
 
     @Test
-    void each_internal_user_is_limited_to_its_own_requests_and_bad_ones_are_explained() {
+    void slot_commands_check_the_internal_user_and_validate_arguments() {
         Member master = set.master(0);
         assertThat(master.command("SLOTS", "other", "REPORT")).startsWith("-WRONGSET");
         assertThat(master.command("SLOTS", MemberSet.SET_ID, "MAP", "x")).contains("not sealed");
@@ -305,7 +305,7 @@ final class SlotMigrationIT {
     }
 
     @Test
-    void a_source_that_is_paused_ends_its_hold() {
+    void pausing_the_source_aborts_an_uncommitted_handover() {
         Migration migration = advanceTo(Step.READY_UNCOMMITTED);
 
         set.master(source).pause(60_000);

@@ -32,7 +32,7 @@ final class SlotSavesIT {
     }
 
     @Test
-    void the_source_keeps_its_keys_through_failovers_until_a_majority_has_saved(@TempDir Path directory)
+    void the_source_keeps_migrated_keys_until_a_majority_of_the_target_has_saved_them(@TempDir Path directory)
             throws IOException {
         try (ShardedSet set = start(directory, 2, "no")) {
             Member slow = set.replica(TARGET);

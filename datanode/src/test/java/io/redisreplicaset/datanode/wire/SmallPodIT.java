@@ -62,14 +62,14 @@ final class SmallPodIT {
     }
 
     @Test
-    void a_script_that_changes_all_that_it_may_is_replicated() throws IOException {
+    void a_script_that_hits_the_write_size_limit_is_still_replicated() throws IOException {
         String script = "local v = string.rep('x', 100000) for i = 1, 1000 do redis.call('SET', i, v) end";
         assertReplicated(client ->
                 assertThat(client.callText("EVAL", script, "0")).startsWith("-OOM the changes of this script"));
     }
 
     @Test
-    void a_transaction_that_brings_too_much_is_refused_whole() throws IOException {
+    void a_transaction_over_the_write_size_limit_is_rejected_entirely() throws IOException {
         String value = "x".repeat(100_000);
         assertReplicated(client -> {
             client.callText("MULTI");
@@ -82,7 +82,7 @@ final class SmallPodIT {
     }
 
     @Test
-    void millions_of_equal_elements_are_searched_and_removed_without_a_list_of_them() throws IOException {
+    void lpos_and_lrem_on_millions_of_matches_do_not_exhaust_the_heap() throws IOException {
         String[] push = ("RPUSH list" + " 1".repeat(100_000)).split(" ", -1);
         try (NodeProcess node = node("node");
                 Wire client = new Wire(node.port())) {
@@ -96,7 +96,7 @@ final class SmallPodIT {
     }
 
     @Test
-    void a_script_that_fills_the_heap_leaves_room_for_the_next_one() throws IOException {
+    void a_script_that_exhausts_the_heap_does_not_affect_the_next_one() throws IOException {
         String greedy = "local t for i = 1, 1e9 do t = {t} end";
         try (NodeProcess node = node("node");
                 Wire client = new Wire(node.port())) {
@@ -140,7 +140,7 @@ final class SmallPodIT {
     }
 
     @Test
-    void elements_are_refused_before_their_copies_fill_the_heap() throws IOException {
+    void oversized_xadd_elements_are_rejected_before_they_exhaust_the_heap() throws IOException {
         String element = "x".repeat(6_000_000);
 
         assertReplicated(client -> {
@@ -157,7 +157,7 @@ final class SmallPodIT {
         "ACL SETUSER user,-ERR an option",
         "INCRBYFLOAT key,-ERR value is not"
     })
-    void a_word_as_long_as_the_largest_value_is_refused(String command, String refusal) throws IOException {
+    void a_12_mb_non_value_argument_is_rejected(String command, String refusal) throws IOException {
         try (NodeProcess node = node("node");
                 Wire client = node.wire()) {
             assertThat(client.callText((command + " " + "X".repeat(12_000_000)).split(" ", -1)))
@@ -166,7 +166,7 @@ final class SmallPodIT {
     }
 
     @Test
-    void long_keys_are_scanned_and_evicted_together() throws IOException {
+    void scanning_and_evicting_many_long_keys_does_not_exhaust_the_heap() throws IOException {
         try (NodeProcess node = node("node");
                 Wire client = node.wire()) {
             client.callText("CONFIG", "SET", "appendonly", "yes", "maxmemory-policy", "allkeys-lru");

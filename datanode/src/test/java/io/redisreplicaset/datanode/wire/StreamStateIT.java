@@ -38,7 +38,7 @@ final class StreamStateIT {
     }
 
     @Test
-    void the_state_survives_a_full_sync_a_failover_and_a_restart_while_redis_7_follows() throws IOException {
+    void stream_state_survives_full_sync_failover_and_restart_with_a_redis_7_replica() throws IOException {
         String[] commandsOnly = {"--appendonly", "yes", "--aof-use-rdb-preamble", "no"};
         try (Server master = Program.NODE.start(directory, "master");
                 Server replica = Program.NODE.start(directory, "replica", commandsOnly);
@@ -74,7 +74,7 @@ final class StreamStateIT {
     }
 
     @Test
-    void the_recorded_snapshot_and_commands_still_load() throws IOException {
+    void a_recorded_aof_restores_its_stream_state() throws IOException {
         Files.copy(
                 Path.of("src/test/resources/rdb/stream-state.aof"),
                 Files.createDirectory(directory.resolve("node")).resolve("appendonly.aof"));

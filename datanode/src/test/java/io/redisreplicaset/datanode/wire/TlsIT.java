@@ -95,7 +95,7 @@ final class TlsIT {
     }
 
     @Test
-    void serves_those_whom_its_settings_let_in_and_outlives_the_others() throws IOException {
+    void accepts_only_permitted_tls_clients_and_survives_failed_handshakes() throws IOException {
         Secured node = start(Program.NODE, "--io-threads", "2");
         SSLSocketFactory anonymous = authority.sockets(null);
         try (Wire half = new Wire(node.tlsPort).sendBytes(new byte[] {22, 3, 1, 2, 0, 1});
@@ -121,7 +121,7 @@ final class TlsIT {
     }
 
     @Test
-    void a_small_heap_lowers_maxclients_and_stalled_handshakes_give_way() throws IOException {
+    void a_small_heap_lowers_maxclients_and_stalled_handshakes_are_evicted() throws IOException {
         int port = PeerServer.freePort();
         started.add(NodeProcess.serving(
                 LaunchOptions.in(directory, directives(port)).withJvmOptions("-Xmx48m")));
@@ -190,7 +190,7 @@ final class TlsIT {
     }
 
     @Test
-    void copies_from_redis_and_to_it_and_migrates_a_key() throws IOException {
+    void replication_and_migrate_work_with_redis_over_tls() throws IOException {
         Secured first = start(Program.REDIS);
         Secured node = start(Program.NODE, "--tls-cluster", "yes");
         Secured last = start(Program.REDIS);
@@ -212,7 +212,7 @@ final class TlsIT {
     }
 
     @Test
-    void follows_no_master_of_another_authority_and_says_why() throws IOException {
+    void rejects_a_master_with_an_untrusted_certificate_and_logs_the_reason() throws IOException {
         Secured node = start(Program.NODE);
         pair = Authority.in(directory, "stranger").issue("impostor");
         Secured impostor = start(Program.REDIS);
@@ -233,7 +233,7 @@ final class TlsIT {
     }
 
     @Test
-    void takes_a_renewed_certificate_under_an_open_connection_and_not_a_broken_one() throws IOException {
+    void reloads_a_renewed_certificate_without_dropping_connections_and_ignores_an_invalid_one() throws IOException {
         Pair old = pair;
         Pair renewed = authority.issue("renewed", "rsa:2048");
         mount(old.certificate(), old.key());
@@ -276,7 +276,7 @@ final class TlsIT {
     }
 
     @Test
-    void sentinels_without_a_plain_port_find_each_other_over_the_master() throws IOException {
+    void tls_only_sentinels_discover_each_other_through_the_master() throws IOException {
         Secured master = start(Program.REDIS);
         List<Integer> ports = List.of(PeerServer.freePort(), PeerServer.freePort());
         for (int port : ports) {
@@ -291,7 +291,7 @@ final class TlsIT {
     }
 
     @Test
-    void a_node_loads_nothing_of_tls_until_it_is_turned_on() throws IOException {
+    void tls_classes_are_not_loaded_until_tls_is_enabled() throws IOException {
         Path classes = directory.resolve("classes.log");
         started.add(
                 NodeProcess.serving(LaunchOptions.in(directory).withJvmOptions("-Xlog:class+init:file=" + classes)));

@@ -50,7 +50,7 @@ final class UnappliedWritesIT {
     }
 
     @Test
-    void what_a_replica_acked_before_its_failure_outlives_the_master() throws IOException {
+    void writes_acked_before_an_apply_error_survive_promotion_of_the_replica() throws IOException {
         try (MemberSet set = withSmallReplica();
                 Wire client = set.node(0).client()) {
             Member replica = set.node(1);
@@ -73,7 +73,7 @@ final class UnappliedWritesIT {
     }
 
     @Test
-    void a_replica_that_failed_is_intact_again_after_a_full_sync() throws IOException {
+    void a_replica_recovers_from_an_apply_error_with_a_full_sync() throws IOException {
         try (MemberSet set = withSmallReplica();
                 Wire client = set.node(0).client()) {
             client.callText("SET", "key", "value");
@@ -93,7 +93,7 @@ final class UnappliedWritesIT {
     }
 
     @Test
-    void no_restart_makes_a_replica_intact_that_failed() throws IOException {
+    void a_restart_after_an_apply_error_does_not_mark_the_data_intact() throws IOException {
         try (MemberSet set = withSmallReplica();
                 Wire client = set.node(0).client()) {
             client.callText("SELECT", "9");
@@ -107,7 +107,7 @@ final class UnappliedWritesIT {
     }
 
     @Test
-    void a_transaction_that_fails_half_way_leaves_nothing_behind() throws IOException {
+    void a_partially_applied_transaction_is_repaired_by_a_full_sync() throws IOException {
         try (MemberSet set = withSmallReplica();
                 Wire client = set.node(0).client()) {
             client.callText("SET", "counter", "1");
@@ -126,7 +126,7 @@ final class UnappliedWritesIT {
     }
 
     @Test
-    void a_replica_behind_the_one_that_failed_gets_nothing_of_it() throws IOException {
+    void a_write_that_failed_on_a_replica_is_not_relayed_to_sub_replicas() throws IOException {
         try (MemberSet set = withSmallReplica();
                 Wire client = set.node(0).client()) {
             Member last = set.add(directory);
@@ -152,7 +152,7 @@ final class UnappliedWritesIT {
     }
 
     @Test
-    void a_command_that_a_member_does_not_know_ends_its_link() throws IOException {
+    void an_unknown_replicated_command_is_logged_and_forces_a_resync() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1);
                 Server redis = Program.REDIS.start(directory, "redis");
                 var client = redis.client()) {
@@ -167,7 +167,7 @@ final class UnappliedWritesIT {
     }
 
     @Test
-    void a_limit_for_clients_is_none_for_the_master() throws IOException {
+    void proto_max_bulk_len_does_not_limit_replicated_commands() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1)) {
             set.add(directory, "--proto-max-bulk-len", "1mb");
             set.elect(1, 0);
@@ -185,7 +185,7 @@ final class UnappliedWritesIT {
     }
 
     @Test
-    void a_standalone_replica_catches_up_by_a_full_sync() throws IOException {
+    void a_standalone_replica_recovers_from_an_apply_error_with_a_full_sync() throws IOException {
         try (Server redis = Program.REDIS.start(directory, "redis");
                 Server node = Program.NODE.start(directory, "node");
                 var client = redis.client()) {

@@ -18,7 +18,7 @@ final class UnauthenticatedOutputIT {
     private static final String PIPELINE = "x\n".repeat(REQUESTS);
 
     @Test
-    void only_a_client_that_never_authenticated_is_closed_for_a_little_output(@TempDir Path directory)
+    void the_small_output_limit_applies_only_to_clients_that_never_authenticated(@TempDir Path directory)
             throws IOException {
         try (Server node = Program.NODE.start(directory, "node");
                 Wire admin = new Wire(node.port())) {

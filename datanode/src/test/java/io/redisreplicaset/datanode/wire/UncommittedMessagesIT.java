@@ -94,7 +94,7 @@ final class UncommittedMessagesIT {
     }
 
     @Test
-    void a_carried_subscriber_gets_its_held_message_from_the_next_master() throws IOException {
+    void a_handed_over_subscriber_gets_its_uncommitted_message_from_the_new_master() throws IOException {
         List<String> voters = set.voters();
         try (Wire subscriber = subscribed(cluster.client(0));
                 Wire publisher = set.node(0).client()) {

@@ -146,7 +146,7 @@ final class UnnoticedSwitchoverIT {
     }
 
     @Test
-    void no_client_notices_ten_switchovers() throws IOException, InterruptedException {
+    void ten_switchovers_cause_no_client_errors_or_lost_messages() throws IOException, InterruptedException {
         lettuce.setOptions(ClientOptions.builder()
                 .protocolVersion(ProtocolVersion.RESP3)
                 .autoReconnect(false)
@@ -181,7 +181,7 @@ final class UnnoticedSwitchoverIT {
             assertThat(List.copyOf(received))
                     .isEqualTo(LongStream.rangeClosed(1, published).boxed().toList());
             assertThat(cluster.proxiedClients(2))
-                    .as("no way has grown by a node")
+                    .as("clients proxied through an extra node")
                     .isZero();
         }
     }
@@ -189,7 +189,7 @@ final class UnnoticedSwitchoverIT {
     /// The old master's connections close when it exits. A client that sees the error has lost no write, and a
     /// client that resends duplicates none.
     @Test
-    void the_end_of_the_old_master_costs_a_pool_one_error_and_none_if_it_tests()
+    void stopping_the_old_master_causes_at_most_one_pool_error_and_none_with_test_on_borrow()
             throws IOException, InterruptedException {
         GenericObjectPoolConfig<Jedis> testing = new GenericObjectPoolConfig<>();
         testing.setTestOnBorrow(true);

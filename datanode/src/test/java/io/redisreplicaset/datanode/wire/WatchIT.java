@@ -80,12 +80,12 @@ final class WatchIT {
                 received.ifPresent(push -> assertThat(push.event).isIn("alive", "busy"));
                 inTime = received.filter(push -> push.event.equals("alive")).isPresent() ? inTime + 1 : 0;
             }
-            assertThat(inTime).as("in time, one after the other").isEqualTo(3);
+            assertThat(inTime).as("consecutive pushes on time").isEqualTo(3);
         }
     }
 
     @Test
-    void in_resp3_it_is_a_push_with_a_map() throws IOException {
+    void a_resp3_watcher_receives_status_as_a_push_with_a_map() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1);
                 Wire watch = set.node(0).coordinator()) {
             watch.call("HELLO", "3");
@@ -134,7 +134,7 @@ final class WatchIT {
     }
 
     @Test
-    void a_watcher_outlives_the_fencing_that_ends_other_connections() throws IOException {
+    void a_watch_connection_stays_open_when_fencing_closes_clients() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1);
                 Wire watch = watching(set.node(0));
                 Wire client = set.node(0).client()) {

@@ -150,7 +150,7 @@ public final class Wire implements AutoCloseable {
         while (all.length < count) {
             int read = readSome(TIMEOUT.toMillis());
             if (read <= 0) {
-                throw new AssertionError("wanted " + count + " bytes, got " + all.length);
+                throw new AssertionError("expected " + count + " bytes, got " + all.length);
             }
             int before = all.length;
             all = Arrays.copyOf(all, before + read);

@@ -41,7 +41,7 @@ final class WriteAdmissionIT {
     }
 
     @Test
-    void a_master_that_stood_still_wakes_up_closed() throws IOException {
+    void a_master_frozen_past_the_isolation_timeout_rejects_writes_on_waking() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 3, "--replicaset-isolation-timeout", "500")) {
             set.elect(1, 0);
             set.awaitSynced(0);
@@ -62,7 +62,7 @@ final class WriteAdmissionIT {
     }
 
     @Test
-    void a_pause_holds_writes_and_refuses_none() throws IOException {
+    void a_pause_delays_writes_without_rejecting_them() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 3)) {
             set.elect(1, 0);
             set.awaitSynced(0);

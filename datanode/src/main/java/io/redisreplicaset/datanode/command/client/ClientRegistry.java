@@ -28,8 +28,8 @@ public final class ClientRegistry {
         return limitsSmallOutput;
     }
 
-    public void limitsSmallOutput(boolean wanted) {
-        limitsSmallOutput = wanted;
+    public void limitsSmallOutput(boolean enabled) {
+        limitsSmallOutput = enabled;
     }
 
     public long newId() {

@@ -121,7 +121,7 @@ public interface Connection {
     default void enforceOutputLimit() {}
 
     /// Adds or removes a reason to pause reading from the socket. Reading resumes when no reason remains.
-    void readMore(boolean wanted, StopReason why);
+    void readMore(boolean enabled, StopReason why);
 
     /// Marks this connection as one on which another data node forwards a client's requests.
     ///

@@ -36,7 +36,7 @@ public record NullConnection(String address) implements Connection {
     public void resume() {}
 
     @Override
-    public void readMore(boolean wanted, StopReason why) {}
+    public void readMore(boolean enabled, StopReason why) {}
 
     @Override
     public void closeAfterFlush() {}

@@ -249,8 +249,8 @@ public final class ClusterState {
         return holdsPublishers;
     }
 
-    public void holdPublishers(boolean wanted) {
-        version += holdsPublishers && !wanted ? 1 : 0;
-        holdsPublishers = wanted;
+    public void holdPublishers(boolean enabled) {
+        version += holdsPublishers && !enabled ? 1 : 0;
+        holdsPublishers = enabled;
     }
 }

@@ -98,24 +98,24 @@ public final class Invalidations {
     ///
     /// @throws ErrorReply if there is not enough memory for the new prefixes; the client's tracking is then
     ///     unchanged
-    public void track(Client client, Tracking wanted, List<KeyBytes> itsPrefixes) {
+    public void track(Client client, Tracking requested, List<KeyBytes> requestedPrefixes) {
         Tracking before = client.tracking();
-        List<KeyBytes> added = itsPrefixes.stream()
+        List<KeyBytes> added = requestedPrefixes.stream()
                 .filter(prefix -> before == null || !before.prefixes().contains(prefix))
                 .toList();
         keep(added);
         if (before == null) {
             trackingClients++;
         } else {
-            wanted.prefixes().addAll(before.prefixes());
-            wanted.cachingFlag(before.hasCachingFlag());
+            requested.prefixes().addAll(before.prefixes());
+            requested.cachingFlag(before.hasCachingFlag());
         }
-        wanted.prefixes().addAll(added);
-        wanted.prefixes().sort(null);
+        requested.prefixes().addAll(added);
+        requested.prefixes().sort(null);
         for (KeyBytes prefix : added) {
             prefixes.computeIfAbsent(prefix, _ -> new BroadcastTracking()).add(client);
         }
-        client.tracking(wanted);
+        client.tracking(requested);
     }
 
     private void keep(List<KeyBytes> added) {

@@ -85,24 +85,24 @@ public final class CommandSpec {
         return has(CommandFlag.WRITE) || has(CommandFlag.READONLY) || has(CommandFlag.MAY_REPLICATE);
     }
 
-    private CommandSpec withFlags(int wanted) {
-        return declared.computeIfAbsent(wanted, bits -> new CommandSpec(this, bits));
+    private CommandSpec withFlags(int newFlags) {
+        return declared.computeIfAbsent(newFlags, bits -> new CommandSpec(this, bits));
     }
 
     private int flagsOf(Set<ScriptFlag> scriptFlags) {
-        int its = flags & ~(CommandFlag.MAY_REPLICATE.bit() | CommandFlag.STALE.bit());
+        int effective = flags & ~(CommandFlag.MAY_REPLICATE.bit() | CommandFlag.STALE.bit());
         if (scriptFlags.contains(ScriptFlag.ALLOW_STALE)) {
-            its |= CommandFlag.STALE.bit();
+            effective |= CommandFlag.STALE.bit();
         }
         if (scriptFlags.contains(ScriptFlag.NO_WRITES)) {
-            return its | CommandFlag.READONLY.bit();
+            return effective | CommandFlag.READONLY.bit();
         }
         if (!scriptFlags.contains(ScriptFlag.ALLOW_OOM)) {
-            its |= CommandFlag.DENYOOM.bit();
+            effective |= CommandFlag.DENYOOM.bit();
         }
         // Here FREES_MEMORY means "needs no memory". Starting a script adds no data; only the commands that it calls
         // do.
-        return its | CommandFlag.WRITE.bit() | CommandFlag.FREES_MEMORY.bit();
+        return effective | CommandFlag.WRITE.bit() | CommandFlag.FREES_MEMORY.bit();
     }
 
     public String name() {

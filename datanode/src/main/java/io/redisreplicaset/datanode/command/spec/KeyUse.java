@@ -32,8 +32,8 @@ public enum KeyUse {
 
     private final KeyAccess access;
 
-    KeyUse(String... itsFlags) {
-        flags = List.of(itsFlags);
+    KeyUse(String... flagNames) {
+        flags = List.of(flagNames);
         boolean writes = flags.contains("insert") || flags.contains("update") || flags.contains("delete");
         if (flags.contains("access")) {
             access = writes ? KeyAccess.READ_AND_WRITE : KeyAccess.READ;

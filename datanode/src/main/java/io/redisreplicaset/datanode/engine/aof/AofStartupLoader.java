@@ -52,7 +52,7 @@ public final class AofStartupLoader implements EventLoopTask {
     private RdbStartupLoader.Listener listener = _ -> {};
     private RdbMetadata metadata = RdbMetadata.NONE;
     private boolean wasDamaged;
-    private boolean isVouchedFor;
+    private boolean isKnownComplete;
     private long beganNanos;
     private final LoadBackoff backoff = new LoadBackoff();
     private @Nullable AofReplay replay;
@@ -85,8 +85,8 @@ public final class AofStartupLoader implements EventLoopTask {
     }
 
     /// Whether the AOF guarantees that it contains every write that this node has acknowledged.
-    public boolean isVouchedFor() {
-        return isVouchedFor;
+    public boolean isKnownComplete() {
+        return isKnownComplete;
     }
 
     /// Starts loading, with the same contract as [RdbStartupLoader#begin].
@@ -184,7 +184,7 @@ public final class AofStartupLoader implements EventLoopTask {
         env.log().notice(String.format(Locale.ROOT, "DB loaded from append only file: %.3f seconds", seconds));
         boolean claimsComplete =
                 lastCommit.filter(AofCommitRecord::holdsAllAcks).isPresent();
-        isVouchedFor = claimsComplete && !wasDamaged;
+        isKnownComplete = claimsComplete && !wasDamaged;
         metadata = RdbMetadata.NONE.at(
                 lastCommit.map(at ->
                         new ReplicationPosition(new ReplicationId(at.replicationId()), at.offset(), at.database())),
@@ -200,7 +200,7 @@ public final class AofStartupLoader implements EventLoopTask {
         file.rewrites.resumed();
         // The AOF ends with a flag saying that it holds every acknowledged write. If this process will acknowledge
         // writes before fsync, clear that flag on disk first. Otherwise it would be wrongly trusted after a crash.
-        if (claimsComplete && !file.writer.history().vouches() && !file.writer.flush()) {
+        if (claimsComplete && !file.writer.history().coversAllAcks() && !file.writer.flush()) {
             throw new IOException(
                     "failed to record that writes may now be acknowledged before fsync: " + aofBuffer.writeError());
         }
@@ -218,8 +218,8 @@ public final class AofStartupLoader implements EventLoopTask {
         file.writer.history(history);
     }
 
-    /// Gives the AOF writer the epoch (election term) that was loaded from disk. Used during startup, until the
-    /// node has rejoined its replica set.
+    /// Gives the AOF writer the epoch that was loaded from disk. Used during startup, until the node has rejoined
+    /// its replica set.
     private final class AsLoaded implements AofHistory {
         @Override
         public Optional<ReplicationPosition> position() {
@@ -232,8 +232,8 @@ public final class AofStartupLoader implements EventLoopTask {
         }
 
         @Override
-        public boolean vouches() {
-            return isVouchedFor && history.vouches();
+        public boolean coversAllAcks() {
+            return isKnownComplete && history.coversAllAcks();
         }
 
         @Override

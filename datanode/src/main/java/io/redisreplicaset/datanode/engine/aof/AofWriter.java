@@ -250,7 +250,7 @@ final class AofWriter {
                         streamPosition.offset(),
                         streamPosition.streamDatabase(),
                         history.marker().orElse(""),
-                        history.vouches()))
+                        history.coversAllAcks()))
                 .orElse(null);
     }
 

@@ -201,7 +201,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
         if (reload != null) {
             reload.cancel();
         }
-        rewrites.cancel("the data is replaced");
+        rewrites.cancel("the data is being replaced");
         if (writer.stage() != Stage.OFF) {
             writer.awaitBase("");
             rewrites.request();

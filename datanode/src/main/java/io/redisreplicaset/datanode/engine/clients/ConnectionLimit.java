@@ -71,8 +71,9 @@ public final class ConnectionLimit {
     /// Near `maxclients`, closes the older half of the unauthenticated connections. Closing many at once keeps a
     /// connection flood from triggering a scan of all clients on every accept.
     private void closeAnonymousIfCrowded() {
-        long crowd = settings.getLong(Directives.MAX_CLIENTS) - LOGIN_SLOTS;
-        if (clientState.clients().size() < crowd || !clientState.access().needsLogin()) {
+        long evictionThreshold = settings.getLong(Directives.MAX_CLIENTS) - LOGIN_SLOTS;
+        if (clientState.clients().size() < evictionThreshold
+                || !clientState.access().needsLogin()) {
             return;
         }
         List<Client> anonymous = clientState.clients().all().stream()

@@ -29,10 +29,10 @@ final class CutPause {
         /// Whether a majority of the voters has answered a heartbeat that was sent after that time.
         boolean hasReachedMajoritySince(long nanos);
 
-        void holdWrites(boolean wanted);
+        void holdWrites(boolean enabled);
     }
 
-    /// What must not change during a pause.
+    /// The epoch and slot record of the master. A change of either invalidates the write pause.
     record State(long epoch, SlotRecord record) {}
 
     private record Release(long epoch, long atNanos) {}

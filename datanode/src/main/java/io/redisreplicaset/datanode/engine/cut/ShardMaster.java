@@ -39,7 +39,7 @@ public record ShardMaster(ReplicaSetMember member, Dataset dataset, PauseGate pa
     }
 
     @Override
-    public void holdWrites(boolean wanted) {
-        pause.holdWrites(WritePauseReason.BACKUP, wanted);
+    public void holdWrites(boolean enabled) {
+        pause.holdWrites(WritePauseReason.BACKUP, enabled);
     }
 }

@@ -6,7 +6,7 @@ import io.redisreplicaset.datanode.engine.port.Clock;
 
 /// Schedules the active expire cycle: on each tick, and between ticks while expired keys remain.
 public final class ActiveExpireCycle {
-    /// How often active expiry ([Expiry#sweep]) runs while expired keys remain. By default a run takes up to 1 ms,
+    /// How often active expiry ([Expiry#runCycle]) runs while expired keys remain. By default a run takes up to 1 ms,
     /// so 1/4 of the main thread's time.
     private static final long EVERY_NANOS = 4_000_000;
 
@@ -24,9 +24,9 @@ public final class ActiveExpireCycle {
         this.expiry = expiry;
     }
 
-    public void sweep(long nowNanos) {
+    public void runCycle(long nowNanos) {
         long began = clock.nanos();
-        hasMore = expiry.sweep(clock);
+        hasMore = expiry.runCycle(clock);
         long took = clock.nanos() - began;
         stats.expiryNanos += took;
         latency.took(LatencyMonitor.EXPIRY, took, clock.unixMillis());

@@ -51,7 +51,7 @@ public final class Expiry implements KeyLookup, InfoSource {
     private static final int CONTINUE_THRESHOLD = 2;
 
     /// The time budget of one active expire cycle, per unit of `active-expire-effort`.
-    private static final long SWEEP_NANOS = 1_000_000;
+    private static final long CYCLE_NANOS = 1_000_000;
 
     /// Why a command looks a key up.
     private enum Lookup {
@@ -71,10 +71,10 @@ public final class Expiry implements KeyLookup, InfoSource {
     private final NodeStats stats;
     private final KeyspaceEvents events;
     private final BooleanSupplier deletionsSuspended;
-    private final BooleanSupplier sweepsAsReplica;
+    private final BooleanSupplier expiresLocalKeys;
     private final RandomGenerator random;
-    private boolean sweeps = true;
-    private int sweepDatabase;
+    private boolean activeExpiryEnabled = true;
+    private int nextDatabase;
     private final int[] keyCursors;
     private final int[] hashCursors;
 
@@ -84,7 +84,7 @@ public final class Expiry implements KeyLookup, InfoSource {
     private int keysExpired;
 
     /// @param deletionsSuspended true while keys must not be deleted: the node is replicating, or writes are paused
-    /// @param sweepsAsReplica true if this is a replica that may expire the keys written by its own clients
+    /// @param expiresLocalKeys true if this is a replica that may expire the keys written by its own clients
     public Expiry(
             Environment env,
             NodeStats stats,
@@ -94,7 +94,7 @@ public final class Expiry implements KeyLookup, InfoSource {
             KeyspaceEvents events,
             ServerDeletions deletions,
             BooleanSupplier deletionsSuspended,
-            BooleanSupplier sweepsAsReplica) {
+            BooleanSupplier expiresLocalKeys) {
         this.settings = env.settings();
         this.keyspace = keyspace;
         this.deletions = deletions;
@@ -105,14 +105,14 @@ public final class Expiry implements KeyLookup, InfoSource {
         this.events = events;
         this.deletionsSuspended =
                 () -> deletionsSuspended.getAsBoolean() || env.settings().isOn(Directives.IMPORT_MODE);
-        this.sweepsAsReplica = sweepsAsReplica;
+        this.expiresLocalKeys = expiresLocalKeys;
         this.random = env.random();
         this.keyCursors = new int[keyspace.databaseCount()];
         this.hashCursors = new int[keyspace.databaseCount()];
     }
 
-    public void sweeps(boolean wanted) {
-        sweeps = wanted;
+    public void activeExpiryEnabled(boolean enabled) {
+        activeExpiryEnabled = enabled;
     }
 
     @Override
@@ -235,52 +235,52 @@ public final class Expiry implements KeyLookup, InfoSource {
     /// Runs one active expire cycle. Each deletion is propagated separately.
     ///
     /// @return whether the cycle ran out of time with work remaining
-    boolean sweep(Clock clock) {
+    boolean runCycle(Clock clock) {
         boolean isLocal = deletionsSuspended.getAsBoolean();
-        if (!sweeps || (isLocal && !sweepsAsReplica.getAsBoolean())) {
+        if (!activeExpiryEnabled || (isLocal && !expiresLocalKeys.getAsBoolean())) {
             return false;
         }
         keysChecked = 0;
         keysExpired = 0;
-        long deadline = clock.nanos() + SWEEP_NANOS * settings.getLong(Directives.EXPIRY_EFFORT);
-        boolean isCut = sweepUntil(deadline, clock, isLocal);
+        long deadline = clock.nanos() + CYCLE_NANOS * settings.getLong(Directives.EXPIRY_EFFORT);
+        boolean isCut = expireUntil(deadline, clock, isLocal);
         stats.recordExpireCycle(keysChecked, keysExpired);
         stats.expireCyclesTimedOut += isCut ? 1 : 0;
         return isCut;
     }
 
-    private boolean sweepUntil(long deadline, Clock clock, boolean isLocal) {
+    private boolean expireUntil(long deadline, Clock clock, boolean isLocal) {
         long nowMillis = clock.unixMillis();
         for (int i = 0; i < keyspace.databaseCount(); i++) {
-            Database database = keyspace.database(sweepDatabase);
-            while (sweepRound(database, nowMillis, isLocal) > CONTINUE_THRESHOLD) {
+            Database database = keyspace.database(nextDatabase);
+            while (expireSample(database, nowMillis, isLocal) > CONTINUE_THRESHOLD) {
                 if (clock.nanos() > deadline) {
                     return true;
                 }
             }
-            sweepDatabase = (sweepDatabase + 1) % keyspace.databaseCount();
+            nextDatabase = (nextDatabase + 1) % keyspace.databaseCount();
         }
         return false;
     }
 
-    private int sweepRound(Database database, long nowMillis, boolean isLocal) {
+    private int expireSample(Database database, long nowMillis, boolean isLocal) {
         if (isLocal && database.locallyExpiringSize() == 0) {
             return 0;
         }
         Predicate<StoredKey> isOurs = key -> (!isLocal || key.expiresLocally()) && !deletions.mustPause();
-        return sweepRound(
+        return expireSample(
                         database.expiring(),
                         keyCursors,
                         database.index(),
-                        isOurs.and(key -> sweepKey(database, key, nowMillis)))
-                + sweepRound(
+                        isOurs.and(key -> tryExpireKey(database, key, nowMillis)))
+                + expireSample(
                         database.expiringHashes(),
                         hashCursors,
                         database.index(),
-                        isOurs.and(key -> sweepFields(database, key, nowMillis)));
+                        isOurs.and(key -> tryExpireFields(database, key, nowMillis)));
     }
 
-    private boolean sweepKey(Database database, StoredKey key, long nowMillis) {
+    private boolean tryExpireKey(Database database, StoredKey key, long nowMillis) {
         boolean isOver = key.isExpired(nowMillis) && !database.isPinned(key);
         if (isOver) {
             delete(database, key);
@@ -289,7 +289,7 @@ public final class Expiry implements KeyLookup, InfoSource {
         return isOver;
     }
 
-    private boolean sweepFields(Database database, StoredKey key, long nowMillis) {
+    private boolean tryExpireFields(Database database, StoredKey key, long nowMillis) {
         HashValue hash = hash(database, key, nowMillis);
         boolean isOver = hash.earliestExpiry() < nowMillis && !database.isPinned(key);
         if (isOver) {
@@ -304,7 +304,7 @@ public final class Expiry implements KeyLookup, InfoSource {
     ///
     /// @param cursors the scan position in each database
     /// @param removal deletes an expired key or its expired fields, and returns whether it deleted anything
-    private int sweepRound(ExpiryIndex keys, int[] cursors, int database, Predicate<StoredKey> removal) {
+    private int expireSample(ExpiryIndex keys, int[] cursors, int database, Predicate<StoredKey> removal) {
         int removed = 0;
         for (int drawn = 0; drawn < KEYS_PER_ROUND && keys.size() > 0; drawn++) {
             StoredKey key = keys.random(random);

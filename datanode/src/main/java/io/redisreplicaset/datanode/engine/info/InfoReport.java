@@ -107,9 +107,9 @@ public final class InfoReport {
         rates.sample(nowNanos);
     }
 
-    public String render(List<String> wanted) {
+    public String render(List<String> requested) {
         StringBuilder text = new StringBuilder(2048);
-        for (String section : chosen(wanted)) {
+        for (String section : chosen(requested)) {
             if (!text.isEmpty()) {
                 text.append("\r\n");
             }
@@ -140,12 +140,12 @@ public final class InfoReport {
         return text.toString();
     }
 
-    private static Set<String> chosen(List<String> wanted) {
+    private static Set<String> chosen(List<String> requested) {
         Set<String> chosen = new LinkedHashSet<>();
-        if (wanted.isEmpty()) {
+        if (requested.isEmpty()) {
             chosen.addAll(DEFAULT_SECTIONS);
         }
-        for (String name : wanted) {
+        for (String name : requested) {
             switch (name) {
                 case "debug" -> chosen.add(name); // not part of any group
                 case "default" -> chosen.addAll(DEFAULT_SECTIONS);

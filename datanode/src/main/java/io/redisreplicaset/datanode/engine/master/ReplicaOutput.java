@@ -21,7 +21,7 @@ public interface ReplicaOutput {
     long sentBytes();
 
     /// Enables or disables Nagle's algorithm, for `repl-disable-tcp-nodelay`.
-    void delaysSmallPackets(boolean wanted);
+    void delaysSmallPackets(boolean enabled);
 
     /// Returns the replica output channel for a client connection.
     interface Source {

@@ -78,8 +78,7 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
     private final BusyResponder responder;
     private final ReplicasetCommand command;
 
-    // The text from which `storedEpoch` (the master's election term) was last parsed. Cached to avoid parsing on every
-    // fsync.
+    // The text from which `storedEpoch` was last parsed. Cached to avoid parsing on every fsync.
     private String storedMarker = "";
     private long storedEpoch;
 
@@ -173,15 +172,15 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
 
     /// Whether the AOF has every write that this node has acknowledged ([NodeMembership#aofHoldsAllAcks]). While
     /// the data is still loading, it returns true if the node is configured to fsync before acknowledging.
-    public boolean vouchesForLog() {
+    public boolean aofHoldsAllAcks() {
         NodeMembership membership = machine.membershipIfLoaded();
         return membership == null ? config.waitsForDisk() : membership.aofHoldsAllAcks();
     }
 
     /// Called once the AOF is fsynced up to the replication offset `offset`.
     ///
-    /// @param marker the replication stream entry that names the master's epoch (election term) at that offset;
-    ///     empty if there is none
+    /// @param marker the replication stream entry that names the master's epoch at that offset; empty if there is
+    ///     none
     public void stored(String marker, long offset) {
         NodeMembership membership = machine.membershipIfLoaded();
         if (membership == null) {

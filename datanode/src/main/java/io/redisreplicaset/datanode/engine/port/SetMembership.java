@@ -21,8 +21,8 @@ public interface SetMembership {
     /// The password with which this node logs in to the node that it replicates from; empty on a standalone node.
     Optional<InternalPassword> password();
 
-    /// Whether this node may replicate from a server that reported this epoch (election term) in the handshake. If
-    /// not, the caller disconnects and retries later.
+    /// Whether this node may replicate from a server that reported this epoch in the handshake. If not, the caller
+    /// disconnects and retries later.
     boolean upstreamAnswered(long upstreamEpoch);
 
     /// Handles the message with which a connecting replica identifies itself as part of the replica set.
@@ -61,7 +61,7 @@ public interface SetMembership {
     default void upstreamCommitted(long offset) {}
 
     /// Validates an epoch marker: the message on [io.redisreplicaset.datanode.membership.HistoryMarker#CHANNEL]
-    /// with which a new master starts its term. Returns whether that term may follow this node's data. Call it
+    /// with which a new master starts its epoch. Returns whether that epoch may follow this node's data. Call it
     /// before applying the marker, so that an invalid one never advances the offset.
     boolean mayContinueWith(String markerText);
 
@@ -77,18 +77,18 @@ public interface SetMembership {
     /// Called when a replicated command was rejected here without changing the data.
     void commandRefused();
 
-    /// Records the start of a master's term, as announced in the replication stream (on
+    /// Records the start of a master's epoch, as announced in the replication stream (on
     /// [io.redisreplicaset.datanode.membership.HistoryMarker#CHANNEL]) or in a loaded RDB.
     ///
-    /// @return false if that term cannot follow this node's data; the caller then closes the replication link
+    /// @return false if that epoch cannot follow this node's data; the caller then closes the replication link
     boolean markerApplied(String text, long endOffset);
 
     /// Whether the RDB of a full sync may replace this node's data.
     ///
-    /// @param marker the RDB aux field that names the epoch (election term) of its data
+    /// @param marker the RDB aux field that names the epoch of its data
     boolean mayReplaceDataBy(Optional<String> marker, long offset);
 
-    /// The replication stream entry with which the latest master began its term; empty if there is none. It is
+    /// The replication stream entry with which the latest master began its epoch; empty if there is none. It is
     /// saved in this node's RDB files.
     Optional<String> markerText();
 

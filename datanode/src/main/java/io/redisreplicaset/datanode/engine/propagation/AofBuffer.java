@@ -211,21 +211,21 @@ public final class AofBuffer {
         stampedSeconds = 0;
     }
 
-    public void on(boolean wanted) {
-        isOn = wanted;
+    public void on(boolean enabled) {
+        isOn = enabled;
     }
 
     public void replaying(boolean value) {
         isReplaying = value;
     }
 
-    public void stampsTime(boolean wanted) {
-        stampsTime = wanted;
+    public void stampsTime(boolean enabled) {
+        stampsTime = enabled;
     }
 
     /// Sets whether the reply to a write waits until that write is in the AOF. [ReplyGate#journaled] then sends it.
-    public void holdsReplies(boolean wanted) {
-        holdsReplies = wanted;
+    public void holdsReplies(boolean enabled) {
+        holdsReplies = enabled;
     }
 
     /// Sets the limit on unwritten bytes, above which further writes wait.

@@ -129,8 +129,8 @@ public final class ReplicationLineage {
 
     /// Sets whether this master forwards the writes of an external Redis server that it is importing, instead of
     /// replicating its own.
-    public void relays(boolean wanted) {
-        isUpstreams = wanted;
+    public void relays(boolean enabled) {
+        isUpstreams = enabled;
         propagation.forgetDatabase();
     }
 

@@ -79,8 +79,8 @@ public final class ReplyGate {
     private long journaledPosition;
 
     /// Sets whether client output waits until a quorum has acknowledged the writes that it depends on.
-    public void on(boolean wanted) {
-        isOn = wanted;
+    public void on(boolean enabled) {
+        isOn = enabled;
         release();
     }
 

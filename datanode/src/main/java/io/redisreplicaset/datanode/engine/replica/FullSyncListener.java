@@ -7,7 +7,7 @@ import java.util.Optional;
 public interface FullSyncListener {
     /// Returns why the received RDB must not replace the current data; empty if it may.
     ///
-    /// @param marker the RDB aux field that names the epoch (election term) of its data
+    /// @param marker the RDB aux field that names the epoch of its data
     String refusal(Optional<String> marker);
 
     /// Called just before the new data is swapped in, to stop everything that reads the old data.

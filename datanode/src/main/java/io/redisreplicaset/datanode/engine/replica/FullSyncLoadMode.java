@@ -6,18 +6,18 @@ import io.redisreplicaset.datanode.engine.limits.LoadMemoryBudget;
 ///
 /// ```
 ///   new data fits?   must keep old data?   both fit?
-///   no               -                     -           NOWHERE           reject; keep the old data
-///   yes              no                    -           OVER_THE_DATA     drop the old data first
-///   yes              yes                   yes         BESIDE_THE_DATA   swap when complete
-///   yes              yes                   no          IN_A_FILE_FIRST   save to disk, then drop the old data
+///   no               -                     -           REJECT        reject; keep the old data
+///   yes              no                    -           FLUSH_FIRST   drop the old data first
+///   yes              yes                   yes         SWAP          swap when complete
+///   yes              yes                   no          DISK_FIRST    save to disk, then drop the old data
 /// ```
 /// So a full sync never needs more memory than is available, and data that an election may depend on is never dropped
 /// before its replacement is complete.
 enum FullSyncLoadMode {
-    NOWHERE,
-    OVER_THE_DATA,
-    BESIDE_THE_DATA,
-    IN_A_FILE_FIRST;
+    REJECT,
+    FLUSH_FIRST,
+    SWAP,
+    DISK_FIRST;
 
     /// Means that the memory needed for an RDB is unknown. Its `used-mem` field is missing, or comes from a server
     /// that measures memory differently.
@@ -29,15 +29,15 @@ enum FullSyncLoadMode {
     /// Chooses how to load the RDB, given the available memory.
     ///
     /// @param copyBytes the memory that the new data will use, or [#UNKNOWN]
-    /// @param failedBeside whether the last attempt to load next to the old data ran out of memory
-    static FullSyncLoadMode of(boolean mustKeepData, long copyBytes, boolean failedBeside, LoadMemoryBudget budget) {
+    /// @param swapFailed whether the last attempt to load next to the old data ran out of memory
+    static FullSyncLoadMode of(boolean mustKeepData, long copyBytes, boolean swapFailed, LoadMemoryBudget budget) {
         if (copyBytes > budget.hardLimitBytes()) {
-            return NOWHERE;
+            return REJECT;
         }
         if (!mustKeepData) {
-            return OVER_THE_DATA;
+            return FLUSH_FIRST;
         }
         boolean holdsBoth = copyBytes != UNKNOWN && budget.fitsAlongside(copyBytes + copyBytes / SPARE_DIVISOR);
-        return holdsBoth && !failedBeside ? BESIDE_THE_DATA : IN_A_FILE_FIRST;
+        return holdsBoth && !swapFailed ? SWAP : DISK_FIRST;
     }
 }

@@ -55,8 +55,8 @@ public interface ReplicationSink {
 
     void database(int index);
 
-    /// Whether this epoch marker (the stream entry that starts a master's term) may follow this node's data. Called
-    /// before it is applied.
+    /// Whether this epoch marker (the stream entry that starts a master's epoch) may follow this node's data.
+    /// Called before it is applied.
     boolean mayContinueWith(String marker);
 
     /// Called with the raw bytes of replicated commands, after those commands have run.
@@ -68,7 +68,7 @@ public interface ReplicationSink {
     /// [io.redisreplicaset.datanode.replication.CommitNotice].
     default void committed(long offset) {}
 
-    /// Called after an epoch marker (the replication stream entry that starts a master's term) was applied. The
+    /// Called after an epoch marker (the replication stream entry that starts a master's epoch) was applied. The
     /// bytes contain only that entry.
     void markerApplied(String marker, byte[] bytes, int offset, int length);
 

@@ -137,7 +137,7 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
             return fail(String.valueOf(refused.getMessage()));
         }
         file.add(Unpooled.copiedBuffer(bytes, offset, length));
-        return failure.isEmpty() ? Progress.HUNGRY : fail(failure);
+        return failure.isEmpty() ? Progress.NEEDS_INPUT : fail(failure);
     }
 
     @Override

@@ -102,8 +102,8 @@ public final class UpstreamFollower {
     }
 
     /// Sets whether the next PSYNC carries the FAILOVER option, which asks the upstream to take over as master.
-    public void handsOver(boolean wanted) {
-        handsOver = wanted;
+    public void handsOver(boolean enabled) {
+        handsOver = enabled;
     }
 
     public void unfollow() {
@@ -245,7 +245,7 @@ public final class UpstreamFollower {
 
     private void handleLoadProgress(UpstreamLoad.Progress progress) {
         switch (progress) {
-            case HUNGRY, BUSY -> {}
+            case NEEDS_INPUT, BUSY -> {}
             case IN_PLACE -> {
                 load = null;
                 snapshot = null;
@@ -387,9 +387,9 @@ public final class UpstreamFollower {
 
     /// Why this replica must pause applying its master's writes; empty if it can continue.
     private String holdReason() {
-        String ofEngine = applier.holdReason();
-        if (!ofEngine.isEmpty()) {
-            return ofEngine;
+        String engineReason = applier.holdReason();
+        if (!engineReason.isEmpty()) {
+            return engineReason;
         }
         if (diskErrors.holdsStream()) {
             return "disk writes are failing";
@@ -460,8 +460,8 @@ public final class UpstreamFollower {
     }
 
     /// The role in which this node sends PSYNC: replica, former master, or master running FAILOVER. Only a
-    /// standalone node counts as a former master. In a replica set the operator assigns the master, and election
-    /// terms validate that choice.
+    /// standalone node counts as a former master. In a replica set the operator assigns the master, and epochs
+    /// validate that choice.
     private LinkEvent.RequesterRole requesterRole() {
         if (handsOver) {
             return LinkEvent.RequesterRole.RESIGNING_MASTER;

@@ -15,7 +15,7 @@ public interface UpstreamLoad {
     /// The state of the load after a call.
     enum Progress {
         /// The load needs more input.
-        HUNGRY,
+        NEEDS_INPUT,
         /// The load cannot accept input now; call [#runSlice] to advance it.
         BUSY,
         /// The RDB has replaced this node's data.
@@ -36,7 +36,7 @@ public interface UpstreamLoad {
 
     /// Accepts the next RDB bytes, even if `canTakeMore` is false.
     ///
-    /// @return HUNGRY, BUSY or FAILED
+    /// @return NEEDS_INPUT, BUSY or FAILED
     Progress take(byte[] bytes, int offset, int length);
 
     /// Signals the end of the RDB transfer.

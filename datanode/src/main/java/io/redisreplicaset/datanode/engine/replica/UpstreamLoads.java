@@ -99,13 +99,13 @@ public final class UpstreamLoads {
         long copyBytes = facts.marker().isPresent() ? facts.memoryBytes() : FullSyncLoadMode.UNKNOWN;
         LoadMemoryBudget budget = memoryUse.loadBudget();
         return switch (FullSyncLoadMode.of(membership.mustKeepData(), copyBytes, loads.lastLackedMemory(), budget)) {
-            case NOWHERE -> throw new UpstreamMemberLoad.Refusal(budget.refusal(copyBytes));
-            case OVER_THE_DATA -> {
+            case REJECT -> throw new UpstreamMemberLoad.Refusal(budget.refusal(copyBytes));
+            case FLUSH_FIRST -> {
                 membership.onDataDiscarded();
                 yield new UpstreamMemoryLoad(loads, target, false, expectedBytes);
             }
-            case BESIDE_THE_DATA -> new UpstreamMemoryLoad(loads, target, true, expectedBytes);
-            case IN_A_FILE_FIRST -> {
+            case SWAP -> new UpstreamMemoryLoad(loads, target, true, expectedBytes);
+            case DISK_FIRST -> {
                 env.log()
                         .notice("Not enough memory for both the old and the new data: saving the full sync to "
                                 + "disk first");

@@ -100,7 +100,7 @@ final class UpstreamMemberLoad implements UpstreamLoad {
             return delegate.take(bytes, offset, length);
         }
         unread.write(bytes, offset, length);
-        return isHeadOver(bytes, offset, length) || unread.size() > MAX_HEAD_BYTES ? choose() : Progress.HUNGRY;
+        return isHeadOver(bytes, offset, length) || unread.size() > MAX_HEAD_BYTES ? choose() : Progress.NEEDS_INPUT;
     }
 
     private boolean isHeadOver(byte[] bytes, int offset, int length) {
@@ -145,7 +145,7 @@ final class UpstreamMemberLoad implements UpstreamLoad {
     @Override
     public Progress runSlice() {
         UpstreamLoad delegate = chosen;
-        return delegate == null ? Progress.HUNGRY : delegate.runSlice();
+        return delegate == null ? Progress.NEEDS_INPUT : delegate.runSlice();
     }
 
     @Override

@@ -43,7 +43,7 @@ final class UpstreamMemoryLoad implements UpstreamLoad {
     @Override
     public Progress take(byte[] bytes, int offset, int length) {
         blocks.add(bytes, offset, length);
-        return canTakeMore() ? Progress.HUNGRY : Progress.BUSY;
+        return canTakeMore() ? Progress.NEEDS_INPUT : Progress.BUSY;
     }
 
     @Override
@@ -56,8 +56,8 @@ final class UpstreamMemoryLoad implements UpstreamLoad {
     @Override
     public Progress runSlice() {
         return switch (load.runSlice()) {
-            case LOADING -> canTakeMore() && !hasArrived ? Progress.HUNGRY : Progress.BUSY;
-            case LOADED -> hasArrived ? finish() : Progress.HUNGRY;
+            case LOADING -> canTakeMore() && !hasArrived ? Progress.NEEDS_INPUT : Progress.BUSY;
+            case LOADED -> hasArrived ? finish() : Progress.NEEDS_INPUT;
             case FAILED -> {
                 failure = load.failure();
                 target.failed();

@@ -67,7 +67,7 @@ final class UpstreamStream implements StreamReader.Applier {
     /// @param what a message that completes the sentence "this node …"
     record ApplyError(String what, Kind kind) {
         enum Kind {
-            /// The master announced an epoch (election term) that cannot follow this node's data.
+            /// The master announced an epoch that cannot follow this node's data.
             FOREIGN_MARKER,
             /// A command has failed, and changed nothing.
             REFUSED,

@@ -83,7 +83,7 @@ final class UpstreamWriter {
     }
 
     /// Sends REPLCONF ACK. Within a replica set it also sends `REPLCONF replicaset-ack`, which adds this node's ID
-    /// and epoch (election term).
+    /// and epoch.
     ///
     /// @param probe a token for detecting replicas that replicate from each other in a loop; empty for none
     void ack(UpstreamConnection to, long offset, long syncedOffset, boolean isMember, String probe) {

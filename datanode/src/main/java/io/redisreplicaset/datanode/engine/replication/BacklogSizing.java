@@ -43,7 +43,7 @@ final class BacklogSizing {
         if (!backlog.diskError().equals(loggedError)) {
             loggedError = backlog.diskError();
             if (loggedError.isEmpty()) {
-                env.log().notice("The disk backlog no longer fails");
+                env.log().notice("The disk backlog has recovered");
             } else {
                 env.log().warning("The replication backlog falls back to memory: " + loggedError);
             }

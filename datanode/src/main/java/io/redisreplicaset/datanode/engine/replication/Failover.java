@@ -27,7 +27,7 @@ import java.util.Optional;
 /// <id> <offset> FAILOVER`. An unreachable target is retried until FAILOVER ABORT.
 final class Failover {
     private static final long NANOS_PER_MILLI = 1_000_000;
-    private static final String OF_A_SET = "ERR This node belongs to a set: to change the master, annotate the "
+    private static final String MEMBER_ERROR = "ERR This node belongs to a set: to change the master, annotate the "
             + "RedisReplicaSet with" + " redisreplicaset.io/switchover-to=<node>";
 
     private sealed interface Stage {
@@ -86,7 +86,7 @@ final class Failover {
     /// Replies immediately. INFO and ROLE show the failover's progress.
     void run(Invocation in) {
         if (in.node().membership().isMember()) {
-            throw new ErrorReply(OF_A_SET);
+            throw new ErrorReply(MEMBER_ERROR);
         }
         if (in.count() != 2 || !in.is(1, "abort")) {
             begin(parseRequest(in));
@@ -227,7 +227,7 @@ final class Failover {
     /// `PSYNC <id> <offset> FAILOVER`: promotes this node at its master's request.
     void takeOver(Invocation in) {
         if (in.node().membership().isMember()) {
-            throw new ErrorReply(OF_A_SET);
+            throw new ErrorReply(MEMBER_ERROR);
         }
         if (isUnderWay()) {
             return; // this node is running FAILOVER itself, so the caller rejects the PSYNC

@@ -34,7 +34,7 @@ public interface MemberReplication {
     /// learn it. Also ensures that the backlog exists.
     void shiftReplicationId();
 
-    /// Announces this master's epoch (election term) to its replicas, as a PUBLISH in the replication stream.
+    /// Announces this master's epoch to its replicas, as a PUBLISH in the replication stream.
     ///
     /// @return the replication offset after that PUBLISH
     long appendMarker(HistoryMarker marker);

@@ -25,12 +25,12 @@ import java.util.function.LongSupplier;
 
 /// Graceful shutdown after SHUTDOWN or a signal. It has these stages:
 ///
-/// 1. RELIEF: the master of a replica set waits for another node to take over, for up to `shutdown-timeout`.
+/// 1. SWITCHOVER: the master of a replica set waits for another node to take over, for up to `shutdown-timeout`.
 /// 2. CATCH_UP: waits for the replicas to catch up, for up to `shutdown-timeout`.
-/// 3. PASSAGES: closes the client connections that this node forwards to the master, within five seconds.
+/// 3. DRAIN: closes the client connections that this node forwards to the master, within five seconds.
 /// 4. Saves and exits (GONE). The save blocks the event loop, so no later write can run or be acknowledged.
 ///
-/// Unless `shutdown-timeout` is configured, RELIEF continues after it while a handover is possible and the
+/// Unless `shutdown-timeout` is configured, SWITCHOVER continues after it while a handover is possible and the
 /// [TerminationGrace] leaves time for the save. Stages 2 and 3 then end in time for the save too.
 ///
 /// SHUTDOWN NOW skips to the last stage. After an abort or a failed save, the node returns to SERVING.
@@ -42,15 +42,15 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
     private static final long PROXY_DRAIN_TIMEOUT_NANOS = 5_000_000_000L;
 
     /// The time that an extended wait for a successor leaves to the two stages after it.
-    private static final long AFTER_RELIEF_NANOS = 2_000_000_000L;
+    private static final long AFTER_SWITCHOVER_NANOS = 2_000_000_000L;
 
     private static final long NEVER = Long.MAX_VALUE;
 
     private enum Stage {
         SERVING,
-        RELIEF,
+        SWITCHOVER,
         CATCH_UP,
-        PASSAGES,
+        DRAIN,
         GONE
     }
 
@@ -70,7 +70,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
     private boolean isForced;
     private long deadlineNanos;
 
-    /// Whether RELIEF has outlasted `shutdown-timeout`.
+    /// Whether SWITCHOVER has outlasted `shutdown-timeout`.
     private boolean isExtended;
 
     /// When the first SIGTERM arrived. Written by the signal handler thread.
@@ -189,21 +189,21 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         deadlineNanos = env.clock().nanos() + timeoutNanos;
         if (participants.member().needsSuccessor()) {
             env.log().notice("Waiting for another node to take over before shutting down.");
-            stage = Stage.RELIEF;
+            stage = Stage.SWITCHOVER;
             participants.member().requestShutdown();
         } else {
             catchUp(timeoutNanos);
         }
     }
 
-    /// Moves the deadline of RELIEF as far as the grace period allows. Returns false if the wait must end.
-    private boolean extendRelief(long nowNanos) {
+    /// Moves the deadline of SWITCHOVER as far as the grace period allows. Returns false if the wait must end.
+    private boolean extendSwitchoverWait(long nowNanos) {
         if (terminatedAtNanos == NEVER
                 || env.settings().isExplicit(Directives.SHUTDOWN_TIMEOUT_SECONDS)
                 || !participants.member().mayGetSuccessor()) {
             return false;
         }
-        deadlineNanos = latestSaveNanos() - AFTER_RELIEF_NANOS;
+        deadlineNanos = latestSaveNanos() - AFTER_SWITCHOVER_NANOS;
         if (nowNanos - deadlineNanos >= 0) {
             return false;
         }
@@ -245,7 +245,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         }
         env.log().notice("Draining clients proxied to the master before shutting down.");
         deadlineNanos = deadlineAfter(PROXY_DRAIN_TIMEOUT_NANOS);
-        stage = Stage.PASSAGES;
+        stage = Stage.DRAIN;
     }
 
     private List<ShutdownParticipants.Replica> lagging() {
@@ -261,9 +261,9 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         try {
             switch (stage) {
                 case SERVING, GONE -> {}
-                case RELIEF -> {
+                case SWITCHOVER -> {
                     if (!participants.member().needsSuccessor()
-                            || ((timeIsUp || isExtended) && !extendRelief(nowNanos))) {
+                            || ((timeIsUp || isExtended) && !extendSwitchoverWait(nowNanos))) {
                         catchUp(env.settings().getLong(Directives.SHUTDOWN_TIMEOUT_SECONDS) * 1_000_000_000L);
                     }
                 }
@@ -272,7 +272,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
                         drainProxiedClients();
                     }
                 }
-                case PASSAGES -> {
+                case DRAIN -> {
                     if (timeIsUp || participants.proxiedClients().areDrained()) {
                         finish();
                     }
@@ -401,7 +401,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
 
     private boolean isWaiting() {
         return switch (stage) {
-            case RELIEF, CATCH_UP, PASSAGES -> true;
+            case SWITCHOVER, CATCH_UP, DRAIN -> true;
             case SERVING, GONE -> false;
         };
     }

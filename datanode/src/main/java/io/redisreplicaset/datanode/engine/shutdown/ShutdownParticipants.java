@@ -11,7 +11,7 @@ import java.util.List;
 public record ShutdownParticipants(Writes writes, Replicas replicas, Member member, ProxiedClients proxiedClients) {
     /// Pauses or resumes client writes.
     public interface Writes {
-        void hold(boolean wanted);
+        void hold(boolean enabled);
     }
 
     /// An attached replica.
@@ -32,16 +32,16 @@ public record ShutdownParticipants(Writes writes, Replicas replicas, Member memb
 
     /// The client connections that this node proxies to the master.
     public interface ProxiedClients {
-        /// If `wanted` is true, starts closing the client connections that are forwarded to the master, each as
+        /// If `enabled` is true, starts closing the client connections that are forwarded to the master, each as
         /// soon as that is safe. False cancels this.
-        void end(boolean wanted);
+        void end(boolean enabled);
 
         boolean areDrained();
 
         /// The no-op implementation for a standalone node, which forwards no client connections to a master.
         ProxiedClients NONE = new ProxiedClients() {
             @Override
-            public void end(boolean wanted) {}
+            public void end(boolean enabled) {}
 
             @Override
             public boolean areDrained() {

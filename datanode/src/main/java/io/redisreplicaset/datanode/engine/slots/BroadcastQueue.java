@@ -27,8 +27,8 @@ final class BroadcastQueue {
             return OVERHEAD_BYTES + (long) channel.length + text.length;
         }
 
-        Message forOtherShards(long itsOffset) {
-            return new Message(channel, text, false, 0, itsOffset, arrivalNanos);
+        Message forOtherShards(long streamOffset) {
+            return new Message(channel, text, false, 0, streamOffset, arrivalNanos);
         }
     }
 

@@ -69,7 +69,7 @@ final class SlotScan implements SnapshotScheduler.Listener {
     public void failed(SnapshotFailure why) {
         isCancelled = true;
         // The scheduler blames the disk for any job that makes no progress.
-        String reason = why.kind() == SnapshotFailure.Kind.DISK ? "the target stopped taking data" : why.reason();
+        String reason = why.kind() == SnapshotFailure.Kind.DISK ? "the target stopped reading" : why.reason();
         onFailure.accept("the source's snapshot ended early: " + reason);
     }
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 /// Metadata read from an RDB's aux fields.
 ///
 /// @param position the replication ID and offset; empty if absent
-/// @param marker names the master's epoch (election term) at that offset; empty if absent
+/// @param marker names the master's epoch at that offset; empty if absent
 /// @param version the server version that wrote the RDB; `unknown` if absent
 /// @param createdSeconds Unix time; -1 if absent
 /// @param memoryBytes used memory of the server that wrote it; -1 if absent
@@ -19,7 +19,7 @@ public record RdbMetadata(
     /// The metadata used when there is no RDB file.
     public static final RdbMetadata NONE = new RdbMetadata(Optional.empty(), Optional.empty(), "unknown", -1, -1);
 
-    /// Returns a copy with another replication position and `marker`, which names the master's election term.
+    /// Returns a copy with another replication position and `marker`, which names the master's epoch.
     public RdbMetadata at(Optional<ReplicationPosition> newPosition, Optional<String> newMarker) {
         return new RdbMetadata(newPosition, newMarker, version, createdSeconds, memoryBytes);
     }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Writes and parses RDB aux fields. They match Redis's fields and order, followed by one extra field for the master's
-/// election term.
+/// epoch.
 public final class SnapshotAux {
     private static final String RELEASE = "redis-ver";
     private static final String VALKEY_RELEASE = "valkey-ver";

@@ -45,7 +45,7 @@ public final class SnapshotScheduler implements EventLoopTask {
             return false;
         }
 
-        /// Whether the job gives way to a full sync or a blocking save. A job that needs the event loop must.
+        /// Whether a full sync or a blocking save may cancel the job. Must be true if the job needs the event loop.
         default boolean isPreemptible() {
             return false;
         }
@@ -56,7 +56,7 @@ public final class SnapshotScheduler implements EventLoopTask {
         }
     }
 
-    /// A recurring consumer of snapshots, such as BGSAVE or full sync, which shares each job with other consumers.
+    /// A consumer of snapshots, such as BGSAVE or full sync. It is offered each new snapshot, which consumers share.
     public interface User extends Listener {
         /// Offers a snapshot that is starting. To join, call [SharedSnapshotFile#saveAs] or [SharedSnapshotFile#tail].
         ///
@@ -139,8 +139,8 @@ public final class SnapshotScheduler implements EventLoopTask {
             this.budgetBytes = budgetBytes;
         }
 
-        /// Estimates the saved fraction of the data. Keys alone stand still in a huge collection, and bytes alone fall
-        /// short if the data compresses well.
+        /// Estimates the saved fraction of the data. The key count stalls within a huge collection, and the byte count
+        /// underestimates data that compresses well.
         double done() {
             double ofKeys = (double) job.keysWritten() / Math.max(1, keys);
             return (ofKeys + Math.min(1, (double) job.bytesWritten() / Math.max(1, dataBytes))) / 2;
@@ -205,8 +205,8 @@ public final class SnapshotScheduler implements EventLoopTask {
         return isReserved;
     }
 
-    public void setReserved(boolean wanted) {
-        isReserved = wanted;
+    public void setReserved(boolean enabled) {
+        isReserved = enabled;
     }
 
     /// Whether to let defragmentation finish first. A snapshot stops it and cannot use fragmented memory, so writes

@@ -36,8 +36,8 @@ public final class Importer implements EventLoopTask {
 
     /// The connection settings for the external Redis server being imported.
     ///
-    /// @param epoch this master's election term. The settings are discarded when it ends, because the Kubernetes
-    ///     Secrets may change before the next one
+    /// @param epoch this master's epoch. The settings are discarded when it ends, because the Kubernetes Secrets
+    ///     may change before the next one
     private record SourceConfig(SourceAccess access, UpstreamConnection.Connector connector, long epoch) {}
 
     public Importer(

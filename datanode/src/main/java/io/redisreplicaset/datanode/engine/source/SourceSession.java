@@ -22,7 +22,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /// Manages the connections to the external Redis server being imported, and the final switch of writes from that server
-/// to this replica set. A session ends when the master's election term or the credentials change.
+/// to this replica set. A session ends when the master's epoch or the credentials change.
 final class SourceSession implements SourceControlConnection.Listener {
     private static final long POLL_PERIOD_NANOS = 1_000_000_000;
 

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Applies data from the external Redis server being imported, and forwards it to this master's replicas. An instance
-/// lasts for one election term.
+/// lasts for one epoch.
 ///
 /// The external server's writes are forwarded unchanged, so replicas, the AOF and quorums treat them like any other
 /// write.
@@ -68,7 +68,7 @@ final class SourceSink implements ReplicationSink {
         this.epoch = member.side().masterEpoch();
     }
 
-    /// Whether this import may continue: it has not ended, and this node is still master in the same election term.
+    /// Whether this import may continue: it has not ended, and this node is still master in the same epoch.
     boolean isCurrent() {
         SourceSide side = member.side();
         return side.masterEpoch() == epoch && side.mayLink();
@@ -134,7 +134,7 @@ final class SourceSink implements ReplicationSink {
         } else if (!FullSyncPolicy.allows(
                 held, dataset.holdsData(), new SourcePosition(id.get(), offset), info.get())) {
             refusal = Optional.of(new Refusal(
-                    "the source may be missing writes that this set holds: it offers "
+                    "the source may be missing writes that this set holds: its full sync has "
                             + new SourcePosition(id.get(), offset) + ", and the set holds " + held.orElseThrow(),
                     true));
         }
@@ -154,8 +154,8 @@ final class SourceSink implements ReplicationSink {
             this.position = position;
         }
 
-        /// Accepts the imported RDB if this node is still the importing master. The election term in `marker`
-        /// is ignored, because it comes from another replica set.
+        /// Accepts the imported RDB if this node is still the importing master. The epoch in `marker` is
+        /// ignored, because it comes from another replica set.
         @Override
         public String refusal(Optional<String> marker) {
             return isCurrent() ? "" : "this node is no longer the master that asked for it";
@@ -227,8 +227,8 @@ final class SourceSink implements ReplicationSink {
         bytes.writeTo(stream);
     }
 
-    /// Called when the server being imported announces a master's election term in its replication stream. That
-    /// entry is replaced with one of our own, so that our replicas never adopt a foreign or forged term.
+    /// Called when the server being imported announces a master's epoch in its replication stream. That entry is
+    /// replaced with one of our own, so that our replicas never adopt a foreign or forged epoch.
     @Override
     public void markerApplied(String marker, byte[] bytes, int offset, int length) {
         SourcePosition before = member.side().position().orElseThrow();

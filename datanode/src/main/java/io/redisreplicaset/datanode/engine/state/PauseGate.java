@@ -27,8 +27,8 @@ public final class PauseGate {
         isSet = false;
     }
 
-    public void holdWrites(WritePauseReason why, boolean wanted) {
-        if (wanted) {
+    public void holdWrites(WritePauseReason why, boolean enabled) {
+        if (enabled) {
             holds.add(why);
         } else {
             holds.remove(why);

@@ -12,7 +12,7 @@ package io.redisreplicaset.datanode.persistence.aof;
 /// ```
 ///
 /// @param database the database selected in the replication stream
-/// @param marker the text that identifies the data's epoch (election term); empty for none
+/// @param marker the text that identifies the data's epoch; empty for none
 /// @param holdsAllAcks whether the AOF has every write that this node acknowledged, and gets each future write before
 ///     it is acknowledged
 public record AofCommitRecord(String replicationId, long offset, int database, String marker, boolean holdsAllAcks) {

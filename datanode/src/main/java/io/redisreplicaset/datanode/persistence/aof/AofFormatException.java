@@ -8,7 +8,7 @@ public final class AofFormatException extends Exception {
         super(what);
     }
 
-    AofFormatException(long offset, String wanted, String got) {
-        this("at offset " + offset + ": expected " + wanted + ", got " + got);
+    AofFormatException(long offset, String expected, String got) {
+        this("at offset " + offset + ": expected " + expected + ", got " + got);
     }
 }

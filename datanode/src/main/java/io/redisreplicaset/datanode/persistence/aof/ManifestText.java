@@ -133,7 +133,7 @@ public final class ManifestText {
         }
     }
 
-    private AofFormatException refusal(String phrase, String wanted, Object got) {
-        return new AofFormatException(phrase + " in line " + lineNumber + ": expected " + wanted + ", got " + got);
+    private AofFormatException refusal(String phrase, String expected, Object got) {
+        return new AofFormatException(phrase + " in line " + lineNumber + ": expected " + expected + ", got " + got);
     }
 }

@@ -11,12 +11,12 @@ import java.util.concurrent.Executor;
 
 /// The file system of this machine.
 public final class SystemVolume implements Volume {
-    private final Executor sweeper;
+    private final Executor closer;
 
-    /// @param sweeper the executor that closes deleted files; closing frees their disk space, which takes seconds
+    /// @param closer the executor that closes deleted files; closing frees their disk space, which takes seconds
     ///     for a large file
-    public SystemVolume(Executor sweeper) {
-        this.sweeper = sweeper;
+    public SystemVolume(Executor closer) {
+        this.closer = closer;
     }
 
     @Override
@@ -39,7 +39,7 @@ public final class SystemVolume implements Volume {
         try {
             Files.deleteIfExists(file);
         } finally {
-            sweeper.execute(held::close);
+            closer.execute(held::close);
         }
     }
 

@@ -16,8 +16,7 @@ final class YieldBudget {
         this.sinceNanos = nowNanos;
     }
 
-    /// Whether the snapshot job has worked long enough to yield the CPU again. The work since the last call is
-    /// added to its budget first.
+    /// Credits the time worked since the last call, and returns whether any credit for yielding the CPU is left.
     boolean mayYield(long nowNanos) {
         creditNanos = Math.min(MAX_CREDIT_NANOS, creditNanos + (nowNanos - sinceNanos) * YIELD_RATIO);
         sinceNanos = nowNanos;

@@ -23,9 +23,9 @@ final class CheckedByteReader {
         }
     }
 
-    RdbFormatException corrupt(String wanted, String got) {
+    RdbFormatException corrupt(String expected, String got) {
         return new RdbFormatException(
-                endOffset, wanted + " at byte " + (at - start) + " of a compactly encoded value", got);
+                endOffset, expected + " at byte " + (at - start) + " of a compactly encoded value", got);
     }
 
     /// How many bytes were read.

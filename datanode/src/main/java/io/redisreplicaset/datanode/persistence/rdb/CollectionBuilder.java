@@ -98,8 +98,8 @@ public abstract class CollectionBuilder implements RdbVisitor.Elements {
         }
 
         @Override
-        public void next(RdbString itsMember) {
-            member = itsMember.copy();
+        public void next(RdbString nextMember) {
+            member = nextMember.copy();
         }
 
         @Override

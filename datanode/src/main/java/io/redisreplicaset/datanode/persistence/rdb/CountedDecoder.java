@@ -12,7 +12,7 @@ abstract class CountedDecoder extends ValueDecoder {
     RdbVisitor.Elements sink = RdbVisitor.Elements.DISCARD;
 
     /// The most recently requested token.
-    Token wanted = Token.END;
+    Token expected = Token.END;
 
     CountedDecoder(RdbVisitor visitor, RdbVisitor.Kind kind) {
         this.visitor = visitor;
@@ -20,7 +20,7 @@ abstract class CountedDecoder extends ValueDecoder {
     }
 
     final Token next(Token token) {
-        wanted = token;
+        expected = token;
         return token;
     }
 

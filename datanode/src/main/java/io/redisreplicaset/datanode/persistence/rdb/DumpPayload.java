@@ -180,8 +180,8 @@ public final class DumpPayload {
         }
 
         void parse(RdbRecord record) throws RdbFormatException {
-            for (Token wanted = record.begin(); wanted != Token.END; wanted = record.take(in)) {
-                if (!read(wanted)) {
+            for (Token expected = record.begin(); expected != Token.END; expected = record.take(in)) {
+                if (!read(expected)) {
                     throw new RdbFormatException(in.offset(), "the rest of a value", "the end");
                 }
             }

@@ -75,11 +75,11 @@ final class ElementsFormat {
 
         @Override
         public Token take(RdbInput in) throws RdbFormatException {
-            if (wanted == Token.LENGTH) {
+            if (expected == Token.LENGTH) {
                 count(in, kind == RdbVisitor.Kind.HASH ? 2 : 1);
                 return nextElement(Token.STRING);
             }
-            switch (wanted) {
+            switch (expected) {
                 case STRING -> {
                     sink.next(in.string());
                     if (kind == RdbVisitor.Kind.SORTED_SET) {

@@ -43,9 +43,9 @@ final class EntryRecord implements RdbRecord {
     /// Sets the next value's type from its RDB type byte.
     ///
     /// @param offset the position of the type byte in the snapshot
-    void type(int itsByte, int version, long offset) {
-        type = RdbType.of(itsByte, version);
-        typeByte = itsByte;
+    void type(int typeByte, int version, long offset) {
+        type = RdbType.of(typeByte, version);
+        this.typeByte = typeByte;
         typeOffset = offset;
     }
 

@@ -84,7 +84,7 @@ final class ExpiringHashFormat {
 
         @Override
         public Token take(RdbInput in) throws RdbFormatException {
-            if (wanted == Token.FIXED_8) {
+            if (expected == Token.FIXED_8) {
                 first = in.number();
                 return next(Token.LENGTH);
             }
@@ -93,7 +93,7 @@ final class ExpiringHashFormat {
                 count(in, 1);
                 return nextElement(Token.LENGTH);
             }
-            if (wanted == Token.LENGTH) {
+            if (expected == Token.LENGTH) {
                 time = in.number() == 0 ? HashValue.NO_TTL : first + in.number() - 1;
                 hasField = false;
                 return next(Token.STRING);
@@ -163,11 +163,11 @@ final class ExpiringHashFormat {
 
         @Override
         public Token take(RdbInput in) throws RdbFormatException {
-            if (wanted == Token.LENGTH) {
+            if (expected == Token.LENGTH) {
                 count(in, 1);
                 return nextField();
             }
-            if (wanted == Token.STRING) {
+            if (expected == Token.STRING) {
                 sink.next(in.string());
                 if (hasField) {
                     return next(Token.FIXED_8);

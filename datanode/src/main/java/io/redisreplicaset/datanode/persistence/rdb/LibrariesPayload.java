@@ -63,12 +63,12 @@ public final class LibrariesPayload {
             if (!in.read(Token.BYTE) || in.number() != RdbOpcode.LIBRARY) {
                 throw new RdbFormatException(in.offset() - 1, "a function library", RdbInput.hex((int) in.number()));
             }
-            Token wanted = record.begin();
-            while (wanted != Token.END) {
-                if (!in.read(wanted)) {
+            Token expected = record.begin();
+            while (expected != Token.END) {
+                if (!in.read(expected)) {
                     throw new RdbFormatException(in.offset(), "the rest of a library", "the end");
                 }
-                wanted = record.take(in);
+                expected = record.take(in);
             }
         }
     }

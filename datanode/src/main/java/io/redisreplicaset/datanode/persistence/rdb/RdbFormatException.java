@@ -5,14 +5,14 @@ public final class RdbFormatException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final long offset;
-    private final String wanted;
+    private final String expected;
     private final String got;
 
     /// @param offset the position of the rejected byte, from the start of the snapshot
-    public RdbFormatException(long offset, String wanted, String got) {
-        super("offset " + offset + ": expected " + wanted + ", got " + got);
+    public RdbFormatException(long offset, String expected, String got) {
+        super("offset " + offset + ": expected " + expected + ", got " + got);
         this.offset = offset;
-        this.wanted = wanted;
+        this.expected = expected;
         this.got = got;
     }
 
@@ -20,8 +20,8 @@ public final class RdbFormatException extends Exception {
         return offset;
     }
 
-    public String wanted() {
-        return wanted;
+    public String expected() {
+        return expected;
     }
 
     public String got() {

@@ -64,7 +64,7 @@ public final class RdbReader {
     private RdbRecord record;
 
     /// The token that the current record needs next; [Token#END] between records.
-    private Token wanted = Token.END;
+    private Token expected = Token.END;
 
     private int version;
     private long expectedChecksum;
@@ -141,7 +141,7 @@ public final class RdbReader {
     private String missing() {
         return switch (phase) {
             case MAGIC -> "a snapshot begins with REDIS or VALKEY and a version";
-            case RECORDS -> wanted == Token.END ? "the next record, or the end record" : "the rest of a record";
+            case RECORDS -> expected == Token.END ? "the next record, or the end record" : "the rest of a record";
             case CHECKSUM -> "the checksum of 8 bytes";
             case OVER -> "nothing";
         };
@@ -179,7 +179,7 @@ public final class RdbReader {
     }
 
     private boolean readRecord() throws RdbFormatException {
-        if (wanted == Token.END) {
+        if (expected == Token.END) {
             long opcodeOffset = in.offset();
             if (!in.read(Token.BYTE)) {
                 return false;
@@ -190,13 +190,13 @@ public final class RdbReader {
                 return true;
             }
             record = recordOf(opcode, opcodeOffset);
-            wanted = record.begin();
+            expected = record.begin();
         }
-        while (wanted != Token.END) {
-            if (!in.read(wanted)) {
+        while (expected != Token.END) {
+            if (!in.read(expected)) {
                 return false;
             }
-            wanted = record.take(in);
+            expected = record.take(in);
         }
         return true;
     }

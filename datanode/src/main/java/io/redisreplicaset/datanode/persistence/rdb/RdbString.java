@@ -14,17 +14,17 @@ public final class RdbString {
     private boolean isNumber;
     private long number;
 
-    void of(byte[] itsArray, int itsOffset, int itsLength) {
-        array = itsArray;
-        offset = itsOffset;
-        length = itsLength;
+    void of(byte[] array, int offset, int length) {
+        this.array = array;
+        this.offset = offset;
+        this.length = length;
         isNumber = false;
     }
 
-    void of(long itsNumber) {
-        of(digits, 0, DecimalText.write(itsNumber, digits, 0));
+    void of(long number) {
+        of(digits, 0, DecimalText.write(number, digits, 0));
         isNumber = true;
-        number = itsNumber;
+        this.number = number;
     }
 
     /// Copies the content of `other` into a reusable array and points this string at it.

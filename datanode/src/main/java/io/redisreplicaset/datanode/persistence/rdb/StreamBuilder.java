@@ -16,9 +16,9 @@ public record StreamBuilder(StreamRestorer filler, LongSupplier offset, Completi
         void enter() throws RdbFormatException;
     }
 
-    private void require(boolean isRight, String wanted, String got) throws RdbFormatException {
+    private void require(boolean isRight, String expected, String got) throws RdbFormatException {
         if (!isRight) {
-            throw new RdbFormatException(offset.getAsLong(), wanted, got);
+            throw new RdbFormatException(offset.getAsLong(), expected, got);
         }
     }
 

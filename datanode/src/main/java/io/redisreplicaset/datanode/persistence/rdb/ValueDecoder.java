@@ -8,10 +8,10 @@ abstract class ValueDecoder implements RdbRecord {
 
     /// Sets the key whose value is decoded next.
     ///
-    /// @param itsKey stays valid until the value is complete
-    final void key(int itsDatabase, RdbString itsKey, long itsExpiry) {
-        database = itsDatabase;
-        key = itsKey;
-        expireAtMillis = itsExpiry;
+    /// @param key stays valid until the value is complete
+    final void key(int database, RdbString key, long expireAtMillis) {
+        this.database = database;
+        this.key = key;
+        this.expireAtMillis = expireAtMillis;
     }
 }

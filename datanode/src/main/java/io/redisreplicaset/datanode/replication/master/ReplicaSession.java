@@ -120,8 +120,8 @@ public final class ReplicaSession {
         lastReceivedNanos = nowNanos;
     }
 
-    private void require(Phase wanted, String action) {
-        if (phase != wanted) {
+    private void require(Phase expected, String action) {
+        if (phase != expected) {
             throw new IllegalStateException("can't " + action + " for a replica that is " + phase);
         }
     }

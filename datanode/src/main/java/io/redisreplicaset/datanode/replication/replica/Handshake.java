@@ -184,7 +184,7 @@ public final class Handshake {
         }
     }
 
-    /// Continues with PSYNC if the upstream's epoch (election term) was accepted, and fails the handshake otherwise.
+    /// Continues with PSYNC if the upstream's epoch was accepted, and fails the handshake otherwise.
     Step judged(boolean mayBeFollowed) {
         if (!mayBeFollowed) {
             return new Step.Failed("MASTER is in an earlier epoch than this node");

@@ -30,8 +30,8 @@ public sealed interface LinkAction {
     /// Send REPLCONF ACK with the current offset.
     record Ack() implements LinkAction {}
 
-    /// Check that the upstream's `epoch` (election term) is recent enough to replicate from it. Report the result
-    /// as [LinkEvent.Judged].
+    /// Check that the upstream's `epoch` is recent enough to replicate from it. Report the result as
+    /// [LinkEvent.Judged].
     record Judge(long epoch, String nodeId) implements LinkAction {}
 
     /// Resume the stream at this node's offset. `id` is present if the replication id has changed.

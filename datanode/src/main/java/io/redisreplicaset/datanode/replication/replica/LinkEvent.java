@@ -35,7 +35,7 @@ public sealed interface LinkEvent {
     /// A line from the upstream, without CRLF. An empty line is a keepalive.
     record Line(String text) implements LinkEvent {}
 
-    /// The result of checking whether the upstream's epoch (election term) is recent enough to replicate from it.
+    /// The result of checking whether the upstream's epoch is recent enough to replicate from it.
     record Judged(boolean mayBeFollowed) implements LinkEvent {}
 
     /// The last byte of the snapshot has arrived.

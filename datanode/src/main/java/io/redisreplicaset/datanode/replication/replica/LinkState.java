@@ -20,7 +20,7 @@ public enum LinkState {
     AWAITING_VERSION("handshake"),
     /// Waiting for the reply to `REPLCONF replicaset`, with which this node has identified itself and its replica set.
     AWAITING_SET("handshake"),
-    /// Waiting for this node's failover logic to check that the upstream's epoch (election term) is not outdated.
+    /// Waiting for this node's failover logic to check that the upstream's epoch is not outdated.
     AWAITING_JUDGEMENT("handshake"),
     /// PSYNC was sent.
     AWAITING_VERDICT("handshake"),

@@ -139,9 +139,9 @@ final class JsonReader {
     }
 
     /// Rejects a trailing comma before a closing bracket or brace.
-    private void requireMore(Token end, String wanted) {
+    private void requireMore(Token end, String expectedText) {
         if (token == end) {
-            throw expected(wanted);
+            throw expected(expectedText);
         }
     }
 
@@ -205,9 +205,9 @@ final class JsonReader {
         return true;
     }
 
-    private Token known(String word, LuaValue itsValue, Token result) {
+    private Token known(String word, LuaValue literalValue, Token result) {
         at += word.length();
-        value = itsValue;
+        value = literalValue;
         return result;
     }
 

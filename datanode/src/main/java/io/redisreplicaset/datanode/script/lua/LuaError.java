@@ -52,10 +52,10 @@ public final class LuaError extends RuntimeException {
     }
 
     /// Records the chunk and line that were running. Only the first call has an effect.
-    void happenedAt(String itsSource, int itsLine) {
+    void happenedAt(String errorSource, int errorLine) {
         if (source.isEmpty()) {
-            source = itsSource;
-            line = itsLine;
+            source = errorSource;
+            line = errorLine;
         }
     }
 

@@ -71,8 +71,8 @@ public final class LuaTable extends LuaValue {
     }
 
     /// Sets whether modifying the table raises an error.
-    public void readOnly(boolean wanted) {
-        isReadOnly = wanted;
+    public void readOnly(boolean enabled) {
+        isReadOnly = enabled;
     }
 
     private void requireWritable() {

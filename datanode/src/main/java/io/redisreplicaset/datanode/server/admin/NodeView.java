@@ -38,7 +38,7 @@ record NodeView(
 
     /// The node's election state. A standalone node reports 0, 0 and true.
     ///
-    /// - `epoch` is the current election number, like a Raft term.
+    /// - `epoch` is the current election number.
     /// - The node rejects masters with an epoch below `promisedEpoch`.
     /// - `isIntact` means that the node provably still has every write that it acknowledged.
     record Member(long epoch, long promisedEpoch, boolean isIntact) {}

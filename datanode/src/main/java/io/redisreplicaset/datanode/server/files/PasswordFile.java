@@ -66,7 +66,7 @@ public final class PasswordFile {
             throw new ConfigException(source + ": can't read " + path + ": " + PlainReason.of(unreadable));
         }
         if (password.isEmpty() || password.length() > MAX_BYTES) {
-            throw new ConfigException(source + ": " + path + ": wanted a password of 1 to " + MAX_BYTES
+            throw new ConfigException(source + ": " + path + ": expected a password of 1 to " + MAX_BYTES
                     + " characters, got " + password.length());
         }
         return password;

@@ -48,14 +48,14 @@ public record Membership(
         String setId = settings.get(Directives.REPLICASET_ID);
         if (setId.isEmpty()) {
             if (core.cluster().isEnabled()) {
-                throw new ConfigException("replicaset-shard: wanted -1 on a node without replicaset-id, got "
+                throw new ConfigException("replicaset-shard: expected -1 on a node without replicaset-id, got "
                         + core.cluster().shard() + ". Use a RedisShardedSet for cluster mode");
             }
             for (var directive : List.of(Directives.REPLICASET_MASTER_PORT, Directives.REPLICASET_SENTINEL_PORT)) {
                 long port = settings.getLong(directive);
                 if (port != 0) {
                     throw new ConfigException(
-                            directive.name() + ": wanted 0 on a node without replicaset-id, got " + port);
+                            directive.name() + ": expected 0 on a node without replicaset-id, got " + port);
                 }
             }
             return Optional.empty();

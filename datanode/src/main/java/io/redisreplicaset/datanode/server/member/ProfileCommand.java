@@ -97,7 +97,7 @@ public final class ProfileCommand implements MembershipControl {
             Profile next = Profile.parse(text);
             if (next.serial() < persisted.serial()) {
                 throw new ErrorReply(
-                        "STALEPROFILE wanted serial " + persisted.serial() + " or more, got " + next.serial());
+                        "STALEPROFILE expected serial " + persisted.serial() + " or more, got " + next.serial());
             }
             ProfileUsers.check(access.users(), next);
             configure(in, next);

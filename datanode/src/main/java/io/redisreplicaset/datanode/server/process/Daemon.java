@@ -34,7 +34,7 @@ public final class Daemon {
     /// @return whether the process is listening
     public static boolean start(Class<?> mainClass, List<String> arguments) throws IOException, ConfigException {
         if (arguments.getFirst().equals("-")) {
-            throw new ConfigException("daemonize yes: wanted the configuration in a file, got it on standard input");
+            throw new ConfigException("daemonize yes: expected the configuration in a file, got it on standard input");
         }
         List<String> command = new ArrayList<>();
         command.add(Files.isExecutable(SETSID) ? SETSID.toString() : "nohup");

@@ -58,8 +58,8 @@ public final class LogWriter implements NodeLog {
         }
     }
 
-    public void hideUserData(boolean wanted) {
-        hidesUserData = wanted;
+    public void hideUserData(boolean enabled) {
+        hidesUserData = enabled;
     }
 
     /// `M` for a master, `S` for a replica; a Sentinel keeps its `X`.

@@ -61,7 +61,7 @@ public final class SystemMemory implements EventLoopTask {
         requireEnough(budget.limitBytes());
         long backlog = settings.getLong(Directives.REPL_BACKLOG_BYTES);
         if (backlog > buffers.outputBytes()) {
-            throw new ConfigException("repl-backlog-size: wanted at most " + buffers.outputBytes() + " bytes, got "
+            throw new ConfigException("repl-backlog-size: expected at most " + buffers.outputBytes() + " bytes, got "
                     + backlog + ". Lower it, or raise " + MemoryBudget.LIMIT_NAME);
         }
         long configured = settings.getLong(Directives.MAX_MEMORY);
@@ -73,7 +73,7 @@ public final class SystemMemory implements EventLoopTask {
         // The replication backlog counts towards `maxmemory`, and a node in a replica set always has one. Reject a
         // backlog size that would leave no memory for keys.
         if (backlog >= maxBytes && !settings.get(Directives.REPLICASET_ID).isEmpty()) {
-            throw new ConfigException("repl-backlog-size: wanted less than maxmemory, towards which it counts ("
+            throw new ConfigException("repl-backlog-size: expected less than maxmemory, towards which it counts ("
                     + maxBytes + " bytes), got " + backlog);
         }
         if (settings.getLong(Directives.PROTO_MAX_BULK_BYTES) > buffers.valueBytes()) {
@@ -124,7 +124,7 @@ public final class SystemMemory implements EventLoopTask {
     static void requireEnough(long systemBytes) throws ConfigException {
         if (systemBytes < MIN_SYSTEM_MIB << 20) {
             throw new ConfigException(
-                    "memory limit: wanted at least " + MIN_SYSTEM_MIB + " MiB, got " + (systemBytes >> 20) + " MiB");
+                    "memory limit: expected at least " + MIN_SYSTEM_MIB + " MiB, got " + (systemBytes >> 20) + " MiB");
         }
     }
 

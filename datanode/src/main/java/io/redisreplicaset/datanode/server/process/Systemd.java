@@ -27,7 +27,7 @@ public record Systemd(String socket) {
     /// Notifies systemd that the data is loaded and the node is ready.
     public void ready(Settings settings, NodeLog log) {
         if (!supervises() && settings.get(Directives.SUPERVISED).equals("systemd")) {
-            log.warning("supervised systemd: wanted " + VARIABLE
+            log.warning("supervised systemd: expected " + VARIABLE
                     + " in the environment, got none. Readiness will not be reported to systemd");
         }
         sendState("READY=1\n", log);

@@ -148,21 +148,21 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
 
     /// Whether new requests must be buffered, because the client is blocked or its script is still running. Pausing
     /// reads is not enough: input may already be on its way, and Netty reads all remaining input on a disconnect.
-    private boolean waits(Client itsClient) {
-        return itsClient.isBlocked() || readSwitch.isOffFor(StopReason.LONG_SCRIPT);
+    private boolean waits(Client activeClient) {
+        return activeClient.isBlocked() || readSwitch.isOffFor(StopReason.LONG_SCRIPT);
     }
 
     /// Executes the requests in `buffer[0, to)`.
     ///
     /// @return the number of bytes consumed
-    private int runRequests(Client itsClient, byte[] buffer, int to) {
-        int used = runner.run(itsClient, buffer, to);
-        handoff.endOfBurst(context, itsClient);
+    private int runRequests(Client activeClient, byte[] buffer, int to) {
+        int used = runner.run(activeClient, buffer, to);
+        handoff.endOfBurst(context, activeClient);
         return used;
     }
 
-    private void runPending(Client itsClient) {
-        pending.drop(runRequests(itsClient, pending.bytes(), pending.length()));
+    private void runPending(Client activeClient) {
+        pending.drop(runRequests(activeClient, pending.bytes(), pending.length()));
     }
 
     private @Nullable SharedBytes allocateArgument(int length) {
@@ -186,17 +186,17 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         return false;
     }
 
-    private void enforceQueryBufferLimit(Client itsClient) {
+    private void enforceQueryBufferLimit(Client activeClient) {
         pending.countArguments();
         // This node delays a client's requests while its earlier replies are pending. The backlog is not the client's
         // fault, so allow extra bytes beyond `client-query-buffer-limit`.
-        int excusedBytes = itsClient.waitsForReplies() ? MAX_BYTES_AHEAD : 0;
+        int excusedBytes = activeClient.waitsForReplies() ? MAX_BYTES_AHEAD : 0;
         if (inputBytes() - excusedBytes > sessions.settings().getLong(Directives.CLIENT_QUERY_BUFFER_BYTES)) {
             sessions.stats().queryLimitDisconnections++;
-            sessions.log("Closing client that reached max query buffer length: id=" + itsClient.id() + " addr="
+            sessions.log("Closing client that reached max query buffer length: id=" + activeClient.id() + " addr="
                     + remoteAddress);
             close();
-        } else if (itsClient.isBlocked() && pending.length() > MAX_BYTES_AHEAD) {
+        } else if (activeClient.isBlocked() && pending.length() > MAX_BYTES_AHEAD) {
             readMore(false, StopReason.SENT_AHEAD);
         }
     }
@@ -204,9 +204,12 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     @Override
     public void resume() {
         readMore(true, StopReason.SENT_AHEAD);
-        Client itsClient = client;
-        if (itsClient != null && pending.length() > 0 && !isClosing && !readSwitch.isOffFor(StopReason.LONG_SCRIPT)) {
-            runPending(itsClient);
+        Client activeClient = client;
+        if (activeClient != null
+                && pending.length() > 0
+                && !isClosing
+                && !readSwitch.isOffFor(StopReason.LONG_SCRIPT)) {
+            runPending(activeClient);
         }
         if (readSwitch.hasEnded()) {
             // The client has closed its sending side. `flush` is what closes such a connection, so schedule it even if
@@ -224,10 +227,10 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
             close();
             return;
         }
-        Client itsClient = client;
-        if (itsClient != null) {
+        Client activeClient = client;
+        if (activeClient != null) {
             client = null;
-            sessions.disconnected(itsClient);
+            sessions.disconnected(activeClient);
         }
         isClosing = true;
         pending.clear();
@@ -335,12 +338,12 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     /// [ProxiedClient]). Restores its connection state, then runs its pending requests in `unrun` and releases that
     /// buffer.
     public void takeOver(byte[] state, ByteBuf unrun) {
-        Client itsClient = client;
-        if (itsClient != null && !isClosing) {
-            sessions.receive(itsClient, state);
+        Client activeClient = client;
+        if (activeClient != null && !isClosing) {
+            sessions.receive(activeClient, state);
             pending.append(unrun, unrun.readableBytes());
             resume();
-            enforceQueryBufferLimit(itsClient);
+            enforceQueryBufferLimit(activeClient);
         }
         unrun.release();
     }
@@ -405,21 +408,21 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
             sessions.stats().writesProcessed += pendingBytes() > 0 ? 1 : 0;
             ctx.flush();
         }
-        Client itsClient = client;
-        if (itsClient == null) {
+        Client activeClient = client;
+        if (activeClient == null) {
             return;
         }
-        sessions.recount(itsClient);
+        sessions.recount(activeClient);
         if (afterFlush != null) {
             afterFlush.run();
         }
-        if (!readSwitch.hasEnded() || itsClient.waitsForEndOfIteration()) {
+        if (!readSwitch.hasEnded() || activeClient.waitsForEndOfIteration()) {
             return;
         }
         if (!isProxied) {
             close();
-        } else if ((!waits(itsClient) || itsClient.blockReason() instanceof BlockReason.ForKeys)
-                && itsClient.heldBytes() == 0) {
+        } else if ((!waits(activeClient) || activeClient.blockReason() instanceof BlockReason.ForKeys)
+                && activeClient.heldBytes() == 0) {
             closeAfterFlush();
         }
     }
@@ -455,12 +458,12 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     }
 
     @Override
-    public void readMore(boolean wanted, StopReason why) {
+    public void readMore(boolean enabled, StopReason why) {
         ChannelHandlerContext ctx = context;
         if (ctx != null) {
-            readSwitch.setReading(ctx.channel(), wanted, why);
+            readSwitch.setReading(ctx.channel(), enabled, why);
         }
-        if (wanted && why == StopReason.LONG_SCRIPT) {
+        if (enabled && why == StopReason.LONG_SCRIPT) {
             mainLoop.tasks().execute(() -> {
                 if (isGone) {
                     channelInactive(context());

@@ -65,7 +65,7 @@ public enum ProxyFrame {
                 return kind;
             }
         }
-        throw new RespProtocolException("frame: wanted one of R, S, Q and E, got byte " + letter);
+        throw new RespProtocolException("frame: expected one of R, S, Q and E, got byte " + letter);
     }
 
     /// Runs on the master, for a client that another node forwards to it. Adds a [#REPLIES] frame header to all
@@ -117,7 +117,7 @@ public enum ProxyFrame {
             missing = head.readInt();
             head.clear();
             if (missing < 0) {
-                throw new RespProtocolException("frame: wanted a non-negative length, got " + missing);
+                throw new RespProtocolException("frame: expected a non-negative length, got " + missing);
             }
             return true;
         }

@@ -41,11 +41,11 @@ final class RequestRunner {
         RequestBatch batch = mainLoop.borrowBatch();
         at = 0;
         try {
-            boolean goesOn = true;
-            while (goesOn && at < to) {
+            boolean shouldContinue = true;
+            while (shouldContinue && at < to) {
                 boolean isBatched =
                         client.isAuthenticated() && parser.parsedBytes() == 0 && batch.parse(buffer, at, to);
-                goesOn = isBatched ? runBatch(client, batch) : parseAndRun(client, buffer, to);
+                shouldContinue = isBatched ? runBatch(client, batch) : parseAndRun(client, buffer, to);
             }
         } catch (RespProtocolException malformed) {
             engine.protocolError(client, String.valueOf(malformed.getMessage()));
@@ -79,9 +79,9 @@ final class RequestRunner {
             return false;
         }
         at += parser.consumed();
-        boolean goesOn = execute(client, parser.request());
+        boolean shouldContinue = execute(client, parser.request());
         parser.releaseRequest();
-        return goesOn;
+        return shouldContinue;
     }
 
     /// Returns whether the client's next request may run.

@@ -153,7 +153,7 @@ final class PeerLink {
             if (value instanceof RespValue.Int(long number)) {
                 return number;
             }
-            throw new RespProtocolException("heartbeat: wanted an integer, got '" + value.asText() + "'");
+            throw new RespProtocolException("heartbeat: expected an integer, got '" + value.asText() + "'");
         }
     }
 }

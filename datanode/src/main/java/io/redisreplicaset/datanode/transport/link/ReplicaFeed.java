@@ -60,12 +60,12 @@ public final class ReplicaFeed implements ReplicaOutput {
     }
 
     @Override
-    public void delaysSmallPackets(boolean wanted) {
+    public void delaysSmallPackets(boolean enabled) {
         if (context.channel() instanceof SocketChannel socket) {
             // Run on the socket's event loop, so that the socket cannot close between `isOpen` and `setOption`.
             socket.eventLoop().execute(() -> {
                 if (socket.isOpen()) {
-                    socket.config().setOption(ChannelOption.TCP_NODELAY, !wanted);
+                    socket.config().setOption(ChannelOption.TCP_NODELAY, !enabled);
                 }
             });
         }

@@ -107,9 +107,9 @@ class UpstreamChannel extends OutgoingConnection implements UpstreamConnection, 
     }
 
     @Override
-    public void readMore(boolean wanted, StopReason why) {
+    public void readMore(boolean enabled, StopReason why) {
         if (isOpen()) {
-            readSwitch.setReading(channel(), wanted, why);
+            readSwitch.setReading(channel(), enabled, why);
         }
     }
 

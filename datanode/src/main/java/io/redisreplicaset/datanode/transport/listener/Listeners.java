@@ -372,8 +372,8 @@ public final class Listeners {
         if (path != null) {
             try {
                 Files.deleteIfExists(path);
-            } catch (IOException leftBehind) {
-                sessions.log("Could not remove " + path + ": " + PlainReason.of(leftBehind));
+            } catch (IOException deleteFailure) {
+                sessions.log("Could not remove " + path + ": " + PlainReason.of(deleteFailure));
             }
         }
     }

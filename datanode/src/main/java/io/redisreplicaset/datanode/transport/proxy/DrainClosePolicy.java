@@ -33,7 +33,7 @@ final class DrainClosePolicy implements ProxyClosePolicy {
     private static final ByteBuf PING =
             Unpooled.wrappedBuffer("*1\r\n$4\r\nPING\r\n".getBytes(StandardCharsets.US_ASCII));
 
-    private Stage stage = Stage.PASSES;
+    private Stage stage = Stage.FORWARDING;
     private boolean hadTraffic;
     private boolean isShuttingDown;
 
@@ -55,8 +55,8 @@ final class DrainClosePolicy implements ProxyClosePolicy {
 
     @Override
     public boolean stopsBefore(ByteBuf request) {
-        if (isShuttingDown && stage == Stage.PASSES && ByteBufUtil.equals(request, PING)) {
-            stage = Stage.STOPS;
+        if (isShuttingDown && stage == Stage.FORWARDING && ByteBufUtil.equals(request, PING)) {
+            stage = Stage.DRAINING;
             return true;
         }
         return false;
@@ -74,7 +74,7 @@ final class DrainClosePolicy implements ProxyClosePolicy {
 
     @Override
     public boolean isForwarding() {
-        return stage == Stage.PASSES;
+        return stage == Stage.FORWARDING;
     }
 
     @Override
@@ -87,10 +87,10 @@ final class DrainClosePolicy implements ProxyClosePolicy {
         hadTraffic = false;
         if (nowNanos - masterStayedNanos >= SUPERSEDED_NANOS
                 || nowNanos - passedNanos >= MaxAgeClosePolicy.MAX_AGE_NANOS) {
-            stage = Stage.ENDS;
+            stage = Stage.CLOSING;
         } else if (isShuttingDown
                 && (nowNanos - lastTrafficNanos >= IDLE_NANOS || nowNanos - nodeStayedNanos >= DRAIN_NANOS)) {
-            stage = Stage.STOPS;
+            stage = Stage.DRAINING;
         }
         return stage;
     }

@@ -223,8 +223,8 @@ public final class MasterPort
     }
 
     @Override
-    public void end(boolean wanted) {
-        isShuttingDown = wanted;
+    public void end(boolean enabled) {
+        isShuttingDown = enabled;
     }
 
     @Override

@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 /// directly to the master, which removes the extra hop.
 ///
 /// ```
-///   PASSES (forwarding) --old enough, or shutdown--> STOPS (no new requests) --all answered--> closed
-///      '------------------------------- maximum age reached: ENDS -------------------------------^
+///   FORWARDING ---old enough, or shutdown-------> DRAINING (no new requests) --all answered--> closed
+///      '------------------------------- maximum age reached: CLOSING -------------------------^
 /// ```
 /// This class does no I/O. All times are monotonic.
 final class MaxAgeClosePolicy implements ProxyClosePolicy {
@@ -23,7 +23,7 @@ final class MaxAgeClosePolicy implements ProxyClosePolicy {
 
     private final long beganNanos;
     private long masterStayedNanos;
-    private Stage stage = Stage.PASSES;
+    private Stage stage = Stage.FORWARDING;
     private boolean isAnswered = true;
 
     MaxAgeClosePolicy(long nowNanos) {
@@ -43,7 +43,7 @@ final class MaxAgeClosePolicy implements ProxyClosePolicy {
 
     @Override
     public boolean isForwarding() {
-        return stage == Stage.PASSES;
+        return stage == Stage.FORWARDING;
     }
 
     @Override
@@ -52,9 +52,9 @@ final class MaxAgeClosePolicy implements ProxyClosePolicy {
         boolean isTime = nodeEnds || age >= IDLE_CLOSE_AGE_NANOS;
         masterStayedNanos = anotherIsMaster ? masterStayedNanos : nowNanos;
         if (age >= MAX_AGE_NANOS || nowNanos - masterStayedNanos >= DrainClosePolicy.SUPERSEDED_NANOS) {
-            stage = Stage.ENDS;
+            stage = Stage.CLOSING;
         } else if ((isTime && isAnswered) || age >= DRAIN_AGE_NANOS) {
-            stage = Stage.STOPS;
+            stage = Stage.DRAINING;
         }
         return stage;
     }

@@ -127,9 +127,9 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
 
     private void applyClosePolicy(MasterRoute route, long nowNanos) {
         switch (closePolicy.at(nowNanos, port.isShuttingDown(), route.leadsAwayFrom(link().master()))) {
-            case PASSES -> {}
-            case STOPS -> stop();
-            case ENDS -> end();
+            case FORWARDING -> {}
+            case DRAINING -> stop();
+            case CLOSING -> end();
         }
     }
 
@@ -166,7 +166,7 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
 
     /// Serves the client on this node instead of forwarding it, normally because this node is the master.
     private void serveHere() {
-        byte[] itsState = buffered.state();
+        byte[] sessionState = buffered.state();
         ByteBuf unrun = buffered.allChunks();
         leave();
         ClientSession session =
@@ -176,7 +176,7 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
         // afterwards would undo that.
         readMore(true);
         session.channelActive(ctx);
-        session.takeOver(itsState, unrun);
+        session.takeOver(sessionState, unrun);
         if (requestsHaveEnded) {
             session.markProxied();
             session.userEventTriggered(ctx, ChannelInputShutdownEvent.INSTANCE);
@@ -324,8 +324,8 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
     }
 
     @Override
-    public void readsMore(boolean wanted) {
-        if (wanted && state == State.PASSING) {
+    public void readsMore(boolean enabled) {
+        if (enabled && state == State.PASSING) {
             sendBuffered();
         } else {
             readMore(false);
@@ -349,9 +349,9 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
 
     /// Pauses or resumes reading from the client. Reading stays off once the client has closed its sending side,
     /// because a read would fail.
-    private void readMore(boolean wanted) {
+    private void readMore(boolean enabled) {
         ChannelHandlerContext ctx = context();
-        boolean reads = wanted && !requestsHaveEnded;
+        boolean reads = enabled && !requestsHaveEnded;
         if (ctx.channel().config().isAutoRead() != reads) {
             ctx.channel().config().setAutoRead(reads);
         }

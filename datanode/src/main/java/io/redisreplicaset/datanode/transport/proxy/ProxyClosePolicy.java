@@ -5,11 +5,11 @@ import io.netty.buffer.ByteBuf;
 /// Decides when to close a connection that is proxied to the master.
 sealed interface ProxyClosePolicy permits MaxAgeClosePolicy, DrainClosePolicy {
     enum Stage {
-        PASSES,
+        FORWARDING,
         /// This node forwards no more of the client's requests. The master answers those that it has already
         /// received, then closes the connection.
-        STOPS,
-        ENDS
+        DRAINING,
+        CLOSING
     }
 
     /// Whether to start closing the client's connection instead of forwarding this request to the master.

@@ -52,7 +52,7 @@ final class ProxyConnection extends MemberConnection {
         void repliesRead();
 
         /// Signals backpressure: whether the connection to the master can take more client input.
-        void readsMore(boolean wanted);
+        void readsMore(boolean enabled);
 
         /// The connection closed after the master had accepted the client.
         void closed();
@@ -170,10 +170,10 @@ final class ProxyConnection extends MemberConnection {
         });
     }
 
-    void readMore(boolean wanted) {
+    void readMore(boolean enabled) {
         Channel open = channel();
-        if (open.config().isAutoRead() != wanted) {
-            open.config().setAutoRead(wanted);
+        if (open.config().isAutoRead() != enabled) {
+            open.config().setAutoRead(enabled);
         }
     }
 

@@ -26,7 +26,7 @@ final class EffectiveFlagsTest {
     private final Transaction transaction = new Transaction(10, new QueryBufferBudget(10_000));
 
     @Test
-    void are_those_of_the_command_outside_of_a_transaction() {
+    void outside_a_transaction_a_command_has_its_own_flags() {
         assertThat(new EffectiveFlags(GET, null).isData()).isTrue();
         assertThat(new EffectiveFlags(GET, null).isQueued()).isFalse();
         assertThat(new EffectiveFlags(PING, null).isData()).isFalse();
@@ -34,7 +34,7 @@ final class EffectiveFlagsTest {
     }
 
     @Test
-    void of_a_queued_request_are_its_own_whatever_waits_before_it() {
+    void a_queued_command_does_not_inherit_flags_from_earlier_queued_commands() {
         transaction.queue(GET, Request.of("GET", "a"));
 
         EffectiveFlags queued = new EffectiveFlags(PING, transaction);
@@ -44,7 +44,7 @@ final class EffectiveFlagsTest {
     }
 
     @Test
-    void of_exec_are_also_those_of_what_it_executes() {
+    void exec_inherits_the_flags_of_its_queued_commands() {
         transaction.queue(PING, Request.of("PING"));
         assertThat(new EffectiveFlags(EXEC, transaction).isData()).isFalse();
         transaction.queue(GET, Request.of("GET", "a"));

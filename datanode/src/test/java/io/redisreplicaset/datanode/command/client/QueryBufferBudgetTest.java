@@ -11,7 +11,7 @@ final class QueryBufferBudgetTest {
     private final QueryBufferBudget budget = new QueryBufferBudget(1_000);
 
     @Test
-    void all_clients_share_it() {
+    void a_request_must_fit_in_the_remaining_budget_with_headroom_for_small_ones() {
         budget.resized(0, 600);
 
         assertThat(budget.has(400)).isTrue();
@@ -21,7 +21,7 @@ final class QueryBufferBudgetTest {
     }
 
     @Test
-    void what_is_given_back_is_free_again() {
+    void shrinking_a_buffer_returns_its_bytes_to_the_budget() {
         budget.resized(0, 1_000);
         budget.resized(1_000, 0);
 
@@ -29,7 +29,7 @@ final class QueryBufferBudgetTest {
     }
 
     @Test
-    void a_request_that_waits_counts_until_it_is_let_go() {
+    void a_retained_request_counts_against_the_budget_until_freed() {
         Request kept = budget.keep(Request.of("SET", "a", "x".repeat(500)));
 
         assertThatThrownBy(() -> budget.keep(Request.of("SET", "a", "x".repeat(500))))
@@ -41,7 +41,7 @@ final class QueryBufferBudgetTest {
     }
 
     @Test
-    void names_that_clients_watch_or_listen_to_share_it() {
+    void retained_key_and_channel_names_count_against_the_budget() {
         KeyBytes name = new KeyBytes(new byte[700]);
         budget.keep(name);
 
@@ -54,7 +54,7 @@ final class QueryBufferBudgetTest {
     }
 
     @Test
-    void asks_the_heap_whenever_it_has_grown_by_a_megabyte() {
+    void free_heap_is_checked_after_each_megabyte_of_growth() {
         boolean[] isFree = {true};
         QueryBufferBudget large = new QueryBufferBudget(Long.MAX_VALUE, _ -> isFree[0]);
         Request set = Request.of("SET", "a", "x".repeat(900_000));

@@ -24,7 +24,7 @@ final class TransactionTest {
     private final Transaction transaction = new Transaction(2, new QueryBufferBudget(10_000));
 
     @Test
-    void keeps_its_commands_in_order_with_memory_of_their_own() {
+    void queues_copies_of_its_commands_in_order() {
         Request request = Request.of("SET", "a", "1");
         transaction.queue(SET, request);
         transaction.queue(GET, Request.of("GET", "a"));
@@ -35,7 +35,7 @@ final class TransactionTest {
     }
 
     @Test
-    void holds_no_more_than_it_may_and_is_broken_then() {
+    void exceeding_the_command_limit_aborts_the_transaction() {
         transaction.queue(GET, Request.of("GET", "a"));
         transaction.queue(GET, Request.of("GET", "a"));
         assertThat(transaction.isAborted()).isFalse();
@@ -49,13 +49,13 @@ final class TransactionTest {
     }
 
     @Test
-    void is_broken_where_its_commands_would_take_too_much_of_the_heap() {
+    void queueing_a_command_over_the_memory_budget_fails() {
         assertThatThrownBy(() -> transaction.queue(SET, Request.of("SET", "a", "x".repeat(10_000))))
                 .isInstanceOf(ErrorReply.class);
     }
 
     @Test
-    void knows_what_one_of_its_commands_has_or_lacks() {
+    void reports_whether_any_queued_command_has_or_lacks_a_flag() {
         assertThat(transaction.has(CommandFlag.WRITE)).isFalse();
         assertThat(transaction.lacks(CommandFlag.FAST)).isFalse();
 

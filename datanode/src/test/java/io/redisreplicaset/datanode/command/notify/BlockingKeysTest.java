@@ -82,19 +82,19 @@ final class BlockingKeysTest {
 
     @Test
     void serves_clients_in_order_and_forgets_unblocked_ones() {
-        BlockReason.ForKeys itsWait = wait(0, "a", "b");
-        waits.add(second, itsWait);
+        BlockReason.ForKeys secondWait = wait(0, "a", "b");
+        waits.add(second, secondWait);
         waits.add(first, wait(0, "a"));
         assertThat(waitingFor("a")).containsExactly(second, first);
 
-        waits.remove(second, itsWait);
+        waits.remove(second, secondWait);
 
         assertThat(waitingFor("a")).containsExactly(first);
         assertThat(waitingFor("b")).isEmpty();
     }
 
     @Test
-    void a_database_with_other_data_has_changed_all_its_keys() {
+    void replacing_a_database_signals_all_its_blocking_keys() {
         waits.add(first, wait(0, "a", "b"));
         waits.add(second, wait(1, "c"));
 
@@ -104,7 +104,7 @@ final class BlockingKeysTest {
     }
 
     @Test
-    void no_client_is_served_after_the_last_element_is_taken() {
+    void serving_blocked_clients_stops_when_the_key_is_empty() {
         waits.add(first, wait(0, "a"));
         waits.add(second, wait(0, "a"));
         List<Client> served = new ArrayList<>();
@@ -116,7 +116,7 @@ final class BlockingKeysTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"BLPOP", "WATCH"})
-    void names_with_the_same_hash_are_accepted(String command) {
+    void keys_and_channels_with_colliding_hash_codes_are_accepted(String command) {
         List<String> words = new ArrayList<>(List.of(command));
         for (int i = 1 << 10; i < 1 << 11; i++) {
             words.add(Integer.toBinaryString(i).replace("0", "Aa").replace("1", "BB"));
@@ -130,7 +130,7 @@ final class BlockingKeysTest {
     /// itself. Otherwise one command with colliding names stalls the main thread for quadratic time.
     @ParameterizedTest
     @ValueSource(classes = {BlockingKeys.class, WatchTable.class})
-    void every_key_that_a_client_chooses_is_comparable(Class<?> table) {
+    void client_supplied_map_keys_are_comparable_to_resist_hash_flooding(Class<?> table) {
         List<Type> keyTypes = Arrays.stream(table.getDeclaredFields())
                 .filter(field -> field.getType() == Map.class || field.getType() == Set.class)
                 .map(field -> ((ParameterizedType) field.getGenericType()).getActualTypeArguments()[0])

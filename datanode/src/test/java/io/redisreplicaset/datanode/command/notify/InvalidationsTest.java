@@ -70,7 +70,7 @@ final class InvalidationsTest {
     }
 
     @Test
-    void keys_beyond_the_limit_count_as_changed_the_first_one_first() {
+    void exceeding_tracking_table_max_keys_invalidates_the_oldest_keys_first() {
         reader.send("MGET a b c");
 
         writer.send("CONFIG SET tracking-table-max-keys 1");
@@ -80,7 +80,7 @@ final class InvalidationsTest {
     }
 
     @Test
-    void too_many_changes_at_once_stand_for_all_keys() {
+    void too_many_bcast_changes_become_one_null_invalidation() {
         reader.send("CLIENT TRACKING OFF");
         reader.send("CLIENT TRACKING ON BCAST PREFIX key");
 
@@ -104,7 +104,7 @@ final class InvalidationsTest {
     }
 
     @Test
-    void a_client_that_is_gone_leaves_nothing_behind() {
+    void a_disconnect_frees_the_tracking_state_of_the_client() {
         long takenBefore = node.core.clientState().clients().queryBufferBudget().takenBytes();
         ClientUnderTest other = node.client();
         other.send("CLIENT TRACKING ON BCAST PREFIX a PREFIX b");

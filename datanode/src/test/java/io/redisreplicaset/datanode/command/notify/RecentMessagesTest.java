@@ -8,7 +8,7 @@ final class RecentMessagesTest {
     private final RecentMessages recent = new RecentMessages();
 
     @Test
-    void are_incomplete_for_a_subscriber_that_left_before_this_mastership() {
+    void history_is_incomplete_for_offsets_before_recording_began() {
         assertThat(recent.areAllSince(100)).isFalse();
 
         recent.keepFrom(100, 0);
@@ -18,7 +18,7 @@ final class RecentMessagesTest {
     }
 
     @Test
-    void are_forgotten_after_a_while() {
+    void messages_expire_after_the_retention_time() {
         recent.keepFrom(100, 0);
         recent.add(false, new byte[1], new byte[1]);
         recent.expire(RecentMessages.KEPT_NANOS - 1);
@@ -30,7 +30,7 @@ final class RecentMessagesTest {
     }
 
     @Test
-    void are_all_dropped_when_one_exceeds_the_limit() {
+    void an_oversized_message_clears_the_history() {
         recent.keepFrom(100, 0);
 
         recent.add(false, new byte[1], new byte[(int) RecentMessages.MAX_BYTES]);

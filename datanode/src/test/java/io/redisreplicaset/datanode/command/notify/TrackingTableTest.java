@@ -15,7 +15,7 @@ final class TrackingTableTest {
     }
 
     @Test
-    void remembers_each_reader_once() {
+    void tracks_each_client_once_per_key() {
         keys.add(key("a"), 7);
         keys.add(key("a"), 3);
         keys.add(key("a"), 9);
@@ -30,7 +30,7 @@ final class TrackingTableTest {
     }
 
     @Test
-    void has_a_bound_in_bytes_whatever_the_limit_of_keys() {
+    void evicts_the_oldest_keys_above_its_memory_limit() {
         for (int i = 0; i < 10; i++) {
             keys.add(key("key:" + i), 1);
         }

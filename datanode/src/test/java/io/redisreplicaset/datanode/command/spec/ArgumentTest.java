@@ -40,7 +40,7 @@ final class ArgumentTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"[key", "count:number", "a(b|c d)", "a(b c|d)", "a(b", "NX@7"})
-    void refuses_a_line_with_a_mistake(String syntax) {
+    void rejects_invalid_syntax(String syntax) {
         assertThatIllegalStateException()
                 .isThrownBy(() -> Argument.parse(syntax))
                 .withMessageContaining(syntax);

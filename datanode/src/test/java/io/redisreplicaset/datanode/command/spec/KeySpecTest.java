@@ -17,7 +17,7 @@ final class KeySpecTest {
     }
 
     @Test
-    void a_range_may_end_before_the_last_argument_and_leave_some_out() {
+    void a_key_range_supports_a_negative_last_key_and_a_step() {
         assertThat(keys(new KeySpec.Range(1, -1, 1, KeyUse.READS), "DEL a b c")).containsExactly("a", "b", "c");
         assertThat(keys(new KeySpec.Range(1, -2, 1, KeyUse.READS), "BLPOP a b 0"))
                 .containsExactly("a", "b");
@@ -27,7 +27,7 @@ final class KeySpecTest {
     }
 
     @Test
-    void a_count_is_not_believed() {
+    void an_invalid_numkeys_yields_no_keys() {
         KeySpec spec = new KeySpec.Counted(1, KeyUse.READS);
 
         assertThat(keys(spec, "ZUNION 2 a b WITHSCORES")).containsExactly("a", "b");
@@ -39,7 +39,7 @@ final class KeySpecTest {
     }
 
     @Test
-    void half_of_what_follows_an_option() {
+    void xread_keys_are_the_first_half_of_the_arguments_after_streams() {
         KeySpec spec = new KeySpec.HalfAfterOption("streams", 1, Map.of("count", 1, "group", 2), KeyUse.READS);
 
         assertThat(keys(spec, "XREAD COUNT 2 STREAMS a b 0 0")).containsExactly("a", "b");
@@ -48,7 +48,7 @@ final class KeySpecTest {
     }
 
     @Test
-    void what_an_option_takes_is_no_option() {
+    void an_option_value_is_not_mistaken_for_the_store_keyword() {
         KeySpec spec = new KeySpec.AfterOption("store", 2, Map.of("limit", 2, "by", 1, "get", 1), KeyUse.OVERWRITES);
 
         assertThat(keys(spec, "SORT k BY store GET # LIMIT 0 1 Store a DESC store b"))
@@ -58,7 +58,7 @@ final class KeySpecTest {
     }
 
     @Test
-    void all_after_an_option_where_nothing_stands_at_the_usual_place() {
+    void migrate_uses_the_keys_option_only_if_the_key_argument_is_empty() {
         KeySpec spec = new KeySpec.FixedOrAfterOption(
                 new KeySpec.Range(3, 3, 1, KeyUse.READS), "keys", 6, Map.of("auth", 1, "auth2", 2));
 

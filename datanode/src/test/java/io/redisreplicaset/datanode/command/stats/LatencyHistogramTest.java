@@ -16,7 +16,7 @@ final class LatencyHistogramTest {
     }
 
     @Test
-    void its_lines_end_where_those_of_redis_do() {
+    void bucket_boundaries_match_redis() {
         for (long nanos = 900; nanos < 1_000_000_000; nanos *= 2) {
             histogram.add(nanos);
         }
@@ -47,7 +47,7 @@ final class LatencyHistogramTest {
     }
 
     @Test
-    void a_line_without_calls_is_left_out() {
+    void empty_buckets_are_omitted() {
         histogram.add(500);
         histogram.add(700_000);
         histogram.add(700_000);
@@ -57,7 +57,7 @@ final class LatencyHistogramTest {
     }
 
     @Test
-    void percentiles_are_true_to_two_digits() {
+    void percentiles_are_accurate_to_one_percent() {
         for (int i = 1; i <= 1000; i++) {
             histogram.add(i * 1_000_000L);
         }
@@ -70,7 +70,7 @@ final class LatencyHistogramTest {
     }
 
     @Test
-    void what_takes_no_time_or_very_long_counts_too() {
+    void extreme_durations_go_to_the_first_and_last_bucket() {
         histogram.add(0);
         histogram.add(Long.MAX_VALUE);
 

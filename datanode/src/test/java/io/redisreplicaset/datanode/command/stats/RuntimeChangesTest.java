@@ -27,7 +27,7 @@ final class RuntimeChangesTest {
         ">a >b ~a ~b &a &b, reset >b >a ~b ~a &b &a",
         "(+get) (+set), clearselectors (+set) (+get)"
     })
-    void a_user_with_the_same_permissions_is_unchanged(String configured, String applied) {
+    void an_acl_user_with_equivalent_rules_is_not_reported_as_changed(String configured, String applied) {
         assertThat(changedUsers(configured, applied)).isEmpty();
     }
 
@@ -42,7 +42,7 @@ final class RuntimeChangesTest {
         "&a, allchannels",
         "(+get ~a) (+set ~b), clearselectors (+get ~b) (+set ~a)"
     })
-    void a_user_with_other_permissions_is_changed(String configured, String applied) {
+    void an_acl_user_with_different_permissions_is_reported_as_changed(String configured, String applied) {
         assertThat(changedUsers(configured, applied)).containsExactly("app");
     }
 }

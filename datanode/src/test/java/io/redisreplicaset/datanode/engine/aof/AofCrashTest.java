@@ -29,7 +29,7 @@ final class AofCrashTest {
 
     private final Map<Map<Path, String>, Found> known = new HashMap<>();
 
-    private record Found(long count, long offset, boolean isVouchedFor) {}
+    private record Found(long count, long offset, boolean isKnownComplete) {}
 
     /// Increments counters across a first start, AOF rewrites and a full sync.
     private final class Scenario {
@@ -101,7 +101,7 @@ final class AofCrashTest {
                         .isGreaterThanOrEqualTo(answered)
                         .isEqualTo(countAt.get(found.offset));
                 assertThat(found.offset).isGreaterThanOrEqualTo(node.storedOffset);
-                assertThat(found.isVouchedFor || answered == 0).isTrue();
+                assertThat(found.isKnownComplete || answered == 0).isTrue();
             }
         }
     }
@@ -135,14 +135,14 @@ final class AofCrashTest {
             String next = again.ask("INCR a");
             assertThat(again.ask("INCR b")).isEqualTo(next);
             again.end();
-            return new Found(Long.parseLong(next.substring(1)) - 1, offset, again.start.isVouchedFor());
+            return new Found(Long.parseLong(next.substring(1)) - 1, offset, again.start.isKnownComplete());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     @Test
-    void a_crash_at_any_call_loses_nothing_that_was_answered_or_acked() throws IOException {
+    void a_crash_at_any_disk_operation_loses_no_acknowledged_write() throws IOException {
         Scenario life = new Scenario(0, true);
 
         life.live();
@@ -152,7 +152,7 @@ final class AofCrashTest {
     }
 
     @Test
-    void with_everysec_a_power_cut_takes_at_most_the_last_second() throws IOException {
+    void with_everysec_a_power_failure_loses_at_most_one_second_of_writes() throws IOException {
         int writesASecond = 4;
         Path directory = Files.createTempDirectory(root, "life");
         AofNode node = AofNode.member(directory, "appendfsync everysec");
@@ -173,7 +173,7 @@ final class AofCrashTest {
     }
 
     @Test
-    void after_any_refused_call_the_node_writes_again_and_has_lost_nothing() throws IOException {
+    void the_node_recovers_from_any_failed_disk_operation_without_data_loss() throws IOException {
         Scenario undisturbed = new Scenario(0, false);
         undisturbed.live();
 
@@ -235,7 +235,7 @@ final class AofCrashTest {
     }
 
     @Test
-    void a_single_file_of_an_older_redis_outlasts_any_crash_of_its_upgrade() throws IOException {
+    void a_legacy_single_file_aof_survives_a_crash_at_any_point_of_its_upgrade() throws IOException {
         String commands = "*2\r\n$4\r\nINCR\r\n$1\r\na\r\n*2\r\n$4\r\nINCR\r\n$1\r\nb\r\n";
 
         assertThat(remainsOfStart(Map.of(Path.of("appendonly.aof"), commands), "makeFolder"))
@@ -255,13 +255,13 @@ final class AofCrashTest {
     }
 
     @Test
-    void any_crash_while_a_torn_end_is_cut_off_takes_only_that_end() throws IOException {
+    void a_crash_while_truncating_a_torn_tail_loses_only_that_tail() throws IOException {
         Map<Path, String> files = countedToTwo();
         files.compute(
                 Path.of("appendonlydir/appendonly.aof.1.incr.aof"),
                 (_, whole) -> whole.substring(0, whole.lastIndexOf("EXEC")));
         Found sound = restartOn(files);
-        assertThat(sound).extracting(Found::count, Found::isVouchedFor).containsExactly(1L, true);
+        assertThat(sound).extracting(Found::count, Found::isKnownComplete).containsExactly(1L, true);
 
         assertThat(remainsOfStart(files, "truncate"))
                 .allSatisfy(left -> assertThat(restartOn(left)).isEqualTo(sound));

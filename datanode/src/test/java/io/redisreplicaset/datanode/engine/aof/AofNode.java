@@ -45,7 +45,7 @@ final class AofNode implements AofHistory, ProcessExit {
     private final Queue<Runnable> mainThreadTasks = new ArrayDeque<>();
     private final List<EventLoopTask> parts;
 
-    boolean vouches;
+    boolean coversAllAcks;
     boolean isServing;
     boolean hasExited;
     RdbMetadata loaded = RdbMetadata.NONE;
@@ -55,7 +55,7 @@ final class AofNode implements AofHistory, ProcessExit {
     AofNode(Path directory, boolean isMember, String... configuration) {
         this.directory = directory;
         this.isMember = isMember;
-        vouches = isMember;
+        coversAllAcks = isMember;
         Stream<String> usual =
                 Stream.of("appendonly yes", "appendfsync always", "enable-debug-command yes", "dir " + directory);
         node = new EngineUnderTest(
@@ -192,8 +192,8 @@ final class AofNode implements AofHistory, ProcessExit {
     }
 
     @Override
-    public boolean vouches() {
-        return vouches;
+    public boolean coversAllAcks() {
+        return coversAllAcks;
     }
 
     @Override

@@ -24,7 +24,7 @@ final class AofStartupLoaderTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_last_write_that_is_cut_at_any_byte_is_gone_whole(boolean isMember) throws IOException {
+    void a_last_write_truncated_at_any_byte_is_discarded_entirely(boolean isMember) throws IOException {
         AofNode first = new AofNode(directory, isMember).started();
         first.ask("INCR a");
         Path increment = first.part("1.incr.aof");
@@ -42,13 +42,13 @@ final class AofStartupLoaderTest {
                     .as("cut at %d: %s", length, again.log())
                     .isEqualTo("\"1\"");
             assertThat(again.offset()).isEqualTo(offset);
-            assertThat(again.start.isVouchedFor()).isEqualTo(isMember);
+            assertThat(again.start.isKnownComplete()).isEqualTo(isMember);
             again.end();
         }
     }
 
     @Test
-    void a_torn_end_is_refused_where_that_is_wanted_or_another_part_follows() throws IOException {
+    void a_truncated_file_fails_startup_if_configured_or_if_it_is_not_the_last_file() throws IOException {
         AofNode first = AofNode.standalone(directory);
         Files.writeString(first.part("1.incr.aof"), "*2\r\n$4");
         assertThat(AofNode.standalone(directory, "aof-load-truncated no").log())
@@ -63,7 +63,7 @@ final class AofStartupLoaderTest {
     }
 
     @Test
-    void a_rewrite_that_a_crash_has_ended_is_due_again_at_the_next_start() {
+    void a_rewrite_interrupted_by_a_crash_runs_again_after_restart() {
         AofNode first = AofNode.standalone(directory, "auto-aof-rewrite-min-size 1kb");
         first.ask("SET a " + "x".repeat(2000));
         first.snapshotRunner.hangs = true;
@@ -78,7 +78,7 @@ final class AofStartupLoaderTest {
     }
 
     @Test
-    void a_file_that_is_mostly_its_base_is_not_rewritten_at_the_start() {
+    void an_aof_that_has_not_outgrown_its_base_is_not_rewritten_at_startup() {
         AofNode first = AofNode.standalone(directory, "rdbcompression no");
         first.ask("SET a " + "x".repeat(2000));
         first.ask("BGREWRITEAOF");
@@ -94,7 +94,7 @@ final class AofStartupLoaderTest {
     }
 
     @Test
-    void a_damaged_file_is_refused_and_vouches_for_nothing_after_its_repair() throws IOException {
+    void a_corrupt_aof_fails_startup_and_is_not_trusted_as_complete_after_repair() throws IOException {
         AofNode first = AofNode.member(directory);
         first.ask("SET a early");
         Path increment = first.part("1.incr.aof");
@@ -109,22 +109,22 @@ final class AofStartupLoaderTest {
         AofNode repaired = AofNode.member(directory);
 
         assertThat(repaired.ask("GET a")).isEqualTo("\"early\"");
-        assertThat(repaired.start.isVouchedFor()).isFalse();
+        assertThat(repaired.start.isKnownComplete()).isFalse();
     }
 
     @Test
-    void a_process_that_acks_before_the_disk_does_not_start_under_the_word_of_an_earlier_one() {
+    void starting_with_weaker_durability_must_first_clear_the_durability_guarantee_on_disk() {
         AofNode.member(directory).ask("SET a 1");
         AofNode refused = new AofNode(directory, true);
-        refused.vouches = false;
+        refused.coversAllAcks = false;
         refused.volume.refuses = "write"::equals;
         assertThat(refused.started().isServing).isFalse();
 
         AofNode weaker = new AofNode(directory, true);
-        weaker.vouches = false;
+        weaker.coversAllAcks = false;
 
-        assertThat(weaker.started().start.isVouchedFor()).isTrue();
-        assertThat(AofNode.member(directory).start.isVouchedFor()).isFalse();
+        assertThat(weaker.started().start.isKnownComplete()).isTrue();
+        assertThat(AofNode.member(directory).start.isKnownComplete()).isFalse();
     }
 
     @Test
@@ -136,14 +136,14 @@ final class AofStartupLoaderTest {
         assertThat(directory.resolve("appendonlydir")).isEmptyDirectory();
         AofNode third = AofNode.member(directory);
 
-        assertThat(third.start.isVouchedFor()).isFalse();
+        assertThat(third.start.isKnownComplete()).isFalse();
         assertThat(third.loaded.marker()).contains(AofNode.MARKER);
         assertThat(third.offset()).isEqualTo(first.offset());
         assertThat(AofNode.member(directory).ask("GET a")).isEqualTo("\"1\"");
     }
 
     @Test
-    void the_file_stays_where_its_snapshot_was_written_for_a_reader_but_not_kept() {
+    void the_aof_is_kept_if_saving_the_rdb_that_replaces_it_fails() {
         AofNode.member(directory).ask("SET a 1");
         AofNode refused = new AofNode(directory, true, "appendonly no");
         refused.volume.refuses = "rename"::equals;
@@ -179,7 +179,7 @@ final class AofStartupLoaderTest {
     }
 
     @Test
-    void a_member_starts_although_a_write_rests_on_what_a_script_did_not_replicate() {
+    void a_managed_node_restarts_after_a_write_that_depends_on_a_repl_none_script_write() {
         AofNode first = AofNode.member(directory);
         first.node.dependencies.isMember = true;
         first.ask("EVAL redis.set_repl(redis.REPL_NONE);redis.call('set','quiet','1') 0");
@@ -209,7 +209,7 @@ final class AofStartupLoaderTest {
     }
 
     @Test
-    void a_command_that_fails_is_passed_over_as_in_redis_unless_that_is_to_stop_the_node() {
+    void a_failing_command_is_skipped_unless_propagation_error_behavior_is_panic() {
         AofNode first = AofNode.standalone(directory);
         first.ask("EVAL redis.set_repl(redis.REPL_NONE);redis.call('set','quiet','1') 0");
         first.ask("RENAME quiet a");
@@ -233,7 +233,7 @@ final class AofStartupLoaderTest {
                 "FUNCTION LOAD nothing",
                 "MULTI, RENAME none other, SELECT 99, EXEC"
             })
-    void a_command_that_fails_whatever_the_data_are_stops_the_start(String commands) throws IOException {
+    void an_invalid_command_in_the_aof_fails_startup(String commands) throws IOException {
         AofNode first = AofNode.standalone(directory);
         append(first, commands.split(", "));
 
@@ -264,14 +264,14 @@ final class AofStartupLoaderTest {
 
     /// A restarted node resumes replication from its AOF and its replicas keep their data, so the two must match.
     @Test
-    void the_file_has_what_a_script_gave_to_the_replicas() {
+    void script_writes_with_repl_replica_are_also_written_to_the_aof() {
         AofNode.standalone(directory).ask("EVAL redis.set_repl(redis.REPL_REPLICA);redis.call('set','a','1') 0");
 
         assertThat(AofNode.standalone(directory).ask("GET a")).isEqualTo("\"1\"");
     }
 
     @Test
-    void a_base_of_commands_restores_a_stream_whose_last_id_was_set_below_a_deleted_one() {
+    void an_aof_without_rdb_preamble_restores_a_stream_with_xsetid_below_a_deleted_entry() {
         AofNode first = AofNode.standalone(directory, "aof-use-rdb-preamble no");
         List.of("XADD s 1-0 a b", "XADD s 5-0 a b", "XDEL s 5-0", "XSETID s 2-0", "BGREWRITEAOF")
                 .forEach(first::ask);

@@ -30,11 +30,11 @@ final class AofTornEndTest {
         return Files.readAllBytes(increment());
     }
 
-    private void startsWithFirstWrite(byte[] bytes, boolean isVouchedFor) throws IOException {
+    private void startsWithFirstWrite(byte[] bytes, boolean isKnownComplete) throws IOException {
         Files.write(increment(), bytes);
         AofNode again = AofNode.member(directory);
         assertThat(again.ask("MGET a b")).as(again.log()).startsWith("[\"1\", ").doesNotContain("x");
-        assertThat(again.start.isVouchedFor()).isEqualTo(isVouchedFor);
+        assertThat(again.start.isKnownComplete()).isEqualTo(isKnownComplete);
         again.end();
     }
 
@@ -58,7 +58,7 @@ final class AofTornEndTest {
     }
 
     @Test
-    void a_torn_value_may_resemble_a_commit_record() throws IOException {
+    void a_truncated_value_that_resembles_a_commit_record_is_discarded() throws IOException {
         AofNode node = AofNode.member(directory);
         write(node, "INCR a");
         byte[] whole = write(node, "SET b x\r\n#RRS-AT:1\r\n" + LONG);
@@ -67,7 +67,7 @@ final class AofTornEndTest {
     }
 
     @Test
-    void any_sectors_of_the_last_write_may_be_missing() throws IOException {
+    void a_last_write_with_any_missing_sectors_is_discarded() throws IOException {
         AofNode node = AofNode.member(directory);
         int sound = write(node, "INCR a").length;
         byte[] whole = write(node, "INCR a", "SET b " + LONG, "RENAME b " + LONG.substring(SECTOR), "INCR a");
@@ -85,7 +85,7 @@ final class AofTornEndTest {
     }
 
     @Test
-    void a_command_may_fail_over_a_missing_sector_before_the_checksum_is_read() throws IOException {
+    void a_torn_last_write_is_discarded_even_if_replaying_it_fails_before_the_checksum() throws IOException {
         AofNode node = AofNode.member(directory);
         int sound = write(node, "INCR a").length;
         byte[] whole = write(node, "SET " + LONG + " x", "RENAME " + LONG + " b");
@@ -95,9 +95,10 @@ final class AofTornEndTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_missing_sector_is_corruption_once_a_later_write_records_its_fsync(boolean isFirstSector) throws IOException {
+    void a_missing_sector_is_corruption_if_a_later_write_shows_it_was_fsynced(boolean isFirstSector)
+            throws IOException {
         AofNode node = new AofNode(directory, true, "appendfsync everysec");
-        node.vouches = false;
+        node.coversAllAcks = false;
         int sound = write(node.started(), "INCR a").length;
         write(node, "SET b " + LONG);
         byte[] beforeSync = write(node, "INCR a");
@@ -110,7 +111,7 @@ final class AofTornEndTest {
     }
 
     @Test
-    void a_missing_sector_that_reaches_from_an_acked_write_into_the_last_one_is_damage() throws IOException {
+    void a_missing_sector_that_overlaps_an_acknowledged_write_is_corruption() throws IOException {
         AofNode node = AofNode.member(directory);
         int acked = write(node, "SET b " + LONG).length;
 
@@ -118,7 +119,7 @@ final class AofTornEndTest {
     }
 
     @Test
-    void zeros_in_a_value_do_not_excuse_a_flipped_bit() throws IOException {
+    void a_flipped_bit_is_corruption_even_if_the_value_contains_zeroed_sectors() throws IOException {
         AofNode node = AofNode.member(directory);
         int sound = write(node, "INCR a").length;
         byte[] whole = write(node, "SET b x" + "\0".repeat(3 * SECTOR) + "x");

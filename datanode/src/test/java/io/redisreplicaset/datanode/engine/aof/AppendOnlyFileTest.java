@@ -24,7 +24,7 @@ final class AppendOnlyFileTest {
     Path directory = Path.of("");
 
     @Test
-    void with_always_writes_and_reads_behind_them_wait_for_one_fsync() {
+    void with_appendfsync_always_concurrent_writes_and_later_reads_share_one_fsync() {
         AofNode aof = AofNode.standalone(directory);
         ClientUnderTest second = aof.node.client();
         ClientUnderTest reader = aof.node.client();
@@ -114,7 +114,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void waitaof_has_the_file_fsynced_whatever_the_policy() {
+    void waitaof_triggers_an_fsync_even_with_appendfsync_no() {
         AofNode aof = AofNode.standalone(directory, "appendfsync no");
         aof.client.send("SET a 1");
         aof.advanceTime(5000);
@@ -140,7 +140,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void a_full_disk_refuses_writes_serves_reads_and_is_tried_again() {
+    void on_a_full_disk_writes_fail_and_reads_succeed_until_a_retry_works() {
         AofNode aof = AofNode.standalone(directory);
         ClientUnderTest unlucky = aof.node.client();
         aof.volume.refuses = _ -> true;
@@ -183,7 +183,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void a_file_whose_fsync_has_failed_is_written_anew() {
+    void the_aof_is_rewritten_after_a_failed_fsync() {
         AofNode aof = AofNode.standalone(directory, "appendfsync everysec");
         aof.client.send("INCR a");
         aof.volume.refuses = "sync"::equals;
@@ -198,7 +198,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void a_slow_disk_makes_writes_wait_and_a_silent_one_refuses_them() {
+    void a_slow_disk_delays_writes_and_a_hung_disk_rejects_them() {
         AofNode aof = AofNode.standalone(directory, "appendfsync everysec");
         aof.worker.hangs = true;
         aof.client.send("INCR a");
@@ -217,7 +217,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void changes_that_wait_for_the_disk_share_the_heap_of_requests_that_wait() {
+    void unwritten_aof_data_counts_against_the_query_buffer_budget() {
         AofNode aof = AofNode.standalone(directory);
         var budget = aof.node.core.clientState().clients().queryBufferBudget();
 
@@ -232,7 +232,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void what_an_upstream_sends_does_not_pile_up_before_a_full_disk() {
+    void the_aof_buffer_of_a_replica_stays_bounded_on_a_full_disk() {
         AofNode aof = AofNode.standalone(directory);
         aof.node.core.memoryLimits().use().bufferLimits(new BufferLimits(1 << 20, 1 << 20));
         aof.volume.refuses = _ -> true;
@@ -250,7 +250,7 @@ final class AppendOnlyFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"DEBUG SET-ACTIVE-EXPIRE 1", "CONFIG SET maxmemory 1"})
-    void keys_expire_and_are_evicted_no_faster_than_the_disk_takes_their_names(String cause) {
+    void expiry_and_eviction_are_throttled_to_keep_the_aof_buffer_bounded(String cause) {
         AofNode aof = AofNode.standalone(directory, "maxmemory-policy allkeys-lru");
         aof.node.core.memoryLimits().use().bufferLimits(new BufferLimits(1 << 20, 1 << 20));
         aof.ask("DEBUG SET-ACTIVE-EXPIRE 0");
@@ -269,7 +269,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void even_without_replication_a_script_writes_no_more_than_a_restart_can_replay() {
+    void the_write_size_limit_of_scripts_applies_to_the_aof_without_replication() {
         AofNode aof = AofNode.standalone(directory);
         aof.node.core.writePath().propagation().closedWhile(() -> true);
         aof.node.core.memoryLimits().use().bufferLimits(new BufferLimits(1 << 20, 1 << 20));
@@ -279,7 +279,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void a_file_that_has_grown_is_rewritten_and_a_failed_rewrite_stops_no_write() {
+    void growth_triggers_a_rewrite_and_a_failed_rewrite_does_not_block_writes() {
         AofNode aof = AofNode.standalone(directory, "auto-aof-rewrite-min-size 1kb");
         aof.ask("SET a " + "x".repeat(2000));
         aof.volume.refuses = "makeFolder"::equals;
@@ -298,7 +298,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void a_rewrite_that_waits_only_for_the_save_behind_flushall_has_started() {
+    void bgrewriteaof_replies_started_during_the_flushall_save_and_scheduled_during_bgsave() {
         AofNode aof = AofNode.standalone(directory);
         Snapshots snapshots = new Snapshots(
                 aof.node.core.env(),
@@ -318,7 +318,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void a_file_that_is_turned_on_counts_once_it_has_its_base() {
+    void a_newly_enabled_aof_becomes_valid_once_its_base_file_is_written() {
         AofNode aof = AofNode.standalone(directory, "appendonly no");
         aof.ask("INCR a");
         aof.snapshotRunner.hangs = true;
@@ -336,7 +336,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void the_base_after_a_full_sync_is_finished_before_the_process_ends() {
+    void the_aof_base_file_of_a_full_sync_is_completed_before_exit() {
         AofNode aof = AofNode.member(directory);
         aof.client.send("DEBUG POPULATE 10");
         aof.file.dataIsReplaced();
@@ -347,7 +347,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void changes_that_do_not_fit_in_the_increment_are_saved_in_a_base_before_exit() {
+    void changes_that_cannot_be_appended_are_saved_in_a_new_base_file_before_exit() {
         AofNode aof = AofNode.member(directory, "appendfsync everysec");
         aof.volume.refuses =
                 call -> call.equals("write") && aof.part("1.incr.aof").toFile().length() > 5000;
@@ -361,7 +361,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void a_member_does_not_leave_a_file_behind_that_is_older_than_its_data() {
+    void a_managed_node_rejects_disabling_the_aof_and_bgrewriteaof_while_it_is_disabled() {
         assertThat(AofNode.member(directory, "appendonly no").ask("BGREWRITEAOF"))
                 .contains("a member of a set");
         assertThat(AofNode.member(directory).ask("CONFIG SET appendonly no")).contains("a member of a set");
@@ -369,7 +369,7 @@ final class AppendOnlyFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"yes", "no"})
-    void every_kind_of_write_comes_back_from_a_master_and_from_its_replica(String preamble) throws IOException {
+    void every_write_command_survives_a_restart_of_master_and_replica(String preamble) throws IOException {
         AofNode master = AofNode.standalone(directory, "appendfsync no", "aof-use-rdb-preamble " + preamble);
         Path other = Files.createDirectory(directory.resolve("replica"));
         AofNode replica = AofNode.standalone(other);

@@ -17,7 +17,7 @@ final class AckWaitsTest {
     }
 
     @Test
-    void an_iteration_does_no_work_per_waiting_client() {
+    void an_event_loop_iteration_does_not_count_acks_per_waiting_client() {
         for (int i = 0; i < 200; i++) {
             waiting("WAIT 1 " + (1000 + i));
         }
@@ -29,7 +29,7 @@ final class AckWaitsTest {
     }
 
     @Test
-    void a_wait_for_more_replicas_or_a_later_write_delays_no_other_client() {
+    void an_unsatisfied_wait_does_not_delay_the_wait_of_another_client() {
         ClientUnderTest forTwo = waiting("WAIT 2 0");
         ClientUnderTest early = node.client();
         early.send("INCR a");
@@ -45,7 +45,7 @@ final class AckWaitsTest {
     }
 
     @Test
-    void each_wait_ends_at_its_own_time_and_once() {
+    void each_wait_command_has_its_own_timeout_and_gets_one_reply() {
         ClientUnderTest patient = waiting("WAIT 1 200");
         ClientUnderTest gone = waiting("WAIT 1 50");
         ClientUnderTest hasty = waiting("WAIT 1 100");

@@ -48,7 +48,7 @@ final class BlockedClientsTest {
     }
 
     @Test
-    void one_element_serves_one_who_waits_for_several_keys() {
+    void a_client_blocked_on_several_keys_is_served_only_once() {
         first.send("BLPOP a b c 0");
 
         other.send("RPUSH b x");
@@ -61,7 +61,7 @@ final class BlockedClientsTest {
     }
 
     @Test
-    void a_key_that_is_named_twice_counts_once() {
+    void blpop_with_a_duplicate_key_pops_one_element() {
         first.send("BLPOP q q 0");
         second.send("BLPOP q 0");
 
@@ -72,7 +72,7 @@ final class BlockedClientsTest {
     }
 
     @Test
-    void a_wait_ends_in_time_and_not_before() {
+    void blpop_times_out_exactly_at_its_timeout() {
         first.send("BLPOP q 0.5");
         second.send("BLPOP q 0.1");
         third.send("BLPOP q 0");
@@ -115,7 +115,7 @@ final class BlockedClientsTest {
 
     /// A write to the key that does not unblock the client must not restart its timeout.
     @Test
-    void a_wait_does_not_begin_anew_when_the_key_changes_in_vain() {
+    void a_write_of_another_type_to_the_key_does_not_restart_the_timeout() {
         first.send("BLPOP q 0.5");
         node.advanceTime(400);
 
@@ -149,7 +149,7 @@ final class BlockedClientsTest {
     }
 
     @Test
-    void what_a_transaction_leaves_is_served_behind_it() {
+    void blocked_clients_are_served_only_after_exec_finishes() {
         first.send("BLPOP q 0");
 
         assertThat(other.sendPipeline("MULTI", "RPUSH q 1 2", "LPOP q", "LLEN q", "EXEC"))
@@ -162,7 +162,7 @@ final class BlockedClientsTest {
     }
 
     @Test
-    void another_client_can_end_a_wait() {
+    void client_unblock_ends_a_blocking_command() {
         first.send("BLPOP q 0");
         second.send("BLPOP q 0");
         String idOfFirst = Long.toString(first.client().id());
@@ -196,7 +196,7 @@ final class BlockedClientsTest {
     }
 
     @Test
-    void what_one_moves_on_serves_the_next() {
+    void blmove_wakes_a_client_blocked_on_its_destination() {
         first.send("BLPOP c 0");
         second.send("BLMOVE b c LEFT RIGHT 0");
         third.send("BRPOPLPUSH a b 0");
@@ -211,7 +211,7 @@ final class BlockedClientsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RENAME list q", "COPY list q", "SORT list STORE q", "LMOVE list q LEFT LEFT"})
-    void it_does_not_matter_how_the_list_got_there(String command) {
+    void any_command_that_creates_the_list_wakes_blpop(String command) {
         first.send("BLPOP q 0");
         other.send("RPUSH list 7");
 
@@ -221,7 +221,7 @@ final class BlockedClientsTest {
     }
 
     @Test
-    void each_database_has_its_own_keys() {
+    void blpop_is_woken_only_by_a_key_in_its_own_database() {
         first.send("SELECT 3");
         first.send("BLPOP q 0");
 
@@ -262,7 +262,7 @@ final class BlockedClientsTest {
     }
 
     @Test
-    void an_unblocked_client_resumes_at_the_end_of_the_iteration() {
+    void an_unblocked_client_resumes_reading_at_the_end_of_the_event_loop_iteration() {
         first.send("BLPOP q 0");
         int before = first.connection.resumed;
 
@@ -276,7 +276,7 @@ final class BlockedClientsTest {
     }
 
     @Test
-    void each_key_that_a_client_waits_for_counts_until_the_wait_is_over() {
+    void blocking_keys_count_against_the_query_buffer_budget_until_unblocked() {
         var budget = node.core.clientState().clients().queryBufferBudget();
         ClientUnderTest waiter = node.client();
         long before = budget.takenBytes();
@@ -289,7 +289,7 @@ final class BlockedClientsTest {
     }
 
     @Test
-    void a_blocking_command_counts_once_when_it_is_served_or_times_out() {
+    void commandstats_counts_a_blocking_command_once_when_it_completes() {
         ClientUnderTest observer = node.client();
         node.client().send("BLPOP served 0");
         node.client().send("BRPOP empty 1");

@@ -38,7 +38,7 @@ final class ConnectionLimitTest {
     }
 
     @Test
-    void the_internal_user_gets_a_reserved_slot_at_maxclients() {
+    void the_internal_user_gets_a_reserved_connection_at_maxclients() {
         EngineUnderTest small = new EngineUnderTest(true, "maxclients 1");
         small.client();
         ClientUnderTest peer = small.client();
@@ -57,7 +57,7 @@ final class ConnectionLimitTest {
     }
 
     @Test
-    void no_client_locks_the_set_out_by_lowering_the_limit() {
+    void lowering_maxclients_does_not_lock_out_the_internal_user() {
         EngineUnderTest member = new EngineUnderTest(true);
         List<ClientUnderTest> applications = clients(member, ConnectionLimit.RESERVED_SLOTS + 2);
 
@@ -69,7 +69,7 @@ final class ConnectionLimitTest {
     }
 
     @Test
-    void the_oldest_silent_connection_loses_its_reserved_slot() {
+    void the_oldest_unauthenticated_connection_is_closed_when_the_reserve_is_full() {
         EngineUnderTest small = new EngineUnderTest(true, "maxclients 1");
         small.client();
         List<ClientUnderTest> mute = clients(small, ConnectionLimit.RESERVED_SLOTS);
@@ -82,7 +82,7 @@ final class ConnectionLimitTest {
     }
 
     @Test
-    void reserved_slots_are_limited_too() {
+    void reserved_connections_are_also_limited() {
         EngineUnderTest small = new EngineUnderTest(true, "maxclients 1");
         small.client();
         clients(small, ConnectionLimit.RESERVED_SLOTS).forEach(ConnectionLimitTest::assertIsServed);
@@ -94,13 +94,15 @@ final class ConnectionLimitTest {
     }
 
     @Test
-    void connections_that_never_log_in_lock_nobody_out() {
+    void unauthenticated_connections_are_evicted_to_admit_new_clients() {
         EngineUnderTest guarded = new EngineUnderTest("maxclients 200", "requirepass secret");
         ClientUnderTest early = guarded.client();
         early.send("AUTH secret");
         ClientUnderTest mute = guarded.client();
         clients(guarded, 150);
-        assertThat(mute.isDisconnected()).as("closed while places are plenty").isFalse();
+        assertThat(mute.isDisconnected())
+                .as("closed although far below maxclients")
+                .isFalse();
 
         for (int i = 0; i < 100; i++) {
             ClientUnderTest late = guarded.client();
@@ -114,7 +116,7 @@ final class ConnectionLimitTest {
     }
 
     @Test
-    void no_connection_is_evicted_once_no_login_is_needed() {
+    void no_connection_is_evicted_after_requirepass_is_removed() {
         EngineUnderTest node = new EngineUnderTest("maxclients 200", "requirepass secret");
         List<ClientUnderTest> early = clients(node, 100);
         early.getFirst().send("AUTH secret");

@@ -24,7 +24,7 @@ final class RemainingTimeoutTest {
             XREADGROUP BLOCK 5 GROUP block streams STREAMS a > | 2000000    | XREADGROUP BLOCK 2 GROUP block streams STREAMS a >
             XREADGROUP GROUP g c NOACK BLOCK 5 STREAMS a >     | 2000000    | XREADGROUP GROUP g c NOACK BLOCK 2 STREAMS a >
             """)
-    void only_the_timeout_changes_and_it_never_becomes_zero(String blocked, long remainingNanos, String expected) {
+    void rewrites_only_the_timeout_argument_and_never_to_zero(String blocked, long remainingNanos, String expected) {
         Request carried = RemainingTimeout.apply(Request.of(blocked.split(" ", -1)), remainingNanos);
 
         assertThat(IntStream.range(0, carried.count()).mapToObj(carried::text))

@@ -23,7 +23,7 @@ final class ClusterCommandsTest {
     }
 
     @Test
-    void slots_and_shards_list_each_master_at_its_shards_address() {
+    void cluster_slots_and_cluster_shards_list_each_master_at_its_shard_address() {
         assertThat(client.send("CLUSTER SLOTS").replace("\"", ""))
                 .isEqualTo("[[:0, :8191, [10.96.0.1, :6379, s0, [hostname, kv-s0]], [10.1.0.2, :7000, n1, []]],"
                         + " [:8192, :16383, [10.96.0.2, :6379, s1, []]]]");
@@ -35,7 +35,7 @@ final class ClusterCommandsTest {
     }
 
     @Test
-    void nodes_shows_a_newer_record_before_the_map_has_it() {
+    void cluster_nodes_shows_a_slot_change_before_the_routing_map_is_updated() {
         shard.serve(WITHOUT_B);
         assertThat(shard.ask("CLUSTER NODES"))
                 .isEqualTo("\"s0 10.96.0.1:6379@0,kv-s0 myself,master - 0 0 3 connected 4000-8191\\n"
@@ -44,7 +44,7 @@ final class ClusterCommandsTest {
     }
 
     @Test
-    void a_node_follows_its_own_role_while_the_map_is_outdated() {
+    void a_node_reports_its_actual_role_while_the_routing_map_is_stale() {
         shard.cluster.nodeId("n1");
         assertThat(shard.ask("CLUSTER MYID")).isEqualTo("\"s0\"");
         assertThat(shard.ask("CLUSTER REPLICAS s0")).isEqualTo("[]");
@@ -56,7 +56,7 @@ final class ClusterCommandsTest {
     }
 
     @Test
-    void a_node_without_a_map_knows_only_itself() {
+    void a_node_without_a_routing_map_lists_only_itself() {
         ShardUnderTest fresh = new ShardUnderTest();
         assertThat(fresh.ask("CLUSTER SLOTS")).isEqualTo("[]");
         assertThat(fresh.ask("CLUSTER NODES")).isEqualTo("\"n0 :6379@0 myself,master - 0 0 0 connected\\n\"");

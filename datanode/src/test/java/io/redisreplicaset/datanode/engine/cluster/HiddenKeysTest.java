@@ -18,7 +18,7 @@ final class HiddenKeysTest {
     private final ClientUnderTest client = shard.node.client();
 
     @Test
-    void hidden_keys_are_not_listed_or_counted_until_their_slot_is_served() {
+    void keys_of_unserved_slots_are_not_listed_or_counted() {
         for (int i = 0; i < 2000; i++) {
             shard.node.fromUpstream("SET", "{a}" + i, "1");
         }
@@ -38,7 +38,7 @@ final class HiddenKeysTest {
     }
 
     @Test
-    void randomkey_searches_among_many_hidden_keys_in_slices() {
+    void randomkey_skips_keys_of_unserved_slots_incrementally() {
         for (int i = 0; i < 10_000; i++) {
             shard.node.fromUpstream("SET", "{a}" + i, "1");
         }
@@ -60,7 +60,7 @@ final class HiddenKeysTest {
     }
 
     @Test
-    void the_count_of_a_slot_range_is_the_sum_of_its_slots() {
+    void the_key_count_of_a_slot_range_is_the_sum_over_its_slots() {
         Keyspace keyspace = shard.node.core.dataset().keyspace();
         for (int i = 0; i < 5000; i++) {
             shard.node.fromUpstream("SET", "k" + i, "1");
@@ -73,7 +73,7 @@ final class HiddenKeysTest {
     }
 
     @Test
-    void hidden_keys_and_fields_expire_only_once_their_slot_is_served() {
+    void keys_and_fields_of_unserved_slots_do_not_expire() {
         shard.node.fromUpstream("SET", "a", "1", "PX", "10");
         shard.node.fromUpstream("HSET", "{a}h", "f", "1");
         shard.node.fromUpstream("HPEXPIRE", "{a}h", "10", "FIELDS", "1", "f");
@@ -87,7 +87,7 @@ final class HiddenKeysTest {
     }
 
     @Test
-    void eviction_takes_only_served_keys() {
+    void keys_of_unserved_slots_are_not_evicted() {
         shard.node.fromUpstream("SET", "a", "1", "EX", "100");
         for (String policy : List.of("allkeys-lru", "allkeys-random", "volatile-ttl")) {
             client.sendPipeline("CONFIG SET maxmemory 0 maxmemory-policy " + policy, "SET b 1 EX 900");
@@ -99,7 +99,7 @@ final class HiddenKeysTest {
     }
 
     @Test
-    void hidden_keys_cause_no_notifications_or_invalidations() {
+    void keys_of_unserved_slots_cause_no_notifications_or_invalidations() {
         client.sendPipeline("CONFIG SET notify-keyspace-events KA", "HELLO 3");
         client.sendPipeline("CLIENT TRACKING ON BCAST", "PSUBSCRIBE *");
         shard.node.fromUpstream("SET", "a", "1");
@@ -112,7 +112,7 @@ final class HiddenKeysTest {
     }
 
     @Test
-    void slot_counts_follow_every_way_of_adding_and_removing_a_key() {
+    void per_slot_key_counts_track_every_way_of_adding_and_removing_a_key() {
         Keyspace keyspace = shard.node.core.dataset().keyspace();
         client.sendPipeline("SET b 1", "SET b 2 EX 9", "RENAME b {b}1", "COPY {b}1 b DB 1", "MOVE {b}1 2");
         client.sendPipeline("LPUSH b 1", "LPOP b", "SET " + "x".repeat(300) + "{b} 1");
@@ -123,7 +123,7 @@ final class HiddenKeysTest {
     }
 
     @Test
-    void a_loaded_keyspace_is_filtered_by_the_record_that_came_with_it() {
+    void loaded_keys_of_unserved_slots_are_excluded_from_dbsize() {
         Keyspace keyspace = shard.node.core.dataset().keyspace();
         Keyspace loaded = keyspace.blank();
         byte[] name = {'b'};
@@ -137,7 +137,7 @@ final class HiddenKeysTest {
     }
 
     @Test
-    void getkeysinslot_scans_in_slices_and_frees_its_memory() {
+    void getkeysinslot_scans_incrementally_and_frees_its_memory() {
         for (int i = 0; i < 10_000; i++) {
             client.send("SET {b}" + i + " 1");
         }

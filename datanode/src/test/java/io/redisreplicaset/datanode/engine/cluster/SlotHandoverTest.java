@@ -18,7 +18,7 @@ final class SlotHandoverTest {
     private final ClientUnderTest client = shard.node.client();
 
     @Test
-    void a_hold_delays_writes_and_scripts_but_not_reads_or_other_slots() {
+    void pausing_a_slot_delays_writes_and_scripts_but_not_reads_or_other_slots() {
         shard.hold(SLOT_OF_B);
         ClientUnderTest writer = shard.waiting("INCR b");
         ClientUnderTest script = shard.waiting("EVAL return 1 c");
@@ -78,7 +78,7 @@ final class SlotHandoverTest {
     }
 
     @Test
-    void a_lost_slot_ends_watches_subscriptions_and_cached_keys() {
+    void losing_a_slot_aborts_watches_ends_subscriptions_and_invalidates_client_caches() {
         client.send("WATCH b");
         ClientUnderTest subscriber = shard.node.client();
         subscriber.sendPipeline("SSUBSCRIBE b", "SSUBSCRIBE c");
@@ -92,7 +92,7 @@ final class SlotHandoverTest {
     }
 
     @Test
-    void held_keys_are_neither_expired_nor_evicted() {
+    void keys_of_a_paused_slot_are_neither_expired_nor_evicted() {
         client.sendPipeline("SET b 1 PX 10", "HSET {b}h f 1 g 2", "HPEXPIRE {b}h 10 FIELDS 1 f");
         shard.node.takePropagated();
         shard.hold(SLOT_OF_B);
@@ -108,7 +108,7 @@ final class SlotHandoverTest {
     }
 
     @Test
-    void a_hold_that_never_ends_gives_tryagain_after_three_seconds() {
+    void writes_to_a_paused_slot_get_tryagain_after_three_seconds() {
         shard.hold(SLOT_OF_B);
         ClientUnderTest writer = shard.waiting("INCR b");
         shard.node.advanceTime(3000);

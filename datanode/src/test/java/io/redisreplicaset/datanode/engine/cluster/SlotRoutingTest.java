@@ -85,7 +85,7 @@ final class SlotRoutingTest {
     }
 
     @Test
-    void an_unconfirmed_shard_serves_no_keys_but_still_redirects() {
+    void a_shard_with_unconfirmed_slots_returns_clusterdown_but_still_redirects() {
         shard.serve(UNCONFIRMED);
         assertThat(shard.ask("GET b")).isEqualTo("-CLUSTERDOWN The cluster is down");
         assertThat(shard.ask("DBSIZE")).startsWith("-CLUSTERDOWN");
@@ -97,7 +97,7 @@ final class SlotRoutingTest {
     }
 
     @Test
-    void a_node_without_a_map_serves_its_own_slots() {
+    void a_node_without_a_routing_map_serves_its_own_slots() {
         ShardUnderTest restarted = new ShardUnderTest();
         restarted.serve(LOWER_HALF);
         assertThat(restarted.ask("SET b 1")).isEqualTo("+OK");
@@ -135,7 +135,7 @@ final class SlotRoutingTest {
     }
 
     @Test
-    void the_only_shard_serves_plain_clients_and_counts_what_a_second_would_break() {
+    void a_single_shard_allows_and_counts_cross_slot_commands_until_a_second_is_added() {
         ShardUnderTest only = new ShardUnderTest();
         only.serve(SlotRecord.absent(0).atPromotion(true));
         assertThat(only.ask("EVAL", "return redis.call('get',KEYS[1])", "1", "a"))
@@ -155,7 +155,7 @@ final class SlotRoutingTest {
     }
 
     @Test
-    void a_replica_of_a_set_that_is_being_adopted_behaves_as_before() {
+    void a_replica_being_converted_to_a_shard_serves_reads_without_redirects() {
         ShardUnderTest adopted = new ShardUnderTest();
         adopted.becomeReplica("n1");
         adopted.node.fromUpstream("SET", "a", "1");

@@ -52,13 +52,13 @@ final class CutPauseTest {
         }
 
         @Override
-        public void holdWrites(boolean wanted) {
-            isPaused = wanted;
+        public void holdWrites(boolean enabled) {
+            isPaused = enabled;
         }
     }
 
     @Test
-    void a_cut_counts_once_a_majority_has_answered_a_heartbeat_sent_after_it() {
+    void a_write_pause_is_confirmed_only_after_a_majority_answers_a_later_heartbeat() {
         assertThat(pause.hold(JOB, 0)).isEqualTo(new CutPause.State(7, QUIET));
         assertThat(master.isPaused).isTrue();
         pause.release(JOB, 10);
@@ -73,7 +73,7 @@ final class CutPauseTest {
     }
 
     @Test
-    void a_pause_that_ran_out_is_void_and_the_next_waits_nine_times_as_long() {
+    void an_expired_write_pause_is_invalid_and_the_next_must_wait_nine_times_its_length() {
         pause.hold(JOB, 0);
         assertThatThrownBy(() -> pause.hold(JOB, 1)).hasMessageContaining("too recently");
         pause.endIfVoid(CutPause.MAX_NANOS);
@@ -85,7 +85,7 @@ final class CutPauseTest {
     }
 
     @Test
-    void a_failover_voids_the_pause() {
+    void a_failover_invalidates_the_write_pause() {
         pause.hold(JOB, 0);
         master.epoch = 0;
 
@@ -94,7 +94,7 @@ final class CutPauseTest {
     }
 
     @Test
-    void a_migration_voids_the_pause_even_if_it_is_aborted() {
+    void even_an_aborted_slot_migration_invalidates_the_write_pause() {
         pause.hold(JOB, 0);
         master.record = SlotRecord.parse(IMPORTING);
         pause.endIfVoid(1);
@@ -104,7 +104,7 @@ final class CutPauseTest {
     }
 
     @Test
-    void a_pause_ends_with_its_own_connection_only() {
+    void only_the_connection_that_started_a_write_pause_can_end_it() {
         pause.hold(JOB, 0);
         assertThatThrownBy(() -> pause.release(OTHER_JOB, 1)).hasMessageStartingWith("TRYAGAIN");
         pause.disconnected(OTHER_JOB, 1);
@@ -123,7 +123,7 @@ final class CutPauseTest {
                 "0 3 1 0 " + OWNERS + " 5 - -",
                 IMPORTING
             })
-    void a_master_whose_slots_are_changing_does_not_pause(String record) {
+    void a_write_pause_is_rejected_while_slots_are_changing(String record) {
         master.record = SlotRecord.parse(record);
 
         assertThatThrownBy(() -> pause.hold(JOB, 0)).hasMessageStartingWith("TRYAGAIN");
@@ -131,7 +131,7 @@ final class CutPauseTest {
     }
 
     @Test
-    void a_master_with_hidden_keys_or_closed_writes_does_not_pause() {
+    void a_write_pause_is_rejected_during_slot_cleanup_or_isolation() {
         master.hasHiddenKeys = true;
         assertThatThrownBy(() -> pause.hold(JOB, 0)).hasMessageContaining("cleanup");
         master.acceptsWrites = false;

@@ -47,7 +47,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_client_without_the_password_is_served_once_there_is_none_any_more() {
+    void an_unauthenticated_client_is_served_after_requirepass_is_removed() {
         EngineUnderTest guarded = new EngineUnderTest("requirepass secret");
         ClientUnderTest stranger = guarded.client();
         ClientUnderTest knows = guarded.client();
@@ -78,7 +78,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void refusals_come_in_the_order_of_redis() {
+    void error_precedence_matches_redis() {
         wantReplicas();
         node.dependencies.failedToSave = true;
         node.dependencies.hidesStaleData = true;
@@ -98,7 +98,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_replica_does_not_ask_for_replicas_of_its_own() {
+    void a_writable_replica_ignores_min_replicas_to_write() {
         wantReplicas();
         node.dependencies.isReplica = true;
         client.send("CONFIG SET replica-read-only no");
@@ -107,7 +107,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_replica_lets_messages_be_published() {
+    void a_replica_accepts_publish() {
         node.dependencies.isReplica = true;
 
         assertThat(client.send("PUBLISH c m")).isEqualTo(":0");
@@ -135,7 +135,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_program_of_the_set_logs_in_without_the_password() {
+    void the_internal_user_authenticates_by_challenge_and_response_that_cannot_be_replayed() {
         EngineUnderTest member = new EngineUnderTest("requirepass secret");
         member.dependencies.isMember = true;
         ClientUnderTest peer = member.client();
@@ -153,12 +153,12 @@ final class AdmissionTest {
         ClientUnderTest other = member.client();
         assertThat(other.send(proof)).as("without a hello").startsWith("-WRONGPASS");
         other.send(String.join(" ", login.hello()));
-        assertThat(other.send(proof)).as("behind the same hello").startsWith("-WRONGPASS");
+        assertThat(other.send(proof)).as("replayed after the same hello").startsWith("-WRONGPASS");
         assertThat(other.send("PING")).startsWith("-NOAUTH");
     }
 
     @Test
-    void there_is_one_answer_to_each_challenge() {
+    void a_login_challenge_allows_only_one_attempt() {
         EngineUnderTest member = new EngineUnderTest("requirepass secret");
         member.dependencies.isMember = true;
         ClientUnderTest peer = member.client();
@@ -172,7 +172,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_login_has_the_form_that_the_protocol_gives_it() {
+    void a_malformed_internal_login_is_rejected() {
         node.dependencies.isMember = true;
 
         assertThat(client.send("AUTH replicaset HELLO-1 short"))
@@ -183,13 +183,13 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_node_of_no_set_knows_no_such_user() {
+    void a_standalone_node_has_no_internal_user() {
         assertThat(client.send("AUTH replicaset between-nodes")).startsWith("-WRONGPASS");
         assertThat(client.send("AUTH replicaset HELLO-1 " + "0".repeat(32))).isEqualTo("-ERR syntax error");
     }
 
     @Test
-    void no_client_publishes_where_the_master_marks_its_epochs() {
+    void clients_cannot_publish_to_the_reserved_epoch_channel() {
         String refusal = "-ERR Channel __replicaset__:epoch is reserved for the epoch markers of the set."
                 + " Clients cannot publish to it";
 
@@ -227,7 +227,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_transaction_is_what_its_commands_are() {
+    void exec_with_a_queued_read_fails_with_masterdown_on_a_stale_replica() {
         client.sendPipeline("MULTI", "GET a");
         node.dependencies.isReplica = true;
         node.dependencies.hidesStaleData = true;
@@ -238,7 +238,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_transaction_with_a_write_is_refused_by_one_that_became_a_replica() {
+    void exec_with_a_queued_write_fails_with_readonly_after_demotion() {
         client.sendPipeline("MULTI", "SET a 1", "GET a");
         node.dependencies.isReplica = true;
 
@@ -248,7 +248,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_transaction_that_only_reads_is_not() {
+    void a_read_only_transaction_succeeds_after_demotion() {
         client.sendPipeline("MULTI", "GET a");
         node.dependencies.isReplica = true;
 
@@ -265,7 +265,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void the_link_of_a_replica_is_not_one_for_data() {
+    void a_replica_connection_that_accesses_the_keyspace_is_disconnected() {
         client.client().kind(Client.Kind.REPLICA);
 
         for (String command : new String[] {"GET a", "SET a 1", "PUBLISH c m", "DBSIZE"}) {
@@ -277,7 +277,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void an_upstream_is_not_asked_any_of_this() {
+    void replicated_writes_bypass_readonly_misconf_and_masterdown_checks() {
         node.dependencies.isReplica = true;
         node.dependencies.failedToSave = true;
         node.dependencies.hidesStaleData = true;
@@ -303,7 +303,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_set_may_keep_writes_waiting() {
+    void a_postponed_write_runs_once_writes_reopen_and_does_not_block_reads() {
         node.dependencies.verdict = new WriteVerdict.Park();
 
         assertThat(client.send("SET a 1")).isEmpty();
@@ -317,7 +317,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_set_may_refuse_writes() {
+    void closed_writes_reject_set_and_publish_but_not_get() {
         node.dependencies.verdict = new WriteVerdict.Refuse("NOQUORUM writes are closed");
 
         assertThat(client.send("SET a 1")).isEqualTo("-NOQUORUM writes are closed");
@@ -329,7 +329,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_set_that_is_a_replica_here_does_not_hold_messages() {
+    void a_managed_replica_accepts_publish_while_writes_are_rejected() {
         node.dependencies.isReplica = true;
         node.dependencies.verdict = new WriteVerdict.Refuse("READONLY no");
 
@@ -337,7 +337,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_set_that_knows_of_no_history_keeps_reads_waiting_too() {
+    void postponed_reads_run_once_reads_reopen_and_do_not_block_ping() {
         node.dependencies.readsAreParked = true;
 
         assertThat(client.send("GET a")).isEmpty();
@@ -353,7 +353,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void serves_data_but_changes_no_role_and_no_file_while_a_snapshot_is_loaded_beside_them() {
+    void async_loading_serves_reads_but_rejects_replicaof_bgsave_and_aof_changes() {
         node.core.dataset().loadProgress().reached(0);
 
         assertThat(client.send("GET key")).isEqualTo("nil");
@@ -369,7 +369,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_client_waits_through_a_brief_load() {
+    void a_brief_load_delays_commands_instead_of_returning_a_loading_error() {
         ClientUnderTest sentinel = node.client();
         loadBriefly();
 
@@ -388,7 +388,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_waiting_client_gets_loading_when_the_load_takes_long() {
+    void a_delayed_command_gets_a_loading_error_if_the_load_takes_long() {
         loadBriefly();
         assertThat(client.send("GET key")).isEmpty();
 

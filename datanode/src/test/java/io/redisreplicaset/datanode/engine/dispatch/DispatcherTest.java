@@ -22,19 +22,19 @@ final class DispatcherTest {
     }
 
     @Test
-    void an_empty_request_is_answered_by_nothing() {
+    void an_empty_request_gets_no_reply() {
         assertThat(client.send(new byte[0][])).isEmpty();
         assertThat(node.core.diagnostics().stats().commandsProcessed).isZero();
     }
 
     @Test
-    void requests_that_come_together_are_answered_in_order() {
+    void pipelined_requests_are_answered_in_order() {
         assertThat(client.sendPipeline("SET a 1", "NOSUCH", "INCR a", "GET a"))
                 .isEqualTo("+OK\n-ERR unknown command 'NOSUCH', with args beginning with: \n:2\n\"2\"");
     }
 
     @Test
-    void requests_that_come_together_share_one_reading_of_the_wall_clock() {
+    void pipelined_requests_share_one_wall_clock_reading() {
         node.clock.nanosPerRead(1_000_000_000);
 
         client.sendPipeline("SET a 1 PX 10", "SET b 1 PX 10");
@@ -43,14 +43,14 @@ final class DispatcherTest {
     }
 
     @Test
-    void nothing_behind_quit_is_run() {
+    void commands_pipelined_after_quit_are_not_executed() {
         assertThat(client.sendPipeline("SET a 1", "QUIT", "SET a 2")).isEqualTo("+OK\n+OK");
         assertThat(node.client().send("GET a")).isEqualTo("\"1\"");
         assertThat(client.connection.closesAfterFlush).isTrue();
     }
 
     @Test
-    void calls_failures_and_refusals_are_counted_apart() {
+    void commandstats_counts_calls_failed_calls_and_rejected_calls_separately() {
         client.send("CONFIG RESETSTAT");
         client.send("SET s abc");
         client.send("INCR s");
@@ -67,7 +67,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void the_time_of_a_call_is_counted() {
+    void commandstats_records_the_duration_of_a_call() {
         node.clock.nanosPerRead(250_000);
         client.send("PING");
 
@@ -75,7 +75,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void changes_are_counted_for_save_points_once() {
+    void each_change_increments_the_dirty_counter_once() {
         client.send("MSET a 1 b 2");
         assertThat(node.core.diagnostics().stats().dirty).isEqualTo(2);
         client.sendPipeline("MULTI", "SET a 1", "DEL a b", "EXEC");
@@ -86,13 +86,13 @@ final class DispatcherTest {
     }
 
     @Test
-    void a_command_that_says_nothing_keeps_its_place_among_the_replies_of_a_transaction() {
+    void a_command_without_a_reply_yields_nil_in_the_exec_reply() {
         assertThat(client.sendPipeline("MULTI", "SET a 1", "REPLCONF ACK 1", "GET a", "EXEC"))
                 .isEqualTo("+OK\n+QUEUED\n+QUEUED\n+QUEUED\n[+OK, nil, \"1\"]");
     }
 
     @Test
-    void a_client_that_wants_no_replies_can_say_so_in_a_transaction() {
+    void client_reply_off_works_inside_a_transaction() {
         assertThat(client.sendPipeline("MULTI", "SET a 1", "CLIENT REPLY OFF", "SET b 1", "EXEC", "GET a"))
                 .isEqualTo("+OK\n+QUEUED\n+QUEUED\n+QUEUED");
         assertThat(client.send("CLIENT REPLY ON")).isEqualTo("+OK");
@@ -100,7 +100,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void a_client_that_wants_no_replies_gets_none_from_wait() {
+    void client_reply_off_suppresses_the_reply_of_wait() {
         client.send("CLIENT REPLY OFF");
         client.send("SET a 1");
         client.send("WAIT 1 100");
@@ -112,7 +112,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void a_client_that_skips_one_reply_may_skip_that_of_wait() {
+    void client_reply_skip_suppresses_the_reply_of_wait() {
         client.send("SET a 1");
         client.send("CLIENT REPLY SKIP");
         client.send("WAIT 1 100");
@@ -124,7 +124,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void a_queued_command_is_not_changed_by_what_arrives_behind_it() {
+    void a_queued_command_is_unaffected_by_reuse_of_the_input_buffer() {
         byte[] word = "first".getBytes(java.nio.charset.StandardCharsets.US_ASCII);
         client.send("MULTI");
         client.send(new byte[][] {"ECHO".getBytes(java.nio.charset.StandardCharsets.US_ASCII), word});
@@ -134,7 +134,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void a_watched_key_that_expires_breaks_the_transaction() {
+    void a_watched_key_that_expires_aborts_the_transaction() {
         client.send("SET a 1 PX 100");
         client.sendPipeline("WATCH a", "MULTI", "SET b 1");
         node.clock.advanceMillis(101);
@@ -143,7 +143,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void a_watched_key_that_was_expired_already_does_not() {
+    void a_key_that_expired_before_watch_does_not_abort_the_transaction() {
         client.send("DEBUG SET-ACTIVE-EXPIRE 0");
         client.send("SET a 1 PX 100");
         node.clock.advanceMillis(101);
@@ -154,7 +154,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void a_watched_key_that_was_expired_already_and_is_set_anew_does() {
+    void setting_a_key_that_expired_before_watch_aborts_the_transaction() {
         client.send("DEBUG SET-ACTIVE-EXPIRE 0");
         client.send("SET a 1 PX 100");
         node.clock.advanceMillis(101);
@@ -193,7 +193,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void wait_is_answered_at_once_where_replicas_have_everything() {
+    void wait_returns_immediately_if_enough_replicas_are_caught_up() {
         node.dependencies.replicasWithEverything = 2;
         client.send("SET a 1");
 
@@ -202,7 +202,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void wait_asks_for_acks_and_is_answered_when_they_come() {
+    void wait_requests_acks_and_returns_when_they_arrive() {
         client.send("SET a 1");
         assertThat(client.sendPipeline("WAIT 1 0", "GET a")).isEmpty();
         assertThat(node.dependencies.recordedCalls).containsExactly("acks");
@@ -217,7 +217,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void wait_is_answered_when_its_time_is_over() {
+    void wait_returns_at_its_timeout() {
         client.send("SET a 1");
         client.send("WAIT 1 100");
 
@@ -236,14 +236,14 @@ final class DispatcherTest {
     }
 
     @Test
-    void wait_is_no_use_on_a_replica() {
+    void wait_is_rejected_on_a_replica() {
         node.dependencies.isReplica = true;
 
         assertThat(client.send("WAIT 1 0")).startsWith("-ERR WAIT cannot be used with replica instances.");
     }
 
     @Test
-    void replicaof_follows_and_says_whether_it_did_already() {
+    void replicaof_sets_the_master_and_reports_if_it_is_already_connected() {
         assertThat(client.send("REPLICAOF 10.0.0.2 6379")).isEqualTo("+OK");
         node.dependencies.knowsUpstream = true;
         assertThat(client.send("REPLICAOF 10.0.0.2 6379")).isEqualTo("+OK Already connected to specified master");
@@ -253,7 +253,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void replicaof_is_not_for_a_node_of_a_set() {
+    void replicaof_is_rejected_on_a_managed_node() {
         node.dependencies.isMember = true;
 
         assertThat(client.send("REPLICAOF NO ONE")).startsWith("-ERR This node belongs to a set");
@@ -261,7 +261,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void commands_that_save_and_stop_say_how() {
+    void save_bgsave_debug_reload_and_shutdown_pass_on_their_options() {
         assertThat(client.send("SAVE")).isEqualTo("+OK");
         assertThat(client.send("BGSAVE SCHEDULE")).isEqualTo("+Background saving started");
         assertThat(client.sendPipeline("MULTI", "BGSAVE", "EXEC"))
@@ -290,7 +290,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void debug_is_off_unless_it_is_switched_on() {
+    void debug_requires_enable_debug_command() {
         EngineUnderTest plain = new EngineUnderTest();
         assertThat(plain.client().send("DEBUG DIGEST")).startsWith("-ERR DEBUG command not allowed.");
 

@@ -27,7 +27,7 @@ final class MonitorsTest {
     }
 
     @Test
-    void a_command_is_shown_with_its_time_database_client_and_words() {
+    void a_command_is_shown_with_its_time_database_client_and_arguments() {
         assertThat(shown("SET key value")).isEqualTo(TIME + "[0 10.0.0.1:40001] \"SET\" \"key\" \"value\"");
         node.clock.advanceMillis(1007);
         assertThat(shown("get key")).isEqualTo("+1700000001.007000 [0 10.0.0.1:40001] \"get\" \"key\"");
@@ -48,7 +48,7 @@ final class MonitorsTest {
     }
 
     @Test
-    void bytes_that_are_no_text_are_escaped() {
+    void non_printable_bytes_are_escaped() {
         client.send(new byte[][] {
             "SET".getBytes(StandardCharsets.US_ASCII),
             "a\"\\\n\r\t\u0007\b\0\u00FF~".getBytes(StandardCharsets.ISO_8859_1)
@@ -65,7 +65,7 @@ final class MonitorsTest {
     }
 
     @Test
-    void passwords_are_left_out_and_nothing_else() {
+    void only_credentials_are_redacted() {
         assertThat(shown("AUTH secret")).isEqualTo(TIME + "[0 10.0.0.1:40001] \"AUTH\" \"(redacted)\"");
         assertThat(shown("AUTH default wrong"))
                 .isEqualTo(TIME + "[0 10.0.0.1:40001] \"AUTH\" \"(redacted)\" \"(redacted)\"");
@@ -84,7 +84,7 @@ final class MonitorsTest {
     }
 
     @Test
-    void what_is_refused_is_not_shown_and_what_fails_is() {
+    void failed_commands_are_shown_but_rejected_commands_are_not() {
         client.send("SET s abc");
         monitor.received();
 
@@ -104,17 +104,17 @@ final class MonitorsTest {
     }
 
     @Test
-    void a_command_that_chooses_a_database_is_shown_there() {
+    void select_is_shown_with_the_new_database() {
         assertThat(shown("SELECT 3")).isEqualTo(TIME + "[3 10.0.0.1:40001] \"SELECT\" \"3\"");
     }
 
     @Test
-    void a_monitor_sees_itself_behind_its_own_reply() {
+    void a_monitor_sees_its_own_command_after_the_reply() {
         assertThat(monitor.send("PING")).isEqualTo("+PONG\n" + TIME + "[0 10.0.0.1:40002] \"PING\"");
     }
 
     @Test
-    void a_monitor_that_is_reset_sees_no_more() {
+    void reset_ends_monitor_mode() {
         monitor.send("RESET");
         monitor.received();
 
@@ -130,14 +130,14 @@ final class MonitorsTest {
     }
 
     @Test
-    void a_large_value_is_cut_and_says_so() {
+    void a_large_value_is_truncated_with_the_omitted_byte_count() {
         String line = shown("ECHO " + "x".repeat(3 << 20));
 
         assertThat(line).hasSizeLessThan((1 << 20) + 1000).endsWith("x... (2097157 more bytes)\"");
     }
 
     @Test
-    void many_words_are_cut_and_say_so() {
+    void a_long_argument_list_is_truncated_with_the_omitted_count() {
         String line = shown("DEL" + (" " + "x".repeat(1 << 10)).repeat(2 << 10));
 
         assertThat(line).hasSizeLessThan((1 << 20) + 10_000).endsWith(" more arguments)\"");

@@ -51,7 +51,7 @@ final class PipelinePrefetcherTest {
     }
 
     @Test
-    void fetches_the_values_of_the_keys_that_will_be_asked_for() {
+    void prefetches_the_values_of_pipelined_keys() {
         assertThat(fetchedAmong(20_000)).hasSize(3).doesNotHaveDuplicates();
     }
 
@@ -62,7 +62,7 @@ final class PipelinePrefetcherTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"EXISTS a b c", "MSET a d b d c d", "EVAL d 3 a b c d", "XREAD STREAMS a b c d d d"})
-    void knows_the_keys_of_a_command_wherever_they_stand(String command) {
+    void prefetches_keys_at_any_argument_position(String command) {
         client.send("DEBUG POPULATE 20000");
         List.of("a", "b", "c", "d").forEach(key -> client.send("RPUSH " + key + " element"));
         request(command);
@@ -81,7 +81,7 @@ final class PipelinePrefetcherTest {
         "HSETEX large EX 100 FIELDS 1 %s value, HINCRBY large %s 1",
         "ZADD large 1 %s, ZADD large GT CH 2 %s"
     })
-    void fetches_the_elements_that_will_be_looked_for_in_a_large_value(String filling, String asking) {
+    void prefetches_the_requested_elements_of_a_large_collection(String filling, String asking) {
         client.send("SETRANGE much 1000000 x");
         for (int i = 0; i < 600; i++) {
             client.send(filling.formatted("element" + i));

@@ -72,7 +72,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void only_a_shutdown_without_saving_gets_through() {
+    void a_busy_script_allows_shutdown_only_with_nosave() {
         meanwhile("SHUTDOWN", "SHUTDOWN NOSAVE");
 
         String answer = eval("while true do end");
@@ -83,7 +83,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void a_shutdown_in_the_middle_of_changes_ends_the_process_at_once() {
+    void shutdown_nosave_during_a_writing_script_exits_immediately() {
         meanwhile("SHUTDOWN NOSAVE");
 
         eval("redis.call('SET','a',1) for i=1,1000000 do end");
@@ -91,15 +91,15 @@ final class ScriptsTest {
         assertThat(node.dependencies.recordedCalls).contains("abandon");
     }
 
-    private void deposedMeanwhile() {
+    private void deposeDuringScript() {
         node.clock.nanosPerRead(1_000_000);
         node.scheduler.onScriptYield(() -> node.dependencies.isReplica = true);
         node.takePropagated();
     }
 
     @Test
-    void the_writes_of_a_script_on_a_deposed_master_end_its_stream_unacknowledged() {
-        deposedMeanwhile();
+    void a_script_that_wrote_before_demotion_is_propagated_but_gets_no_reply() {
+        deposeDuringScript();
 
         String answer = eval("redis.call('SET','a',1) for i=1,1000000 do end return redis.call('SET','b',2)");
 
@@ -111,8 +111,8 @@ final class ScriptsTest {
     }
 
     @Test
-    void a_write_that_changed_nothing_does_not_let_a_script_go_on_where_the_node_was_deposed() {
-        deposedMeanwhile();
+    void a_no_op_write_before_demotion_does_not_allow_a_script_to_write_afterwards() {
+        deposeDuringScript();
 
         assertThat(eval("redis.call('DEL','none') for i=1,1000000 do end redis.call('SET','a',1)"))
                 .startsWith("-READONLY");
@@ -120,7 +120,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void replicas_do_not_count_a_key_in_that_had_expired_for_a_script_whose_node_has_closed_writes() {
+    void a_script_that_reads_an_expired_key_during_a_write_pause_keeps_the_replica_identical() {
         client.send("SADD over 1");
         client.send("PEXPIRE over 1");
         node.clock.advanceMillis(2);
@@ -134,8 +134,8 @@ final class ScriptsTest {
     }
 
     @Test
-    void a_transaction_that_changes_data_behind_a_script_in_which_the_node_was_deposed_changes_nothing() {
-        deposedMeanwhile();
+    void demotion_during_a_script_in_a_transaction_rejects_the_following_write() {
+        deposeDuringScript();
 
         client.send("MULTI");
         client.send("EVAL", "for i=1,1000000 do end", "0");
@@ -149,8 +149,8 @@ final class ScriptsTest {
     }
 
     @Test
-    void a_script_does_not_begin_to_change_data_where_the_node_was_deposed_meanwhile() {
-        deposedMeanwhile();
+    void the_first_write_of_a_script_fails_with_readonly_after_demotion() {
+        deposeDuringScript();
 
         assertThat(eval("for i=1,1000000 do end redis.call('SET','a',1) return 'over'"))
                 .startsWith("-READONLY This node is not the master of its set");
@@ -159,8 +159,8 @@ final class ScriptsTest {
     }
 
     @Test
-    void a_script_that_has_only_read_is_answered_by_a_node_that_is_deposed_meanwhile() {
-        deposedMeanwhile();
+    void a_read_only_script_completes_despite_demotion() {
+        deposeDuringScript();
 
         assertThat(eval("redis.call('GET','a') for i=1,1000000 do end return 'over'"))
                 .isEqualTo("\"over\"");
@@ -168,7 +168,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void without_a_threshold_no_client_is_served_during_a_script() {
+    void with_busy_reply_threshold_zero_no_client_is_served_during_a_script() {
         client.send("CONFIG SET busy-reply-threshold 0");
         meanwhile("PING");
 
@@ -177,7 +177,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void scripts_of_one_burst_keep_their_order_among_other_commands() {
+    void a_pipelined_script_sees_the_preceding_write() {
         client.sendPipeline("SET a 1", "EVAL return(redis.call('INCR','a')) 0", "INCR a", "EVAL return(2) 0", "GET a");
         node.runIteration();
 
@@ -197,7 +197,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void a_transaction_with_a_script_that_may_write_is_none_for_a_replica() {
+    void exec_with_a_queued_write_script_fails_with_readonly_after_demotion() {
         client.send("MULTI");
         client.send("EVAL", "#!lua\nreturn 1", "0");
         node.dependencies.isReplica = true;
@@ -206,7 +206,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void old_data_is_shown_only_to_scripts_that_allow_for_it() {
+    void a_stale_replica_runs_only_allow_stale_scripts_and_denies_them_data_access() {
         node.dependencies.isReplica = true;
         node.dependencies.hidesStaleData = true;
 
@@ -219,7 +219,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void without_memory_a_script_can_only_take_less() {
+    void over_maxmemory_a_script_can_add_data_only_with_allow_oom_or_after_an_earlier_write() {
         client.send("SET", "a", "x".repeat(100_000));
         client.send("CONFIG SET maxmemory 1");
 
@@ -234,7 +234,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void the_set_holds_scripts_back_as_it_does_writes_and_reads() {
+    void scripts_are_rejected_or_postponed_like_plain_reads_and_writes() {
         node.dependencies.verdict = new WriteVerdict.Refuse("NOQUORUM nobody there");
         assertThat(eval("return 1")).isEqualTo("-NOQUORUM nobody there");
 
@@ -251,7 +251,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void a_script_writes_nothing_where_the_set_takes_no_writes() {
+    void a_script_cannot_write_while_writes_are_closed_or_paused() {
         node.dependencies.isReplica = true;
         client.send("CONFIG SET replica-read-only no");
 
@@ -276,7 +276,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void a_watched_key_that_a_script_changes_is_noticed() {
+    void a_script_write_to_a_watched_key_aborts_the_transaction() {
         other.send("WATCH a");
 
         eval("redis.call('SET','a','1')");
@@ -307,7 +307,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void an_error_counts_once_wherever_it_ends_up() {
+    void a_script_error_is_counted_once_in_errorstats() {
         client.send("SET text x");
         String once = " errorstat_ERR:count=1";
         String evalFailed = "cmdstat_eval:calls=1,rejected_calls=0,failed_calls=1";
@@ -325,12 +325,12 @@ final class ScriptsTest {
     }
 
     @Test
-    void a_long_first_word_of_an_error_is_not_kept_as_its_kind() {
+    void an_overlong_error_code_is_counted_as_err() {
         assertThat(counts("return {err = string.rep('X', 31) .. ' is this'}")).endsWith(" errorstat_ERR:count=1");
     }
 
     @Test
-    void scripts_may_look_inside_the_server_only_where_that_is_wanted() {
+    void scripts_can_call_admin_commands_only_after_debug_set_disable_deny_scripts() {
         client.send("CONFIG SET busy-reply-threshold 0");
         assertThat(eval("return redis.call('DEBUG','PROTOCOL','integer')"))
                 .startsWith("-ERR This Redis command is not allowed from script script: ");
@@ -343,7 +343,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void a_script_reads_streams_without_waiting() {
+    void xread_in_a_script_never_blocks() {
         assertThat(eval("return redis.pcall('XREAD','STREAMS','s','$')")).isEqualTo("nil");
         assertThat(eval("return redis.pcall('xread','BLOCK',0,'STREAMS','s','$')"))
                 .isEqualTo("nil");
@@ -368,7 +368,7 @@ final class ScriptsTest {
 
     /// The order of set members must be deterministic, so that a script has the same result on each replica.
     @Test
-    void members_of_a_set_come_in_an_order() {
+    void sort_of_a_set_in_a_script_has_a_deterministic_order() {
         assertThat(client.send("SADD set b a c aa z")).isEqualTo(":5");
 
         assertThat(eval("return redis.call('SORT','set','BY','_')")).isEqualTo("[\"a\", \"aa\", \"b\", \"c\", \"z\"]");
@@ -380,7 +380,7 @@ final class ScriptsTest {
                 "local s=string.rep('x',10000) for i=1,200 do redis.call('SET','k',s) end",
                 "for i=1,20000 do redis.call('SET','k',i) end"
             })
-    void a_script_that_changes_more_than_the_heap_can_gather_is_refused_the_rest(String script) {
+    void script_writes_beyond_the_propagation_limit_fail_with_oom(String script) {
         node.core.memoryLimits().use().bufferLimits(new BufferLimits(2 << 20, 2 << 20));
         node.takePropagated();
 
@@ -391,7 +391,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void the_scripts_of_a_transaction_share_one_budget() {
+    void scripts_in_a_transaction_share_the_propagation_limit() {
         node.core.memoryLimits().use().bufferLimits(new BufferLimits(2 << 20, 2 << 20));
         client.send("MULTI");
         client.send("EVAL", "for i=1,20000 do redis.pcall('SET','k',i) end return 1", "0");
@@ -403,7 +403,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void nothing_is_evicted_for_those_who_are_served_in_the_middle_of_a_script() {
+    void requests_during_a_busy_script_trigger_no_eviction() {
         client.send("CONFIG SET maxmemory-policy volatile-lru");
         client.send("CONFIG SET maxmemory " + (node.core.memoryLimits().use().usedBytes() + 100_000));
         meanwhile("PING");
@@ -416,7 +416,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void time_goes_on_in_a_script() {
+    void the_time_command_advances_during_a_script() {
         node.clock.nanosPerRead(1_000_000);
         node.scheduler.onScriptYield(() -> node.clock.advanceMillis(1000));
 
@@ -426,7 +426,7 @@ final class ScriptsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"error('é')", "error({err='E é'})", "return 1 'é'", "loadstring('error()','é')()"})
-    void an_error_reaches_the_client_in_the_bytes_of_the_script(String source) {
+    void a_script_error_preserves_non_ascii_bytes(String source) {
         assertThat(eval(source)).startsWith("-").contains("\u00c3\u00a9"); // é in UTF-8
     }
 }

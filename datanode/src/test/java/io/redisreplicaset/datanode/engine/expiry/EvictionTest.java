@@ -49,7 +49,7 @@ final class EvictionTest {
     }
 
     @Test
-    void refuses_what_may_take_memory_once_that_is_spent_and_nothing_else() {
+    void noeviction_rejects_only_commands_that_may_use_more_memory() {
         fill(0, 10);
         limit("noeviction", -1);
 
@@ -63,7 +63,7 @@ final class EvictionTest {
     }
 
     @Test
-    void queues_nothing_once_memory_is_spent_but_lets_go_of_what_was_queued() {
+    void over_maxmemory_queueing_fails_with_oom_but_multi_and_discard_work() {
         fill(0, 10);
         client.send("MULTI");
         client.send("SET a b");
@@ -78,7 +78,7 @@ final class EvictionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"allkeys-lru", "allkeys-lfu", "allkeys-random"})
-    void stays_within_its_limit_whatever_is_added(String policy) {
+    void eviction_keeps_used_memory_at_maxmemory(String policy) {
         limit(policy, 2_000_000); // half of it is for the backlog
 
         fill(0, 3_000);
@@ -154,7 +154,7 @@ final class EvictionTest {
     }
 
     @Test
-    void notifies_replicas_watchers_and_subscribers_of_each_key() {
+    void an_eviction_is_propagated_aborts_watches_and_sends_a_keyspace_event() {
         client.send("CONFIG SET notify-keyspace-events Ee");
         ClientUnderTest listener = node.client();
         listener.send("SUBSCRIBE __keyevent@0__:evicted");
@@ -185,7 +185,7 @@ final class EvictionTest {
     }
 
     @Test
-    void a_replica_holds_whatever_its_master_holds() {
+    void a_replica_ignores_maxmemory_by_default() {
         fill(0, 10);
         limit("allkeys-random", -1);
         node.dependencies.isReplica = true;
@@ -223,7 +223,7 @@ final class EvictionTest {
     }
 
     @Test
-    void a_snapshot_gives_way_before_a_write_is_refused_for_what_it_holds() {
+    void a_snapshot_is_aborted_before_its_memory_causes_an_oom_error() {
         limit("allkeys-lru", 8 << 20);
         fitBudgetToMaxmemory();
         Memory memory = node.core.dataset().keyspace().memory();
@@ -240,7 +240,7 @@ final class EvictionTest {
 
     @ParameterizedTest
     @ValueSource(ints = {33_000, 70_000})
-    void a_cache_of_values_that_leave_half_a_span_empty_goes_on_evicting(int length) {
+    void eviction_keeps_accepting_values_whose_size_causes_high_fragmentation(int length) {
         limit("allkeys-lru", 4 << 20);
         fitBudgetToMaxmemory();
 
@@ -252,7 +252,7 @@ final class EvictionTest {
     }
 
     @Test
-    void the_least_tenacity_still_lets_some_keys_go() {
+    void eviction_tenacity_zero_still_evicts_keys() {
         fill(0, 100);
         client.send("CONFIG SET maxmemory-eviction-tenacity 0");
         limit("allkeys-random", -5_000);
@@ -269,7 +269,7 @@ final class EvictionTest {
         limit("allkeys-random", -300_000);
         node.advanceTime(100);
 
-        for (int turn = 0; turn < 100 && node.scheduler.maySleepNanos() == 0; turn++) {
+        for (int iteration = 0; iteration < 100 && node.scheduler.maySleepNanos() == 0; iteration++) {
             node.runIteration();
         }
 
@@ -278,7 +278,7 @@ final class EvictionTest {
     }
 
     @Test
-    void it_does_not_hurry_while_a_replica_has_not_taken_what_was_written() {
+    void background_eviction_slows_down_while_a_replica_lags() {
         client.send("CONFIG SET repl-backlog-size 16kb maxmemory-eviction-tenacity 0");
         fill(0, 3000);
         limit("allkeys-random", -2_000_000);
@@ -292,7 +292,7 @@ final class EvictionTest {
     }
 
     @Test
-    void the_doctor_says_that_memory_is_spent() {
+    void memory_doctor_reports_that_maxmemory_is_reached() {
         client.send("SETRANGE large 6000000 x");
         assertThat(client.send("MEMORY DOCTOR")).doesNotContain("maxmemory");
 
@@ -302,7 +302,7 @@ final class EvictionTest {
     }
 
     @Test
-    void what_was_flushed_is_freed_before_any_key_goes() {
+    void flushed_data_is_freed_before_any_key_is_evicted() {
         fill(0, 200);
         client.send("FLUSHALL");
         limit("allkeys-random", -1);
@@ -314,7 +314,7 @@ final class EvictionTest {
     }
 
     @Test
-    void memory_that_is_not_to_be_had_is_not_blamed_on_maxmemory() {
+    void an_allocation_failure_has_a_different_oom_error_than_maxmemory() {
         try (Memory memory = Memory.reserve(64 << 20)) {
             ClientUnderTest writer = EngineUnderTest.on(memory).client();
 
@@ -340,7 +340,7 @@ final class EvictionTest {
     }
 
     @Test
-    void a_replica_of_a_set_cannot_be_configured_to_evict() {
+    void a_managed_replica_cannot_be_configured_to_evict() {
         assertThat(new EngineUnderTest("replicaset-id some").client().send("CONFIG SET replica-ignore-maxmemory no"))
                 .contains("must be yes in a set");
         assertThatThrownBy(() -> new EngineUnderTest("replicaset-id some", "replica-ignore-maxmemory no"))
@@ -349,7 +349,7 @@ final class EvictionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"noeviction", "volatile-lru"})
-    void a_transaction_that_passes_the_limit_before_its_script_stays_one(String policy) {
+    void a_transaction_that_exceeds_maxmemory_before_its_script_stays_atomic(String policy) {
         limit(policy, 100_000);
         client.send("MULTI");
         client.send("SET k v PXAT 1800000000000");
@@ -367,7 +367,7 @@ final class EvictionTest {
     }
 
     @Test
-    void a_snapshot_goes_on_where_the_data_alone_are_too_many() {
+    void a_snapshot_is_not_aborted_if_the_data_alone_exceeds_maxmemory() {
         fill(0, 4_000);
         limit("noeviction", -3_000_000);
         fitBudgetToMaxmemory();
@@ -379,7 +379,7 @@ final class EvictionTest {
     }
 
     @Test
-    void the_ceiling_of_the_memory_holds_for_clients_and_not_for_what_an_upstream_has_accepted() {
+    void the_memory_ceiling_rejects_client_writes_but_not_replicated_writes() {
         node.core.memoryLimits().use().budget(new MemoryBudget(1 << 30, true, 1 << 30, 1 << 30, 0, 1 << 20, 1 << 20));
 
         node.fromUpstream("SET", "theirs", "1");
@@ -389,7 +389,7 @@ final class EvictionTest {
     }
 
     @Test
-    void a_snapshot_gives_way_below_the_ceiling_too() {
+    void a_snapshot_is_aborted_before_writes_hit_the_memory_ceiling() {
         Memory memory = node.core.dataset().keyspace().memory();
         fill(0, 2_000);
         memory.beginSnapshot(8 << 20);

@@ -32,7 +32,7 @@ final class ExpiryTest {
     }
 
     @Test
-    void a_key_is_there_to_the_end_of_its_last_millisecond() {
+    void a_key_is_readable_in_the_last_millisecond_of_its_ttl() {
         expiring("a", 100);
 
         node.clock.advanceMillis(100);
@@ -95,7 +95,7 @@ final class ExpiryTest {
     }
 
     @Test
-    void a_sweep_takes_all_where_it_has_the_time() {
+    void active_expiry_deletes_all_expired_keys_if_its_time_budget_allows() {
         manyExpiring(100);
 
         node.advanceTime(101);
@@ -105,7 +105,7 @@ final class ExpiryTest {
     }
 
     @Test
-    void a_sweep_ends_in_time_and_continues_in_the_next_iteration() {
+    void active_expiry_stops_at_its_time_budget_and_resumes_later() {
         manyExpiring(100);
         // Each clock read uses 1/10 of the time budget of an active expiry cycle.
         node.clock.nanosPerRead(100_000);
@@ -121,7 +121,7 @@ final class ExpiryTest {
     }
 
     @Test
-    void a_sweep_takes_more_time_where_more_effort_is_wanted() {
+    void a_higher_active_expire_effort_deletes_more_keys_per_cycle() {
         manyExpiring(100);
         node.clock.nanosPerRead(100_000);
         node.advanceTime(101);
@@ -134,7 +134,7 @@ final class ExpiryTest {
     }
 
     @Test
-    void a_sweep_does_not_stop_at_the_keys_that_live_on() {
+    void active_expiry_finds_a_few_expired_keys_among_many_live_ones() {
         for (int i = 0; i < 300; i++) {
             expiring("lives" + i, 1_000_000);
         }
@@ -143,17 +143,17 @@ final class ExpiryTest {
         }
         node.clock.advanceMillis(101);
 
-        int turns = 0;
+        int iterations = 0;
         while (node.stored(0) > 300) {
             node.advanceTime(100);
-            assertThat(++turns).isLessThan(100);
+            assertThat(++iterations).isLessThan(100);
         }
 
         assertThat(node.stored(0)).isEqualTo(300);
     }
 
     @Test
-    void a_sweep_finds_those_that_came_last_behind_many_that_live_on() {
+    void active_expiry_finds_expired_keys_added_after_many_live_ones() {
         for (int i = 0; i < MANY; i++) {
             expiring("living" + i, 1_000_000);
         }
@@ -168,7 +168,7 @@ final class ExpiryTest {
     }
 
     @Test
-    void a_sweep_finds_them_behind_those_that_went_while_a_snapshot_runs() {
+    void active_expiry_keeps_up_during_a_snapshot() {
         node.core.dataset().keyspace().memory().beginSnapshot(Long.MAX_VALUE);
         for (int i = 0; i < 3; i++) {
             manyExpiring(100);
@@ -183,7 +183,7 @@ final class ExpiryTest {
     }
 
     @Test
-    void a_sweep_can_be_switched_off() {
+    void debug_set_active_expire_toggles_active_expiry() {
         EngineUnderTest tested = new EngineUnderTest("enable-debug-command yes");
         ClientUnderTest tester = tested.client();
         tester.send("DEBUG SET-ACTIVE-EXPIRE 0");
@@ -215,7 +215,7 @@ final class ExpiryTest {
     }
 
     @Test
-    void a_replica_obeys_its_upstream_to_which_the_key_is_there() {
+    void replicated_commands_still_see_an_expired_key() {
         node.dependencies.isReplica = true;
         node.fromUpstream("SET", "a", "5", "PXAT", Long.toString(node.clock.unixMillis() + 100));
         node.clock.advanceMillis(101);
@@ -228,7 +228,7 @@ final class ExpiryTest {
     }
 
     @Test
-    void a_replica_deletes_when_its_upstream_says_so() {
+    void a_replica_deletes_an_expired_key_on_del_from_its_master() {
         node.dependencies.isReplica = true;
         node.fromUpstream("SET", "a", "5", "PXAT", "1");
 
@@ -238,7 +238,7 @@ final class ExpiryTest {
     }
 
     @Test
-    void a_replica_does_not_judge_a_time_that_its_upstream_sets() {
+    void a_replica_keeps_a_key_whose_replicated_expiry_time_is_in_the_past() {
         node.dependencies.isReplica = true;
         node.fromUpstream("SET", "a", "5");
 
@@ -249,7 +249,7 @@ final class ExpiryTest {
     }
 
     @Test
-    void a_replica_that_becomes_a_master_deletes_what_it_hid() {
+    void a_promoted_replica_deletes_expired_keys() {
         expiring("a", 100);
         node.dependencies.isReplica = true;
         node.advanceTime(101);
@@ -263,7 +263,7 @@ final class ExpiryTest {
     }
 
     @Test
-    void nothing_is_deleted_while_writes_are_held() {
+    void expired_keys_are_not_deleted_during_client_pause_write() {
         expiring("a", 100);
         client.send("CLIENT PAUSE 1000 WRITE");
         node.takePropagated();
@@ -278,7 +278,7 @@ final class ExpiryTest {
     }
 
     @Test
-    void nothing_is_deleted_while_the_set_holds_writes() {
+    void expired_keys_are_not_deleted_while_writes_are_postponed() {
         expiring("a", 100);
         node.dependencies.verdict = new WriteVerdict.Park();
         node.takePropagated();
@@ -294,7 +294,7 @@ final class ExpiryTest {
     }
 
     @Test
-    void a_key_of_another_database_is_deleted_before_something_is_put_in_its_place() {
+    void move_first_deletes_an_expired_key_in_the_destination_database() {
         client.send("SELECT 1");
         expiring("a", 100);
         client.send("SELECT 0");
@@ -308,7 +308,7 @@ final class ExpiryTest {
     }
 
     @Test
-    void a_clock_that_jumps_back_brings_a_key_back_that_is_still_there() {
+    void an_expired_key_on_a_replica_reappears_when_the_clock_jumps_back() {
         expiring("a", 100);
         node.dependencies.isReplica = true;
         node.clock.jumpMillis(101);
@@ -339,7 +339,7 @@ final class ExpiryTest {
     }
 
     @Test
-    void the_link_from_upstream_is_an_upstream_whatever_it_reads() {
+    void a_read_from_the_master_link_counts_an_expired_key_as_a_hit() {
         Client upstream = new Client(7, new FakeConnection("10.9.9.9:1"), 0);
         upstream.kind(Client.Kind.UPSTREAM);
         expiring("a", 100);
@@ -352,7 +352,7 @@ final class ExpiryTest {
     }
 
     @Test
-    void reads_count_as_redis_counts_them() {
+    void keyspace_hits_and_misses_are_counted_as_in_redis() {
         Map<String, List<Long>> counted = new TreeMap<>();
         for (String command : List.of(
                 "GET", "EXISTS", "TOUCH", "TTL", "PTTL", "EXPIRETIME", "TYPE", "STRLEN", "MGET", "GETEX", "GETDEL")) {

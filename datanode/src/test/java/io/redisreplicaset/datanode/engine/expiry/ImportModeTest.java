@@ -15,7 +15,7 @@ final class ImportModeTest {
     private final ClientUnderTest other = node.client();
 
     @Test
-    void expired_keys_stay_but_only_the_importer_sees_them() {
+    void expired_keys_are_kept_and_visible_only_to_the_import_source_client() {
         importer.sendPipeline("CLIENT IMPORT-SOURCE ON", "MSET a 1 b 1", "PEXPIREAT a 1", "PEXPIRE b 1");
         node.advanceTime(1000);
 
@@ -51,7 +51,7 @@ final class ImportModeTest {
     }
 
     @Test
-    void an_importer_is_carried_only_to_a_master_in_import_mode() {
+    void an_import_source_client_is_handed_off_only_to_a_master_in_import_mode() {
         byte[] state = Ascii.bytes("*2\r\n$13\r\nimport-source\r\n$1\r\n1\r\n");
 
         node.sessions.receive(importer.client(), state);

@@ -12,7 +12,7 @@ final class MemoryReclaimerTest {
     private static final long MB = 1L << 20;
 
     @Test
-    void freed_memory_goes_back_to_the_system_in_slices_though_no_command_follows() {
+    void an_idle_node_gradually_returns_freed_memory_to_the_os() {
         EngineUnderTest node = new EngineUnderTest();
         Memory memory = node.core.dataset().keyspace().memory();
         node.client().sendPipeline("SETRANGE large " + 60 * MB + " x", "DEL large");
@@ -25,7 +25,7 @@ final class MemoryReclaimerTest {
     }
 
     @Test
-    void free_pages_stay_for_copy_on_write_and_the_loop_sleeps_meanwhile() {
+    void free_pages_are_not_released_during_a_snapshot() {
         EngineUnderTest node = new EngineUnderTest();
         Memory memory = node.core.dataset().keyspace().memory();
         MemoryReclaimer reclaimer = new MemoryReclaimer(
@@ -51,7 +51,7 @@ final class MemoryReclaimerTest {
     }
 
     @Test
-    void compaction_rests_while_requests_come_and_then_goes_on() {
+    void compaction_pauses_between_steps_under_load_and_then_finishes() {
         EngineUnderTest node = new EngineUnderTest();
         MemoryReclaimer reclaimer = new MemoryReclaimer(
                 node.core.env().clock(),

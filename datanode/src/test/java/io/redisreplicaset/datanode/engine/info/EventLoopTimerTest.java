@@ -31,13 +31,13 @@ final class EventLoopTimerTest {
             },
             stats);
 
-    private void pass(long millis, long ofThemWaiting) {
+    private void pass(long millis, long waitingMillis) {
         now += millis * MILLI;
-        waited += ofThemWaiting * MILLI;
+        waited += waitingMillis * MILLI;
     }
 
     @Test
-    void an_iteration_is_timed_from_its_first_request_excluding_cpu_wait() {
+    void event_loop_latency_is_measured_from_the_first_request_and_excludes_cpu_wait() {
         timer.begin();
         pass(30, 25);
         timer.begin();

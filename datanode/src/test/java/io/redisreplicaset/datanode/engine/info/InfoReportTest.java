@@ -24,7 +24,7 @@ final class InfoReportTest {
     }
 
     @Test
-    void has_sections_in_the_order_of_redis() {
+    void sections_are_in_the_same_order_as_in_redis() {
         assertThat(info().lines().filter(line -> line.startsWith("#")))
                 .containsExactly(
                         "# Server",
@@ -41,7 +41,7 @@ final class InfoReportTest {
     }
 
     @Test
-    void has_more_of_them_where_all_are_wanted() {
+    void info_all_and_everything_include_commandstats() {
         assertThat(info("all")).contains("# Commandstats");
         assertThat(withoutUse(info("everything"))).isEqualTo(withoutUse(info("all")));
         assertThat(withoutUse(info("default"))).isEqualTo(withoutUse(info()));
@@ -53,14 +53,14 @@ final class InfoReportTest {
     }
 
     @Test
-    void has_the_sections_that_were_asked_for_and_separates_them_by_a_line() {
+    void returns_only_the_requested_sections_separated_by_blank_lines() {
         assertThat(info("keyspace", "nonsense")).isEqualTo("# Keyspace\r\n");
         assertThat(info("keyspace", "clients")).startsWith("# Keyspace\r\n\r\n# Clients\r\n");
         assertThat(info("nonsense")).isEmpty();
     }
 
     @Test
-    void is_asked_for_by_a_command() {
+    void info_is_a_bulk_string_in_resp2_and_a_verbatim_string_in_resp3() {
         assertThat(client.send("INFO KEYSPACE")).isEqualTo("\"# Keyspace\\r\\n\"");
         client.send("HELLO 3");
         assertThat(client.send("INFO keyspace")).isEqualTo("=\"txt:# Keyspace\\r\\n\"");
@@ -98,7 +98,7 @@ final class InfoReportTest {
     }
 
     @Test
-    void counts_clients_without_replicas_and_those_who_wait() {
+    void reports_connected_and_blocked_clients_excluding_replicas() {
         client.send("SET a 1");
         client.send("WAIT 1 0");
         node.client();
@@ -108,7 +108,7 @@ final class InfoReportTest {
     }
 
     @Test
-    void counts_what_commands_did() {
+    void commandstats_reports_calls_per_command_and_subcommand() {
         client.send("CONFIG RESETSTAT");
         client.send("GET a");
         client.send("GET a");
@@ -123,7 +123,7 @@ final class InfoReportTest {
     }
 
     @Test
-    void counts_what_went_in_and_out() {
+    void stats_reports_connection_command_keyspace_and_pubsub_counters() {
         client.send("GET a");
         client.send("SUBSCRIBE c");
         client.send("PSUBSCRIBE d*");
@@ -172,7 +172,7 @@ final class InfoReportTest {
     }
 
     @Test
-    void counts_what_is_freed_behind_the_command_that_removed_it() {
+    void reports_pending_and_completed_lazy_frees() {
         for (int i = 0; i < 1000; i++) {
             client.send("RPUSH list " + "x".repeat(1000));
         }
@@ -216,7 +216,7 @@ final class InfoReportTest {
     }
 
     @Test
-    void guesses_how_many_keys_are_expired_and_still_there() {
+    void estimates_expired_stale_perc() {
         client.send("SET stays 1 PX 100000");
         client.send("SET goes 1 PX 1");
         assertThat(lines("stats")).contains("expired_stale_perc:0.00", "expired_time_cap_reached_count:0");
@@ -227,7 +227,7 @@ final class InfoReportTest {
     }
 
     @Test
-    void an_error_of_a_script_forges_no_lines() {
+    void a_script_error_cannot_inject_lines_into_errorstats() {
         client.send("EVAL_RO", "return {err='x\\r\\nrole:slave\\r\\ny z'}", "0");
         node.runIteration();
         client.send("EVAL_RO", "return {err='a:b#c\\133 z'}", "0");
@@ -238,7 +238,7 @@ final class InfoReportTest {
     }
 
     @Test
-    void a_value_forges_no_lines() {
+    void a_value_with_newlines_cannot_inject_info_lines() {
         StringBuilder text = new StringBuilder();
 
         new InfoLines(text).add("master_host", "a\r\nrole:master");
@@ -263,7 +263,7 @@ final class InfoReportTest {
     }
 
     @Test
-    void reports_a_pause() {
+    void reports_the_reason_and_timeout_of_a_client_pause() {
         client.send("CLIENT PAUSE 100 WRITE");
         node.clock.advanceMillis(40);
         assertThat(lines("clients"))
@@ -274,7 +274,7 @@ final class InfoReportTest {
     }
 
     @Test
-    void reports_the_work_of_the_event_loop() {
+    void reports_event_loop_cycles_and_durations() {
         client.sendPipeline("PING", "PING", "PING");
         node.clock.advanceMillis(2);
         node.scheduler.outputIsSent();
@@ -293,7 +293,7 @@ final class InfoReportTest {
     }
 
     @Test
-    void an_error_code_keeps_its_bytes() {
+    void errorstats_preserves_non_ascii_bytes_of_an_error_code() {
         client.send("HELLO 3");
         client.send("EVAL_RO", "return redis.error_reply('\\255\\254BAD x')", "0");
         node.runIteration();

@@ -12,7 +12,7 @@ final class InstantaneousMetricsTest {
     private final InstantaneousMetrics rates = new InstantaneousMetrics(stats);
 
     @Test
-    void are_zero_before_there_are_two_samples() {
+    void rates_are_zero_until_there_are_two_samples() {
         assertThat(rates.commandsPerSecond()).isZero();
         stats.commandsProcessed = 100;
         rates.sample(0);
@@ -20,7 +20,7 @@ final class InstantaneousMetricsTest {
     }
 
     @Test
-    void do_not_overflow_at_ten_gigabytes_between_two_samples() {
+    void rates_do_not_overflow_at_ten_gigabytes_between_samples() {
         rates.sample(0);
         stats.netInputBytes = 10L << 30;
         rates.sample(10_000 * MILLI);
@@ -29,7 +29,7 @@ final class InstantaneousMetricsTest {
     }
 
     @Test
-    void are_what_happened_between_the_samples() {
+    void rates_are_computed_from_the_difference_between_samples() {
         rates.sample(0);
         stats.commandsProcessed = 50;
         stats.netInputBytes = 2048;
@@ -42,7 +42,7 @@ final class InstantaneousMetricsTest {
     }
 
     @Test
-    void forget_what_is_older_than_their_samples() {
+    void rates_cover_only_recent_samples() {
         stats.commandsProcessed = 0;
         for (int i = 0; i < 100; i++) {
             rates.sample(i * 100L * MILLI);
@@ -54,7 +54,7 @@ final class InstantaneousMetricsTest {
     }
 
     @Test
-    void are_not_below_zero_when_counters_were_reset() {
+    void rates_are_not_negative_after_a_stats_reset() {
         stats.commandsProcessed = 1000;
         rates.sample(0);
         stats.reset();
@@ -64,7 +64,7 @@ final class InstantaneousMetricsTest {
     }
 
     @Test
-    void are_zero_where_no_time_has_passed() {
+    void rates_are_zero_if_no_time_passed_between_samples() {
         rates.sample(5);
         stats.commandsProcessed = 10;
         rates.sample(5);

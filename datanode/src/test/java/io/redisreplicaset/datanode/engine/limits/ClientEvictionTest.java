@@ -23,7 +23,7 @@ final class ClientEvictionTest {
     }
 
     @Test
-    void those_with_the_most_go_until_the_rest_is_within_the_limit() {
+    void evicts_the_largest_clients_until_usage_is_within_maxmemory_clients() {
         List<ClientUnderTest> clients =
                 Stream.of(MB, 2 * MB, 3 * MB, MB / 2).map(this::withInput).toList();
 
@@ -36,7 +36,7 @@ final class ClientEvictionTest {
     }
 
     @Test
-    void unread_replies_queued_commands_and_channel_names_count() {
+    void output_buffers_queued_commands_and_channel_names_count_as_client_memory() {
         ClientUnderTest reader = node.client();
         reader.connection.pendingBytes = 5 * MB;
         node.sessions.recount(reader.client());
@@ -86,7 +86,7 @@ final class ClientEvictionTest {
     }
 
     @Test
-    void however_small_the_limit_a_client_can_still_raise_it() {
+    void small_clients_are_not_evicted_even_at_the_lowest_limit() {
         other.send("CONFIG SET maxmemory-clients 1");
         ClientUnderTest client = withInput(100_000);
         node.runIteration();
@@ -95,7 +95,7 @@ final class ClientEvictionTest {
     }
 
     @Test
-    void what_clients_take_is_a_part_of_the_memory_that_is_used() {
+    void client_buffers_count_towards_used_memory() {
         long before = node.core.memoryLimits().use().usedBytes();
         ClientUnderTest client = withInput(MB);
 
@@ -105,7 +105,7 @@ final class ClientEvictionTest {
     }
 
     @Test
-    void unread_large_values_count_although_they_are_not_copied() {
+    void unread_zero_copy_replies_count_as_client_memory() {
         ClientUnderTest reader = node.client();
         reader.connection.pendingBytes = 5 * MB;
         reader.connection.sharedOutputBytes = 5 * MB;
@@ -117,7 +117,7 @@ final class ClientEvictionTest {
     }
 
     @Test
-    void replies_that_wait_for_a_quorum_do_not_count() {
+    void replies_awaiting_a_quorum_do_not_count_as_client_memory() {
         ClientUnderTest reader = node.client();
         other.send("SETRANGE large " + 5 * MB + " x");
         node.core.writePath().replyGate().timeoutMillis(10_000);
@@ -130,7 +130,7 @@ final class ClientEvictionTest {
     }
 
     @Test
-    void messages_that_wait_for_a_quorum_count() {
+    void pubsub_messages_awaiting_a_quorum_count_as_client_memory() {
         ClientUnderTest subscriber = node.client();
         subscriber.send("SUBSCRIBE news");
         node.core.writePath().replyGate().timeoutMillis(10_000);

@@ -22,7 +22,7 @@ final class FreeHeapTest {
     }
 
     @Test
-    void collects_garbage_only_where_it_would_say_no() {
+    void forces_a_gc_only_when_the_request_would_otherwise_fail() {
         assertThat(heap.has(12 * MB)).isTrue();
         assertThat(garbageBytes).isPositive();
 
@@ -31,7 +31,7 @@ final class FreeHeapTest {
     }
 
     @Test
-    void keeps_a_part_for_what_is_small() {
+    void reserves_part_of_the_heap_for_small_allocations() {
         assertThat(heap.has(23 * MB)).isFalse();
 
         freeBytes = 2 * MB;
@@ -39,7 +39,7 @@ final class FreeHeapTest {
     }
 
     @Test
-    void a_row_of_refused_requests_collects_once_a_second() {
+    void repeated_rejections_force_at_most_one_gc_per_second() {
         freeBytes = 2 * MB;
         garbageBytes = 0;
         assertThat(heap.hasForRequests(MB)).isFalse();

@@ -12,14 +12,14 @@ final class MemoryBudgetTest {
 
     @ParameterizedTest
     @CsvSource({"256, 80", "512, 293", "1024, 720", "4096, 3280", "16384, 13520"})
-    void maxmemory_is_the_documented_part_of_the_limit(long limitMib, long dataMib) {
+    void default_maxmemory_matches_the_documented_value_for_each_container_limit(long limitMib, long dataMib) {
         assertThat(MemoryBudget.ofContainer(limitMib * MIB).maxMemoryFor(0) / MIB)
                 .isEqualTo(dataMib);
         assertThat(MemoryBudget.limitMibFor(dataMib * MIB)).isEqualTo(limitMib);
     }
 
     @Test
-    void every_size_loads_more_than_it_acknowledges_and_takes_its_largest_value_when_full() {
+    void every_container_size_leaves_headroom_for_loading_and_for_its_largest_value() {
         for (long limit = 200 * MIB; limit <= 57 * 1024 * MIB; limit += 37 * MIB) {
             MemoryBudget pod = MemoryBudget.ofContainer(limit);
 
@@ -29,7 +29,7 @@ final class MemoryBudgetTest {
     }
 
     @Test
-    void a_shared_machine_has_a_lower_default_and_the_same_cap() {
+    void outside_a_container_maxmemory_has_a_lower_default_and_is_still_capped() {
         MemoryBudget machine = MemoryBudget.ofMachine(4096 * MIB, new BufferLimits(1024 * MIB, 1024 * MIB));
 
         assertThat(machine.maxMemoryFor(0)).isEqualTo(1464 * MIB);
@@ -37,20 +37,20 @@ final class MemoryBudgetTest {
     }
 
     @Test
-    void a_heap_that_may_take_the_whole_machine_still_leaves_something_for_data() {
+    void maxmemory_stays_positive_when_the_heap_limit_equals_machine_memory() {
         assertThat(MemoryBudget.ofMachine(512 * MIB, new BufferLimits(512 * MIB, 512 * MIB))
                         .maxMemoryFor(0))
                 .isEqualTo(48 * MIB);
     }
 
     @Test
-    void buffer_limits_are_lifted_only_explicitly() {
+    void a_zero_buffer_limit_is_rejected_instead_of_meaning_unlimited() {
         assertThat(BufferLimits.NONE.valueBytes()).isEqualTo(Long.MAX_VALUE);
         assertThatIllegalArgumentException().isThrownBy(() -> new BufferLimits(200 * MIB, 0));
     }
 
     @Test
-    void one_value_never_fills_the_heap_or_the_buffers() {
+    void a_value_is_limited_to_a_quarter_of_the_heap_or_buffer_limit() {
         assertThat(new BufferLimits(200 * MIB, 400 * MIB).valueBytes()).isEqualTo(50 * MIB);
         assertThat(new BufferLimits(400 * MIB, 200 * MIB).valueBytes()).isEqualTo(50 * MIB);
     }

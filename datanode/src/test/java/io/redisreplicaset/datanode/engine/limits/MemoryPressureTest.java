@@ -78,7 +78,7 @@ final class MemoryPressureTest {
     }
 
     @Test
-    void the_replication_stream_outranks_clients_and_another_client_does_not() {
+    void a_client_is_evicted_for_the_replication_stream_but_not_for_another_upload() {
         liveBytes = 60 * MIB;
         large.connection.inputBytes = 24 * MIB;
 
@@ -92,7 +92,7 @@ final class MemoryPressureTest {
     }
 
     @Test
-    void a_stuck_reader_gives_way_to_a_large_write() {
+    void a_client_with_unread_replies_is_evicted_for_a_large_write() {
         liveBytes = 60 * MIB;
         large.connection.pendingBytes = 24 * MIB;
 
@@ -102,7 +102,7 @@ final class MemoryPressureTest {
     }
 
     @Test
-    void a_pipeline_of_refused_replies_forces_one_garbage_collection() {
+    void a_pipeline_of_rejected_large_replies_forces_only_one_gc() {
         liveBytes = 94 * MIB;
         node.core.memoryLimits().use().measure();
         for (int i = 0; i < 100; i++) {
@@ -132,7 +132,7 @@ final class MemoryPressureTest {
     }
 
     @Test
-    void a_stuck_reader_gives_way_only_to_a_snapshot_without_memory() {
+    void a_client_with_unread_replies_is_evicted_only_when_the_snapshot_runs_out_of_memory() {
         holdInSnapshot(10 * MIB);
         large.connection.pendingBytes = 20 * MIB;
         node.advanceTime(1);
@@ -147,7 +147,7 @@ final class MemoryPressureTest {
     }
 
     @Test
-    void active_expiry_waits_for_a_snapshot_without_memory() {
+    void active_expiry_pauses_while_a_snapshot_is_short_of_memory() {
         writer.send("SET key value PX 10");
         holdInSnapshot(10 * MIB);
         liveBytes = 83 * MIB;
@@ -178,7 +178,7 @@ final class MemoryPressureTest {
     }
 
     @Test
-    void writes_wait_for_a_snapshot_that_is_behind_while_reads_go_on() {
+    void a_snapshot_short_of_memory_delays_writes_but_not_reads() {
         holdInSnapshot(10 * MIB);
         liveBytes = 70 * MIB;
         node.advanceTime(1);

@@ -20,7 +20,7 @@ final class OutputBufferBudgetTest {
     }
 
     @Test
-    void a_request_waits_until_its_client_has_read_the_replies_before() {
+    void a_request_is_delayed_until_the_client_reads_its_pending_replies() {
         client.connection.pendingBytes = 2 * MB;
 
         assertThat(client.send("INCR n")).isEmpty();
@@ -35,7 +35,7 @@ final class OutputBufferBudgetTest {
     }
 
     @Test
-    void a_client_that_writes_its_whole_pipeline_before_it_reads_is_not_waited_for() {
+    void a_client_with_a_full_input_buffer_is_served_despite_unread_replies() {
         client.connection.pendingBytes = 2 * MB;
         assertThat(client.send("INCR n")).isEmpty();
 
@@ -57,7 +57,7 @@ final class OutputBufferBudgetTest {
     }
 
     @Test
-    void requests_for_data_wait_while_too_much_waits_for_a_quorum() {
+    void data_commands_are_delayed_while_too_many_reply_bytes_await_a_quorum() {
         node.core.writePath().replyGate().on(true);
         client.send("SET", "large", "x".repeat(4 * MB));
         client.send("GET large");
@@ -78,7 +78,7 @@ final class OutputBufferBudgetTest {
     }
 
     @Test
-    void the_client_with_the_largest_buffer_is_evicted_for_a_reply() {
+    void the_client_with_the_largest_output_buffer_is_evicted_to_fit_another_reply() {
         node.sessions.outputBudget().reserveOutput(other.client(), 10 * MB);
         other.connection.pendingBytes = 10 * MB;
 
@@ -98,7 +98,7 @@ final class OutputBufferBudgetTest {
     }
 
     @Test
-    void buffers_that_are_not_freed_yet_are_unavailable_for_a_large_reply() {
+    void a_large_reply_cannot_use_the_budget_of_buffers_not_yet_freed() {
         node.sessions.outputBudget().reserveOutput(other.client(), 11 * MB);
         other.connection.pendingBytes = 11 * MB;
         other.connection.freesLater = true;

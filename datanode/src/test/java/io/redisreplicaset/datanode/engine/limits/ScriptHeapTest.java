@@ -23,7 +23,7 @@ final class ScriptHeapTest {
     }
 
     @Test
-    void what_can_never_fit_is_refused_at_once() {
+    void a_request_that_can_never_fit_is_rejected_without_a_gc() {
         free = 500;
 
         assertThat(heap.grant(301)).isZero();
@@ -31,7 +31,7 @@ final class ScriptHeapTest {
     }
 
     @Test
-    void what_is_refused_again_and_again_is_looked_for_once_a_second() {
+    void repeated_rejections_force_at_most_one_gc_per_second() {
         free = 800;
         for (int i = 0; i < 100; i++) {
             assertThat(heap.grant(250)).isLessThan(250);
@@ -44,7 +44,7 @@ final class ScriptHeapTest {
     }
 
     @Test
-    void garbage_that_was_made_since_is_collected_at_once() {
+    void new_garbage_allows_another_gc_within_the_same_second() {
         free = 800;
         heap.grant(250);
         free = 100;

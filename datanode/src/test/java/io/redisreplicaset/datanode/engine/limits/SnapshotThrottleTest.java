@@ -15,13 +15,13 @@ final class SnapshotThrottleTest {
     private final SnapshotThrottle throttle = new SnapshotThrottle(100 * MIB, 0, 0);
 
     @Test
-    void a_write_is_charged_its_size_before_it_runs() {
+    void a_write_is_admitted_only_if_its_size_fits_the_allowance() {
         assertThat(throttle.admits(75 * MIB, 100 * MIB)).isTrue();
         assertThat(throttle.admits(76 * MIB, 100 * MIB)).isFalse();
     }
 
     @Test
-    void time_alone_releases_no_memory() {
+    void the_write_allowance_does_not_grow_without_snapshot_progress() {
         for (int step = 1; step <= STEPS; step++) {
             throttle.advance(25 * MIB, 0, step, step * STEP_NANOS);
             assertThat(throttle.admits(1, 25 * MIB)).isFalse();
@@ -30,7 +30,7 @@ final class SnapshotThrottleTest {
 
     @ParameterizedTest
     @CsvSource({"0, 3", "10, 40"})
-    void a_greedy_writer_is_served_evenly_to_the_end_even_if_memory_is_lost_halfway(long lostMib, int maxWaitSteps) {
+    void a_heavy_writer_is_throttled_evenly_even_if_the_budget_shrinks_halfway(long lostMib, int maxWaitSteps) {
         long spare = 100 * MIB;
         int servedAt = 0;
         for (int step = 0; step < STEPS; step++) {
@@ -46,7 +46,7 @@ final class SnapshotThrottleTest {
     }
 
     @Test
-    void memory_that_comes_back_is_shared_out_again() {
+    void freed_memory_increases_the_write_allowance() {
         throttle.advance(0, 0.5, 1, 0);
         throttle.advance(80 * MIB, 0.5, 2, 0);
 

@@ -48,7 +48,7 @@ final class FakeOutput implements ReplicaOutput {
     }
 
     @Override
-    public void delaysSmallPackets(boolean wanted) {
-        delaysSmallPackets = wanted;
+    public void delaysSmallPackets(boolean enabled) {
+        delaysSmallPackets = enabled;
     }
 }

@@ -127,15 +127,15 @@ final class ReplicaSnapshotsTest {
     }
 
     @Test
-    void all_who_wait_are_sent_one_snapshot_each_in_the_way_it_can_take() {
+    void waiting_replicas_share_one_snapshot_with_or_without_eof_capability() {
         ReplicaPeer modern = replica(true);
         ReplicaPeer old = replica(false);
-        String wanted = node.digest();
+        String expected = node.digest();
         runIterations(1);
         node.set(0, "key1", "changed");
         runIterations(5);
-        assertThat(digestOf(taken(modern))).isEqualTo(wanted);
-        assertThat(digestOf(taken(old))).isEqualTo(wanted);
+        assertThat(digestOf(taken(modern))).isEqualTo(expected);
+        assertThat(digestOf(taken(old))).isEqualTo(expected);
         assertThat(phase(modern)).isEqualTo(Phase.AWAITING_ACK);
         assertThat(phase(old)).isEqualTo(Phase.ONLINE);
         assertThat(snapshots.isIdle()).isTrue();
@@ -166,7 +166,7 @@ final class ReplicaSnapshotsTest {
     }
 
     @Test
-    void a_save_serves_replicas_that_still_wait_for_others_to_come() throws IOException {
+    void bgsave_also_serves_replicas_waiting_for_the_diskless_sync_delay() throws IOException {
         node.settings.set(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS, 3600L);
         ReplicaPeer replica = replica(true);
         runIterations(2);
@@ -178,20 +178,20 @@ final class ReplicaSnapshotsTest {
     }
 
     @Test
-    void a_slow_replica_holds_neither_the_memory_nor_the_others() {
+    void a_slow_replica_neither_pins_snapshot_memory_nor_delays_other_replicas() {
         ReplicaPeer slow = replica(true);
         ((FakeOutput) slow.output()).isFull = true;
         runIterations(3);
         assertThat(node.core.dataset().keyspace().memory().hasSnapshot()).isFalse();
         assertThat(disk.scheduler.isIdle()).isTrue();
-        String wanted = node.digest();
+        String expected = node.digest();
         node.set(0, "key1", "changed");
         ReplicaPeer next = replica(true);
         runIterations(5);
         assertThat(digestOf(taken(next))).isEqualTo(node.digest());
         ((FakeOutput) slow.output()).isFull = false;
         runIterations(3);
-        assertThat(digestOf(taken(slow))).isEqualTo(wanted);
+        assertThat(digestOf(taken(slow))).isEqualTo(expected);
     }
 
     @Test
@@ -208,7 +208,7 @@ final class ReplicaSnapshotsTest {
     }
 
     @Test
-    void a_snapshot_that_ran_out_of_memory_lets_its_replicas_go() {
+    void a_snapshot_that_runs_out_of_memory_disconnects_its_replicas() {
         ReplicaPeer replica = replica(true);
         snapshots.serve(node.clock.nanos());
         node.core.dataset().keyspace().memory().prepare(1L << 40);
@@ -242,7 +242,7 @@ final class ReplicaSnapshotsTest {
     }
 
     @Test
-    void a_replica_that_may_not_know_of_fields_that_expire_is_let_go_when_there_are_some() {
+    void a_replica_without_field_ttl_support_is_dropped_once_field_ttls_exist() {
         ReplicaPeer ours = replica(false);
         ours.supportsFieldTtls = true;
         ReplicaPeer other = replica(false);
@@ -292,7 +292,7 @@ final class ReplicaSnapshotsTest {
     }
 
     @Test
-    void a_stalled_replica_is_dropped_before_one_iteration_fills_the_buffers() {
+    void a_stalled_replica_is_dropped_before_a_write_burst_exhausts_the_buffers() {
         int bufferBytes = 8 << 20;
         node.core.memoryLimits().use().bufferLimits(new BufferLimits(bufferBytes, bufferBytes));
         node.settings.set(Directives.REPL_BACKLOG_BYTES, 1L << 20);
@@ -314,21 +314,21 @@ final class ReplicaSnapshotsTest {
         node.settings.set(Directives.REPL_DISKLESS_SYNC, false);
         ReplicaPeer first = replica(true);
         snapshots.serve(node.clock.nanos());
-        String wanted = node.digest();
+        String expected = node.digest();
         node.set(0, "key1", "changed");
         node.core.writePath().stream().append(new byte[] {'x'}, 0, 1);
 
         ReplicaPeer late = replica(true);
         runIterations(8);
 
-        assertThat(digestOf(taken(first))).isEqualTo(wanted);
-        assertThat(digestOf(taken(late))).isEqualTo(wanted);
+        assertThat(digestOf(taken(first))).isEqualTo(expected);
+        assertThat(digestOf(taken(late))).isEqualTo(expected);
         registry.pump(CommitNotice.UNTRACKED);
         assertThat(taken(late)).asString().isEqualTo("x");
     }
 
     @Test
-    void a_sync_by_way_of_a_file_is_a_save_that_outlasts_its_replica() throws IOException {
+    void the_save_of_a_disk_based_sync_completes_after_the_replica_disconnects() throws IOException {
         node.settings.set(Directives.REPL_DISKLESS_SYNC, false);
         snapshots.savesBy(() -> disk.snapshots.saveInBackground(true, false));
         ReplicaPeer replica = replica(true);
@@ -341,7 +341,7 @@ final class ReplicaSnapshotsTest {
     }
 
     @Test
-    void a_flush_ends_the_snapshot_of_what_it_has_deleted() {
+    void a_flush_aborts_a_running_full_sync() {
         replica(true);
         snapshots.serve(node.clock.nanos());
 
@@ -367,7 +367,7 @@ final class ReplicaSnapshotsTest {
     }
 
     @Test
-    void a_transfer_is_over_when_the_slowest_replica_has_it_or_is_gone() {
+    void a_transfer_stays_active_until_the_slowest_replica_finishes_or_disconnects() {
         replica(true);
         ReplicaPeer slow = replica(true);
         ((FakeOutput) slow.output()).isFull = true;
@@ -381,7 +381,7 @@ final class ReplicaSnapshotsTest {
     }
 
     @Test
-    void repl_disable_tcp_nodelay_holds_for_the_replicas_that_come_after_it() {
+    void repl_disable_tcp_nodelay_applies_only_to_new_replicas() {
         FakeOutput before = (FakeOutput) replica(true).output();
 
         node.settings.set(Directives.REPL_DISABLE_TCP_NODELAY, true);

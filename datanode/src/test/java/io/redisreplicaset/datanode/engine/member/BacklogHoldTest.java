@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class BacklogHoldTest {
     @Test
-    void a_problem_shows_at_once_and_stays_until_it_has_been_gone_for_a_minute() {
+    void a_backlog_problem_is_reported_until_a_minute_after_it_clears() {
         BacklogHold hold = new BacklogHold();
         BacklogReport first = new BacklogReport(0, 0, 0, "I/O error", "cache-1", 0);
 

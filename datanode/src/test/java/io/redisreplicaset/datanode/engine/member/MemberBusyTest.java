@@ -77,7 +77,7 @@ final class MemberBusyTest {
     // ------------------------------------------------------------------ scripts
 
     @Test
-    void a_killed_call_is_refused_for_ten_times_as_long_as_it_ran() {
+    void a_killed_script_call_is_rejected_for_ten_times_its_run_time() {
         node.promote(1);
         String script = "while ARGV[1] == 'bad' do end return 1";
 
@@ -91,7 +91,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void a_call_that_is_killed_again_is_refused_four_times_as_long() {
+    void a_script_call_killed_twice_is_rejected_four_times_as_long() {
         node.promote(1);
         eval(ENDLESS, "");
         clock.advanceMillis(320_000);
@@ -110,7 +110,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void a_slow_pattern_is_killed_before_the_busy_timeout_and_its_retry_at_once() {
+    void slow_pattern_matching_is_killed_before_the_busy_timeout_and_a_retry_immediately() {
         node.promote(1);
         ClientUnderTest client = node.client();
         client.send("SET", "a".repeat(200_000), "1");
@@ -139,7 +139,7 @@ final class MemberBusyTest {
                 "ZUNIONSTORE d 300",
                 "ZDIFFSTORE d 300"
             })
-    void a_killed_set_operation_changes_nothing(String command) {
+    void a_set_algebra_command_killed_by_the_busy_timeout_changes_nothing(String command) {
         node.promote(1);
         for (int i = 0; i < 1000; i++) {
             node.ask("SADD s m" + i);
@@ -180,7 +180,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void the_reads_of_a_long_transaction_end_at_the_busy_timeout() {
+    void reads_in_a_long_transaction_are_killed_at_the_busy_timeout() {
         node.promote(1);
         ClientUnderTest client = node.client();
         client.send("MULTI");
@@ -192,7 +192,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void an_endless_script_late_in_a_retried_transaction_is_refused_after_its_second_kill() {
+    void an_endless_script_in_a_retried_transaction_is_rejected_after_two_kills() {
         node.promote(1);
         String slow = "for i = 1, 280 do redis.call('PING') end";
         long began = clock.nanos();
@@ -242,7 +242,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void the_scripts_and_functions_of_a_transaction_share_the_limit() {
+    void scripts_and_functions_in_a_transaction_share_the_busy_timeout() {
         node.promote(1);
         ClientUnderTest client = node.client();
         client.send("FUNCTION", "LOAD", "#!lua name=l\nredis.register_function('f', function() " + ENDLESS + " end)");
@@ -269,7 +269,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void clients_wait_until_the_busy_reply_threshold_while_the_operator_is_answered() {
+    void during_a_script_clients_wait_until_the_busy_threshold_but_the_operator_is_answered() {
         node.promote(1);
         ClientUnderTest operator = operator();
         ClientUnderTest other = node.client();
@@ -289,7 +289,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void a_fence_kills_a_script_that_has_not_written() {
+    void fencing_kills_a_script_that_has_not_written() {
         node.promote(1);
         ClientUnderTest operator = operator();
         node.engine.scheduler.onScriptYield(() -> {
@@ -302,7 +302,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void the_pause_of_a_switchover_lets_the_running_script_write_and_holds_the_next_one() {
+    void a_switchover_pause_lets_the_running_script_write_and_blocks_the_next() {
         node.promote(1);
         ClientUnderTest operator = operator();
         List<String> paused = new ArrayList<>();
@@ -321,7 +321,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void without_a_successor_a_writing_script_ends_at_twice_the_limit_and_is_propagated() {
+    void without_a_failover_a_writing_script_is_killed_at_twice_the_busy_timeout_and_propagated() {
         node.promote(1);
         long before = node.offset();
         ClientUnderTest client = node.client();
@@ -335,7 +335,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void a_new_master_runs_no_script_before_a_replica_has_its_marker() {
+    void a_new_master_delays_scripts_until_a_replica_acks_its_epoch() {
         node.promote(1, PEER);
         ClientUnderTest client = node.client();
         client.send("EVAL", "return redis.call('SET', 'a', 1)", "0");
@@ -350,7 +350,7 @@ final class MemberBusyTest {
     // ------------------------------------------------------------------ after a long command
 
     @Test
-    void the_time_of_a_long_command_is_not_the_silence_of_a_peer() {
+    void time_spent_in_a_long_command_does_not_count_towards_peer_timeouts() {
         promoteWithPeer();
 
         node.runLongCommand(25_000);
@@ -371,7 +371,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void a_long_command_never_extends_the_lease() {
+    void a_long_command_does_not_extend_the_master_lease() {
         node.coordinatorCommand("PEERS set-1 cache-1 10.0.0.1 6379");
         node.promote(1, PEER, "c".repeat(40));
         node.advance(15_000);
@@ -401,7 +401,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void a_short_script_waits_for_the_lease_like_a_plain_write() {
+    void a_script_waits_for_renewal_of_the_master_lease_before_writing() {
         sendScriptThatOutlastsTheLease();
         node.engine.scheduler.onScriptYield(() -> node.answerHeartbeat("cache-1", PEER, 1));
 
@@ -411,7 +411,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void a_script_that_waits_for_the_lease_in_vain_is_refused_like_a_plain_write() {
+    void a_script_write_gets_noreplicas_if_the_master_lease_is_not_renewed() {
         ClientUnderTest client = sendScriptThatOutlastsTheLease();
 
         runScripts();
@@ -423,8 +423,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void a_command_that_is_short_for_the_detection_timeout_but_not_for_the_quorum_timeout_fails_no_other_write(
-            @TempDir Path directory) {
+    void a_command_longer_than_the_quorum_timeout_does_not_fail_other_pending_writes(@TempDir Path directory) {
         WiredNode master = WiredNode.member(directory, "cache-0", "replicaset-detection-timeout 20000");
         master.promote(1, PEER);
         master.ackedBy(PEER, 1);
@@ -439,7 +438,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void a_held_reply_outlasts_a_long_command_of_the_master() {
+    void a_reply_awaiting_a_quorum_does_not_time_out_during_a_long_command() {
         promoteWithPeer();
         ClientUnderTest writer = node.client();
         writer.send("SET a 1");
@@ -452,7 +451,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void a_held_reply_waits_for_a_busy_replica_but_not_for_ever() {
+    void a_busy_replica_extends_the_quorum_timeout_up_to_a_limit() {
         promoteWithPeer();
         ClientUnderTest writer = node.client();
         writer.send("SET a 1");
@@ -494,7 +493,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void a_busy_member_reports_its_latest_promise_in_heartbeats() {
+    void a_busy_node_reports_its_latest_promised_epoch_in_heartbeats() {
         node.coordinatorCommand("FENCE set-1 7 me");
         node.runLongCommand(700);
 
@@ -504,7 +503,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void the_standby_thread_leaves_what_is_invalid_or_forbidden_to_the_main_thread() {
+    void the_standby_thread_does_not_answer_invalid_or_unauthorized_requests() {
         node.runLongCommand(700);
 
         assertThat(fromStandby(InternalUser.OPERATOR, "REPLICASET STATUS")).isPresent();

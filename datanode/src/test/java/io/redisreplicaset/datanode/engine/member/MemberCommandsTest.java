@@ -46,7 +46,7 @@ final class MemberCommandsTest {
     }
 
     @Test
-    void only_a_kill_by_id_over_loopback_closes_a_connection_of_the_operator() {
+    void operator_connections_can_be_killed_only_by_id_over_loopback() {
         WiredNode node = master();
         ClientUnderTest operator = operator(node);
         String kill = "CLIENT KILL ID " + operator.client().id();
@@ -75,7 +75,7 @@ final class MemberCommandsTest {
     }
 
     @Test
-    void a_client_pause_ends_after_a_minute_and_never_holds_the_operator() {
+    void client_pause_is_capped_at_a_minute_and_exempts_the_operator() {
         WiredNode node = master();
         ClientUnderTest writer = node.client();
         node.ask("CLIENT PAUSE 86400000 ALL");
@@ -100,7 +100,7 @@ final class MemberCommandsTest {
     }
 
     @Test
-    void a_library_that_loads_slowly_is_refused_by_restore_as_by_load() {
+    void a_managed_node_enforces_the_library_load_timeout_on_function_restore() {
         WiredNode node = master();
         String slow = "#!lua name=slow\nfor i = 1, 15000 do end redis.register_function('f', function() end)";
         byte[][] restore = {
@@ -115,7 +115,7 @@ final class MemberCommandsTest {
     }
 
     @Test
-    void the_profile_may_change_what_clients_may_not_and_moves_their_bounds() {
+    void operator_settings_bypass_and_update_the_limits_on_config_set() {
         WiredNode node = master("maxmemory 10mb");
         assertThat(node.ask("CONFIG SET maxmemory 20mb"))
                 .endsWith("expected at most 10485760 on a member of a set, got 20971520. Set it in spec.config");
@@ -148,7 +148,7 @@ final class MemberCommandsTest {
     }
 
     @Test
-    void the_limits_for_replicas_can_be_raised_and_put_back() {
+    void replica_output_buffer_limits_can_be_raised_and_restored_but_not_lowered() {
         ClientUnderTest client = master().client();
 
         for (String limits : List.of("replica 0 0 0", "replica 256mb 64mb 60", "pubsub 1mb 0 0")) {

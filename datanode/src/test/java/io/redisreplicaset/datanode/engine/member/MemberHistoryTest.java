@@ -37,7 +37,7 @@ final class MemberHistoryTest {
     }
 
     @Test
-    void the_offset_of_a_master_includes_a_write_before_the_iteration_ends() {
+    void the_reported_master_offset_includes_a_write_immediately() {
         becomeMaster();
 
         node.engine.client().send("SET key " + "v".repeat(1000));
@@ -56,7 +56,7 @@ final class MemberHistoryTest {
     }
 
     @Test
-    void what_belongs_to_another_set_is_refused_and_the_log_says_why() {
+    void an_epoch_marker_or_snapshot_of_another_replica_set_is_rejected_and_logged() {
         String foreign = "other 3 " + OTHER_DISK + " 1 1";
 
         assertThat(history.mayContinueWith(foreign)).isFalse();

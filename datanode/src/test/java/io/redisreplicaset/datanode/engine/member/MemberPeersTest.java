@@ -25,7 +25,7 @@ final class MemberPeersTest {
     }
 
     @Test
-    void a_peer_that_has_fallen_silent_is_pushed_to_watchers_once() {
+    void watchers_are_notified_once_when_a_peer_times_out() {
         ClientUnderTest watcher = node.coordinator();
         watcher.send("REPLICASET PEERS set-1 cache-1 10.0.0.1 6379");
         watcher.send("REPLICASET WATCH");
@@ -42,7 +42,7 @@ final class MemberPeersTest {
     }
 
     @Test
-    void the_last_answer_of_a_master_outlives_its_restart_and_its_address() {
+    void the_last_master_contact_is_remembered_after_the_master_restarts_or_changes_address() {
         ClientUnderTest coordinator = node.coordinator();
         coordinator.send("REPLICASET PEERS set-1 cache-1 10.0.0.1 6379");
         HeartbeatAnswer ofMaster = new HeartbeatAnswer(PEER_DISK, "cache-1", 1, "master", 1, 0);

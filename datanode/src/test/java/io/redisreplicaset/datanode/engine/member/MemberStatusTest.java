@@ -32,17 +32,17 @@ final class MemberStatusTest {
     private static final String RELEASE = "0.4";
 
     @Test
-    void says_what_is_recorded_for_this_release() throws IOException {
+    void the_status_reply_matches_the_recording_for_this_release() throws IOException {
         EngineCore core = new EngineUnderTest("maxmemory 10mb").core;
-        String said = status(core)
+        String actual = status(core)
                 .replace(bulk(ServerVersion.ours()), bulk(RELEASE))
                 .replace("usedMemory\n:" + core.memoryLimits().use().usedBytes() + "\n", "usedMemory\n:1000\n")
                 .replace(
                         "memoryLimit\n:" + core.memoryLimits().use().containerLimitBytes() + "\n",
                         "memoryLimit\n:268435456\n");
 
-        assertThat(said)
-                .as("what a node says now; record it in src/test/resources/resp/status-%s.txt", RELEASE)
+        assertThat(actual)
+                .as("the current status reply; record it in src/test/resources/resp/status-%s.txt", RELEASE)
                 .isEqualTo(recorded());
     }
 

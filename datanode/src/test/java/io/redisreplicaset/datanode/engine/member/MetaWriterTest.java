@@ -48,7 +48,7 @@ final class MetaWriterTest {
     }
 
     @Test
-    void is_done_when_the_disk_has_it_and_not_before() {
+    void a_write_completes_only_once_it_is_on_disk() {
         long number = write(FIRST);
         assertThat(writer.queue().isOnDisk(number)).isFalse();
         assertThat(remembered).isEmpty();
@@ -60,7 +60,7 @@ final class MetaWriterTest {
     }
 
     @Test
-    void of_those_that_wait_only_the_newest_is_written() {
+    void queued_writes_are_coalesced_into_the_newest() {
         write(FIRST);
         long second = write(SECOND);
         long third = write(THIRD);
@@ -74,7 +74,7 @@ final class MetaWriterTest {
     }
 
     @Test
-    void the_same_is_not_written_twice_while_it_is_on_its_way() {
+    void metadata_equal_to_the_write_in_flight_is_not_written_again() {
         long number = write(FIRST);
 
         assertThat(write(FIRST)).isEqualTo(number);
@@ -122,7 +122,7 @@ final class MetaWriterTest {
     }
 
     @Test
-    void a_disk_that_does_not_answer_counts_as_one_that_refuses_until_it_does() {
+    void writes_fail_while_the_disk_hangs_and_succeed_when_it_recovers() {
         disk.hangs = true;
         long first = write(FIRST);
         pass(MetaQueue.WRITE_TIMEOUT_NANOS - 1_000_000);
@@ -143,7 +143,7 @@ final class MetaWriterTest {
     }
 
     @Test
-    void a_disk_that_fails_while_nothing_new_is_to_be_remembered_is_found_out() {
+    void a_periodic_probe_detects_a_disk_failure_while_idle() {
         write(FIRST);
         disk.run();
         refusal = "Read-only file system";
@@ -163,7 +163,7 @@ final class MetaWriterTest {
     }
 
     @Test
-    void a_trial_that_hangs_says_so() {
+    void a_hung_disk_probe_disables_voting() {
         write(FIRST);
         disk.run();
         disk.hangs = true;
@@ -177,7 +177,7 @@ final class MetaWriterTest {
     }
 
     @Test
-    void after_a_save_that_failed_nothing_is_promised_of_the_disk_until_it_was_tried() {
+    void a_failed_save_disables_voting_until_a_disk_probe_succeeds() {
         write(FIRST);
         disk.run();
 
@@ -193,7 +193,7 @@ final class MetaWriterTest {
     }
 
     @Test
-    void a_write_that_began_before_the_doubt_does_not_end_it() {
+    void a_write_started_before_a_failed_save_does_not_replace_the_disk_probe() {
         write(FIRST);
         writer.onSaveResult("Input/output error");
 
@@ -204,7 +204,7 @@ final class MetaWriterTest {
     }
 
     @Test
-    void the_last_one_is_written_before_the_process_ends() throws IOException {
+    void a_synchronous_write_follows_pending_writes_and_times_out_on_a_hung_disk() throws IOException {
         write(FIRST);
 
         writer.writeNow(SECOND);

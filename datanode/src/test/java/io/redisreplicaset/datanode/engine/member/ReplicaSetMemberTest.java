@@ -27,7 +27,7 @@ final class ReplicaSetMemberTest {
     }
 
     @Test
-    void a_question_for_the_status_writes_nothing() {
+    void replicaset_status_triggers_no_disk_write() {
         long before = idleNanos();
         node.lastSaveError = "No space left on device";
 
@@ -37,7 +37,7 @@ final class ReplicaSetMemberTest {
     }
 
     @Test
-    void a_promise_is_confirmed_once_it_is_on_disk() {
+    void fence_replies_only_after_the_promised_epoch_is_on_disk() {
         ClientUnderTest coordinator = node.coordinator();
 
         assertThat(coordinator.send("REPLICASET FENCE set-1 2 me")).isEmpty();
@@ -48,7 +48,7 @@ final class ReplicaSetMemberTest {
     }
 
     @Test
-    void a_promise_that_the_disk_refuses_is_none() {
+    void fence_fails_with_diskerror_if_the_epoch_cannot_be_persisted() {
         ClientUnderTest coordinator = node.coordinator();
         node.refusal = "Read-only file system";
 
@@ -61,7 +61,7 @@ final class ReplicaSetMemberTest {
     }
 
     @Test
-    void a_promise_superseded_by_a_later_epoch_is_not_confirmed() {
+    void a_pending_fence_fails_with_staleepoch_after_a_later_epoch_arrives() {
         ClientUnderTest first = node.coordinator();
         ClientUnderTest second = node.coordinator();
 
@@ -75,7 +75,7 @@ final class ReplicaSetMemberTest {
     }
 
     @Test
-    void in_the_middle_of_changes_a_node_is_fenced_but_takes_no_other_role() {
+    void during_a_writing_script_fence_is_accepted_but_role_changes_get_busy() {
         node.engine.client().send("CONFIG SET busy-reply-threshold 100");
         ClientUnderTest coordinator = node.coordinator();
         List<String> answers = new ArrayList<>();

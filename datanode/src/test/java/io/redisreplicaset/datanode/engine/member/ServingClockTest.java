@@ -20,7 +20,7 @@ final class ServingClockTest {
     }
 
     @Test
-    void an_async_master_serves_from_its_promotion() {
+    void serving_time_of_an_async_master_starts_at_promotion() {
         ServingClock clock = new ServingClock(false);
         clock.markerAppended(2, SECOND);
         clock.markerCommitted(2, 3 * SECOND);
@@ -29,7 +29,7 @@ final class ServingClockTest {
     }
 
     @Test
-    void a_quorum_master_serves_only_once_its_marker_is_committed() {
+    void serving_time_of_a_quorum_master_starts_when_its_epoch_is_committed() {
         MembershipStatus master = masterOfEpochTwo();
         ServingClock clock = new ServingClock(true);
         clock.markerCommitted(1, 0);

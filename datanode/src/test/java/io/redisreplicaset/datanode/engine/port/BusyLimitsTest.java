@@ -22,7 +22,7 @@ final class BusyLimitsTest {
         "1000, true, true, true, 0, REPLACED",
         "60000, true, false, false, 0, NO_SUCCESSOR"
     })
-    void a_script_is_killed_by_its_age_its_writes_and_the_standing_of_the_member(
+    void the_kill_reason_of_a_script_depends_on_run_time_writes_and_node_state(
             long ranMillis,
             boolean hasWritten,
             boolean isFenced,
@@ -49,7 +49,7 @@ final class BusyLimitsTest {
     }
 
     @Test
-    void a_script_that_only_followed_a_long_one_is_not_to_blame() {
+    void only_a_script_that_ran_long_itself_counts_as_the_cause_of_a_timeout() {
         assertThat(LIMITS.causedTimeout(BusyLimits.Kill.TIMEOUT, 30_000)).isTrue();
         assertThat(LIMITS.causedTimeout(BusyLimits.Kill.TIMEOUT, 1)).isFalse();
         assertThat(LIMITS.causedTimeout(BusyLimits.Kill.STALL, 1000)).isFalse();

@@ -50,7 +50,7 @@ final class ReadBarrierTest {
                 "FUNCTION LIST",
                 "FUNCTION DUMP"
             })
-    void a_reply_that_reveals_data_waits_for_a_later_commit(String commands) {
+    void a_linearizable_read_waits_for_a_later_commit(String commands) {
         assertThat(client.sendPipeline(commands.split(";"))).isEmpty();
         node.advanceTime(10);
         node.runIteration();
@@ -62,7 +62,7 @@ final class ReadBarrierTest {
     }
 
     @Test
-    void the_reads_of_one_iteration_share_one_ping() {
+    void concurrent_reads_share_one_replicated_ping() {
         List<ClientUnderTest> readers = Stream.generate(node::client).limit(20).toList();
         readers.forEach(reader -> reader.send("GET key"));
         assertThat(node.scheduler.maySleepNanos()).isZero();
@@ -75,7 +75,7 @@ final class ReadBarrierTest {
     }
 
     @Test
-    void a_ping_from_before_a_read_does_not_confirm_it() {
+    void a_replicated_ping_sent_before_a_read_does_not_confirm_that_read() {
         ClientUnderTest later = node.client();
         client.send("GET key");
         node.runIteration();
@@ -88,7 +88,7 @@ final class ReadBarrierTest {
     }
 
     @Test
-    void a_read_that_no_quorum_confirms_fails() {
+    void a_read_without_quorum_confirmation_fails_with_noquorum() {
         client.send("GET key");
         node.advanceTime(5001);
 
@@ -123,7 +123,7 @@ final class ReadBarrierTest {
     }
 
     @Test
-    void a_master_that_relays_a_source_answers_at_once() {
+    void a_master_importing_from_an_external_source_answers_reads_immediately() {
         node.dependencies.relaysSource = true;
 
         assertThat(client.send("GET key")).contains("old");
@@ -132,7 +132,7 @@ final class ReadBarrierTest {
     }
 
     @Test
-    void a_data_node_without_a_quorum_refuses_the_directive() {
+    void linearizable_reads_require_quorum_durability() {
         assertThatThrownBy(() -> new EngineUnderTest("replicaset-id set", "linearizable-reads yes"))
                 .hasMessageContaining("quorum or quorum-fsync, got async");
         assertThatThrownBy(() -> new EngineUnderTest("replicaset-durability quorum", "linearizable-reads yes"))

@@ -42,13 +42,13 @@ final class ReplicationLineageTest {
     }
 
     @Test
-    void a_new_node_asks_for_everything() {
+    void a_new_node_requests_a_full_sync() {
         assertThat(lineage.request()).isEqualTo(new PsyncRequest.Full());
         assertThat(lineage.position()).isEmpty();
     }
 
     @Test
-    void the_first_replica_begins_a_history_with_a_new_id() {
+    void only_the_first_replica_to_attach_changes_the_replication_id() {
         ReplicationId before = lineage.history().id();
         lineage.keep();
         assertThat(lineage.history().id()).isNotEqualTo(before);
@@ -78,13 +78,13 @@ final class ReplicationLineageTest {
     }
 
     @Test
-    void the_data_of_an_upstream_without_history_can_only_be_replaced() {
+    void data_synced_without_a_replication_id_requires_another_full_sync() {
         lineage.replacedWithoutId();
         assertThat(lineage.request()).isEqualTo(new PsyncRequest.Full());
     }
 
     @Test
-    void a_replica_promoted_before_its_link_was_up_counts_its_writes() {
+    void writes_advance_the_offset_of_a_replica_promoted_before_it_connected() {
         lineage.loaded(new ReplicationPosition(THEIRS, 1000, 0), false);
         lineage.promoted();
         Optional<ReplicationPosition> before = lineage.position();
@@ -96,7 +96,7 @@ final class ReplicationLineageTest {
     }
 
     @Test
-    void a_promoted_replica_gets_a_new_id_and_serves_its_siblings() {
+    void a_promoted_replica_accepts_psync_with_the_old_id_up_to_the_promotion_offset() {
         lineage.replacedBy(THEIRS, 1000, 0);
         lineage.promoted();
         assertThat(lineage.history().id2()).contains(THEIRS);
@@ -107,7 +107,7 @@ final class ReplicationLineageTest {
     }
 
     @Test
-    void a_master_that_becomes_a_replica_goes_on_in_the_database_of_its_own_last_write() {
+    void a_demoted_master_keeps_the_database_selected_by_its_last_write() {
         lineage.keep();
         write(5);
         lineage.demoted();
@@ -115,7 +115,7 @@ final class ReplicationLineageTest {
     }
 
     @Test
-    void a_replica_that_changes_its_upstream_stays_in_the_database_of_the_history() {
+    void a_replica_keeps_the_selected_database_when_its_upstream_changes() {
         lineage.replacedBy(THEIRS, 1000, 3);
         // The replica switches to another upstream link without writing in between.
         lineage.demoted();
@@ -131,7 +131,7 @@ final class ReplicationLineageTest {
     }
 
     @Test
-    void a_loaded_master_goes_on_under_a_new_id_and_can_be_resumed_from_where_it_was_saved() {
+    void a_restarted_master_gets_a_new_id_and_accepts_psync_from_the_saved_offset() {
         lineage.loaded(new ReplicationPosition(THEIRS, 77, 0), true);
         assertThat(lineage.history().id()).isNotEqualTo(THEIRS);
         assertThat(lineage.history().id2()).isEqualTo(Optional.of(THEIRS));

@@ -40,7 +40,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void lets_everything_pass_while_it_is_off() {
+    void a_disabled_gate_sends_replies_immediately() {
         pass(client, "a", true, 100, 0);
 
         assertThat(sent(connection)).isEqualTo("+a");
@@ -56,7 +56,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void holds_a_reply_that_depends_on_data_until_a_quorum_has_it() {
+    void holds_a_data_reply_until_its_offset_is_committed() {
         on();
         pass(client, "a", true, 100, 0);
         assertThat(sent(connection)).isEmpty();
@@ -70,7 +70,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void lets_pass_what_a_quorum_has_already() {
+    void sends_a_reply_immediately_if_its_offset_is_already_committed() {
         on();
         gate.committed(100, 100);
 
@@ -105,7 +105,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void a_message_does_not_overtake_what_was_answered_before() {
+    void a_pubsub_message_does_not_overtake_a_held_reply() {
         on();
         client.pushes().deliversThrough(gate::deliver, gate::drop);
         other.pushes().deliversThrough(gate::deliver, gate::drop);
@@ -123,7 +123,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void an_announcement_is_not_released_before_it_has_its_offset() {
+    void a_push_message_is_held_until_its_offset_is_assigned_and_committed() {
         on();
         gate.committed(100, 100);
         gate.announce(client, "+message\r\n".getBytes(US_ASCII), 0, 10);
@@ -139,7 +139,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void an_announcement_among_replies_holds_them_although_they_touch_no_data() {
+    void replies_after_an_uncommitted_push_message_are_held_too() {
         on();
         RespWriter replies = new RespWriter();
         client.pushes().running(replies);
@@ -170,7 +170,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void keeps_bytes_of_its_own() {
+    void a_held_reply_is_unaffected_by_reuse_of_the_reply_buffer() {
         on();
         RespWriter replies = new RespWriter();
         replies.simple("first");
@@ -184,7 +184,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void lets_everything_go_when_it_is_switched_off() {
+    void disabling_the_gate_releases_held_replies() {
         on();
         pass(client, "a", true, 100, 0);
 
@@ -195,7 +195,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void reads_no_more_of_a_client_that_has_too_much_held() {
+    void stops_reading_from_a_client_with_too_many_held_bytes() {
         on();
         String large = "x".repeat(600 * 1024);
         pass(client, large, true, 100, 0);
@@ -231,7 +231,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void measures_time_across_the_end_of_the_clock() {
+    void the_timeout_works_across_nanotime_overflow() {
         on();
         long now = Long.MAX_VALUE - 10;
         pass(client, "a", true, 100, now);
@@ -243,7 +243,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void forgets_a_client_that_is_gone() {
+    void drops_the_held_replies_of_a_disconnected_client() {
         on();
         pass(client, "a", true, 100, 0);
         pass(other, "b", true, 100, 0);

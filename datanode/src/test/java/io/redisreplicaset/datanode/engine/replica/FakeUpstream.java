@@ -162,8 +162,8 @@ public final class FakeUpstream implements UpstreamConnection {
     public void resume() {}
 
     @Override
-    public void readMore(boolean wanted, StopReason why) {
-        wire.readMore(wanted, why);
+    public void readMore(boolean enabled, StopReason why) {
+        wire.readMore(enabled, why);
     }
 
     @Override

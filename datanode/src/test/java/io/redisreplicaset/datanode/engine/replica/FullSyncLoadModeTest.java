@@ -18,31 +18,31 @@ final class FullSyncLoadModeTest {
     @ParameterizedTest(name = "copy {0} MB, used {1} of 1000 MB (1200 at most): {2}, {3}")
     @CsvSource({
         // snapshot MB, used MB, mode if the old data may be dropped, mode if it must be kept
-        "   1,   1, OVER_THE_DATA, BESIDE_THE_DATA",
-        " 400, 500, OVER_THE_DATA, BESIDE_THE_DATA",
-        " 500, 500, OVER_THE_DATA, IN_A_FILE_FIRST",
-        " 100, 950, OVER_THE_DATA, IN_A_FILE_FIRST",
-        "1100, 950, OVER_THE_DATA, IN_A_FILE_FIRST",
-        "1201,   0, NOWHERE,       NOWHERE",
+        "   1,   1, FLUSH_FIRST, SWAP",
+        " 400, 500, FLUSH_FIRST, SWAP",
+        " 500, 500, FLUSH_FIRST, DISK_FIRST",
+        " 100, 950, FLUSH_FIRST, DISK_FIRST",
+        "1100, 950, FLUSH_FIRST, DISK_FIRST",
+        "1201,   0, REJECT,       REJECT",
     })
-    void the_load_mode_fits_the_budget_and_preserves_data_that_must_be_kept(
+    void the_load_mode_depends_on_free_memory_and_whether_the_old_data_must_be_kept(
             long snapshot, long used, FullSyncLoadMode unimportant, FullSyncLoadMode important) {
         assertThat(loadMode(false, snapshot, used)).isEqualTo(unimportant);
         assertThat(loadMode(true, snapshot, used)).isEqualTo(important);
     }
 
     @Test
-    void a_snapshot_of_unknown_size_is_never_loaded_beside_data_that_must_be_kept() {
+    void a_snapshot_of_unknown_size_goes_to_disk_first_if_the_old_data_must_be_kept() {
         LoadMemoryBudget budget = new LoadMemoryBudget(1, 1000 * MEGABYTE, 1200 * MEGABYTE);
         assertThat(FullSyncLoadMode.of(true, FullSyncLoadMode.UNKNOWN, false, budget))
-                .isEqualTo(FullSyncLoadMode.IN_A_FILE_FIRST);
+                .isEqualTo(FullSyncLoadMode.DISK_FIRST);
         assertThat(FullSyncLoadMode.of(false, FullSyncLoadMode.UNKNOWN, false, budget))
-                .isEqualTo(FullSyncLoadMode.OVER_THE_DATA);
+                .isEqualTo(FullSyncLoadMode.FLUSH_FIRST);
     }
 
     @Test
-    void where_the_memory_did_not_suffice_for_both_the_next_snapshot_goes_to_a_file() {
+    void after_running_out_of_memory_the_next_snapshot_goes_to_disk_first() {
         LoadMemoryBudget budget = new LoadMemoryBudget(1, 1000 * MEGABYTE, 1200 * MEGABYTE);
-        assertThat(FullSyncLoadMode.of(true, MEGABYTE, true, budget)).isEqualTo(FullSyncLoadMode.IN_A_FILE_FIRST);
+        assertThat(FullSyncLoadMode.of(true, MEGABYTE, true, budget)).isEqualTo(FullSyncLoadMode.DISK_FIRST);
     }
 }

@@ -10,7 +10,7 @@ final class StreamStallTest {
     private final StreamStall stall = new StreamStall(1000 * MILLI);
 
     @Test
-    void held_data_is_a_stall_from_the_first_hold_until_some_is_consumed() {
+    void stall_time_runs_from_the_first_pause_until_the_stream_advances() {
         stall.held("CLIENT PAUSE", 1000 * MILLI);
         stall.held("a script is running", 2000 * MILLI);
 
@@ -22,7 +22,7 @@ final class StreamStallTest {
     }
 
     @Test
-    void an_upstream_that_stays_ahead_is_a_stall_but_data_in_flight_is_not() {
+    void a_persistent_lag_is_a_stall_but_data_in_flight_is_not() {
         stall.upstreamReported(true, 0);
         assertThat(stall.millis(200 * MILLI)).isZero();
 
@@ -36,7 +36,7 @@ final class StreamStallTest {
     }
 
     @Test
-    void an_upstream_that_died_while_it_was_ahead_is_no_stall() {
+    void a_dead_upstream_is_not_reported_as_a_stall() {
         stall.upstreamReported(true, 0);
         stall.upstreamReported(true, 250 * MILLI);
 

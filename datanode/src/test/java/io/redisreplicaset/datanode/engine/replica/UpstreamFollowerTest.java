@@ -45,7 +45,7 @@ final class UpstreamFollowerTest {
     // ------------------------------------------------------------------ the handshake
 
     @Test
-    void introduces_itself_as_its_settings_say_and_asks_for_data_when_all_is_answered() {
+    void the_handshake_sends_the_configured_auth_and_replconf_before_psync() {
         node.ask("CONFIG SET masteruser copier masterauth secret replica-announce-ip cache.example");
         FakeUpstream upstream = follow();
 
@@ -80,7 +80,7 @@ final class UpstreamFollowerTest {
     }
 
     @Test
-    void half_a_line_of_a_lost_connection_is_no_part_of_the_next_one() {
+    void a_partial_line_is_discarded_on_reconnect() {
         FakeUpstream first = follow();
         first.opens();
         first.sends("-ERR half");
@@ -91,7 +91,7 @@ final class UpstreamFollowerTest {
     }
 
     @Test
-    void an_upstream_that_knows_no_psync_is_asked_by_sync_and_never_acked() {
+    void falls_back_to_sync_without_acks_if_psync_is_unsupported() {
         FakeUpstream upstream = follow();
         upstream.completesHandshake();
         String snapshot = FakeUpstream.snapshotWith("k");
@@ -110,7 +110,7 @@ final class UpstreamFollowerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"disabled", "swapdb"})
-    void a_full_sync_replaces_the_data_and_the_stream_in_the_same_packet_is_applied_behind_it(String disklessLoad) {
+    void a_full_sync_replaces_the_data_and_applies_commands_from_the_same_packet(String disklessLoad) {
         node.ask("CONFIG SET repl-diskless-load " + disklessLoad);
         node.ask("SET old 1");
         FakeUpstream upstream = follow();
@@ -127,7 +127,7 @@ final class UpstreamFollowerTest {
     }
 
     @Test
-    void a_sync_may_arrive_byte_by_byte_with_keepalives_and_an_end_mark() {
+    void a_full_sync_with_keepalives_and_an_eof_mark_can_arrive_byte_by_byte() {
         FakeUpstream upstream = follow();
         upstream.completesHandshake();
         String mark = "e".repeat(40);
@@ -159,7 +159,7 @@ final class UpstreamFollowerTest {
     }
 
     @Test
-    void a_corrupt_snapshot_is_not_acked_and_does_not_replace_the_data_that_it_was_loaded_beside() {
+    void with_swapdb_a_corrupt_snapshot_is_not_acked_and_keeps_the_old_data() {
         node.ask("CONFIG SET repl-diskless-load swapdb");
         FakeUpstream upstream = cut(synced());
         upstream.completesHandshake();
@@ -173,7 +173,7 @@ final class UpstreamFollowerTest {
     }
 
     @Test
-    void a_slow_full_sync_gets_keepalives_and_is_given_up_only_when_nothing_comes() {
+    void a_slow_full_sync_sends_keepalives_and_times_out_only_when_idle() {
         FakeUpstream upstream = follow();
         upstream.completesHandshake();
         upstream.sends("+FULLRESYNC " + ID + " 100\r\n$200\r\nRED");
@@ -192,7 +192,7 @@ final class UpstreamFollowerTest {
     // ------------------------------------------------------------------ replication stream
 
     @Test
-    void acks_each_second_and_at_once_when_it_is_asked() {
+    void acks_every_second_and_immediately_on_getack() {
         FakeUpstream upstream = synced();
 
         long offset = 100 + upstream.streams("SET n 1");
@@ -205,7 +205,7 @@ final class UpstreamFollowerTest {
     }
 
     @Test
-    void after_a_cut_it_goes_on_behind_the_last_whole_command_in_the_same_database() {
+    void a_reconnect_resumes_after_the_last_complete_command_in_the_same_database() {
         FakeUpstream first = synced();
         long offset = 100 + first.streams("SELECT 3", "INCR n");
         first.sends(RequestText.wire("INCR n").substring(0, 12));
@@ -218,7 +218,7 @@ final class UpstreamFollowerTest {
     }
 
     @Test
-    void a_transaction_that_is_cut_in_the_middle_is_neither_applied_nor_counted() {
+    void a_partially_received_transaction_is_neither_applied_nor_acked() {
         FakeUpstream upstream = synced();
         upstream.streams("MULTI", "SET n 1");
         node.advance(1000);
@@ -245,7 +245,7 @@ final class UpstreamFollowerTest {
     }
 
     @Test
-    void an_upstream_that_falls_silent_is_left_after_the_timeout_and_asked_again_at_once() {
+    void reconnects_immediately_after_repl_timeout() {
         FakeUpstream upstream = synced();
         node.advance(9000);
         long offset = 100 + upstream.streams("PING");
@@ -259,7 +259,7 @@ final class UpstreamFollowerTest {
     }
 
     @Test
-    void a_pause_holds_the_stream_unread_and_is_not_taken_for_silence_of_the_upstream() {
+    void client_pause_suspends_the_stream_without_causing_a_repl_timeout() {
         FakeUpstream upstream = synced();
         node.ask("CLIENT PAUSE 15000 WRITE");
 
@@ -275,7 +275,7 @@ final class UpstreamFollowerTest {
     }
 
     @Test
-    void bytes_that_are_no_command_end_the_link_and_what_came_before_them_counts() {
+    void a_protocol_error_closes_the_link_and_keeps_earlier_commands() {
         FakeUpstream upstream = synced();
         String whole = RequestText.wire("INCR n");
 
@@ -288,7 +288,7 @@ final class UpstreamFollowerTest {
     }
 
     @Test
-    void a_link_that_a_client_kills_is_opened_again() {
+    void reconnects_after_client_kill_type_master() {
         FakeUpstream upstream = synced();
 
         assertThat(node.ask("CLIENT KILL TYPE master")).isEqualTo(":1");
@@ -298,7 +298,7 @@ final class UpstreamFollowerTest {
     }
 
     @Test
-    void what_an_upstream_sent_and_was_held_is_not_applied_once_another_one_is_followed() {
+    void buffered_commands_of_the_old_master_are_dropped_after_replicaof() {
         FakeUpstream first = synced();
         node.ask("CLIENT PAUSE 500 WRITE");
         first.streams("SET n 1");

@@ -29,14 +29,14 @@ final class UpstreamInboxTest {
     }
 
     @Test
-    void what_is_taken_at_once_is_not_kept() {
+    void fully_consumed_input_is_not_buffered() {
         take("hello", 5);
         assertThat(inbox.isEmpty()).isTrue();
         assertThat(read).hasToString("hello");
     }
 
     @Test
-    void what_is_not_taken_is_offered_again() {
+    void unconsumed_bytes_are_delivered_on_retry() {
         take("hello", 2);
         assertThat(inbox.isEmpty()).isFalse();
         inbox.retry(taking(100));
@@ -45,7 +45,7 @@ final class UpstreamInboxTest {
     }
 
     @Test
-    void what_comes_later_stands_behind_what_is_kept() {
+    void new_input_is_appended_after_buffered_bytes() {
         take("hello", 0);
         take(", world", 3);
         inbox.retry(taking(100));
@@ -53,7 +53,7 @@ final class UpstreamInboxTest {
     }
 
     @Test
-    void what_is_kept_is_a_copy() {
+    void buffered_bytes_are_copied_from_the_input() {
         byte[] lent = bytes("hello");
         inbox.take(lent, 0, 5, taking(0));
         lent[0] = 'j';
@@ -62,7 +62,7 @@ final class UpstreamInboxTest {
     }
 
     @Test
-    void a_connection_that_ends_in_the_middle_leaves_nothing_behind() {
+    void clearing_the_inbox_during_a_read_leaves_it_empty() {
         inbox.take(bytes("hello"), 0, 5, (_, _, _) -> {
             inbox.clear();
             return 2;
@@ -77,7 +77,7 @@ final class UpstreamInboxTest {
     }
 
     @Test
-    void however_little_is_taken_the_order_stays() {
+    void partial_reads_preserve_byte_order() {
         long seed = TestSeed.next();
         SplittableRandom random = new SplittableRandom(seed);
         StringBuilder sent = new StringBuilder();

@@ -138,7 +138,7 @@ final class UpstreamLoadsTest {
     }
 
     @Test
-    void without_memory_for_both_the_snapshot_is_on_disk_before_the_data_goes() {
+    void without_memory_for_both_datasets_the_snapshot_is_saved_before_the_old_data_is_dropped() {
         byte[] masterSnapshot = masterSnapshot(210_000_000);
         load.take(masterSnapshot, 0, masterSnapshot.length);
         assertThat(load.arrived()).isEqualTo(Progress.BUSY);
@@ -151,7 +151,7 @@ final class UpstreamLoadsTest {
     }
 
     @Test
-    void data_that_need_not_be_kept_is_dropped_first() {
+    void unprotected_old_data_is_dropped_before_loading() {
         othersCountOnData = false;
         byte[] masterSnapshot = masterSnapshot(100_000_000);
         load.take(masterSnapshot, 0, masterSnapshot.length / 2);
@@ -165,7 +165,7 @@ final class UpstreamLoadsTest {
     }
 
     @Test
-    void a_snapshot_of_the_old_data_does_not_keep_its_memory() {
+    void dropping_the_old_data_aborts_its_running_snapshot() {
         othersCountOnData = false;
         Memory memory = node.core.dataset().keyspace().memory();
         SnapshotView view = memory.beginSnapshot(Long.MAX_VALUE);
@@ -179,7 +179,7 @@ final class UpstreamLoadsTest {
     }
 
     @Test
-    void a_snapshot_that_does_not_fit_is_refused_in_a_sentence_and_costs_nothing() {
+    void a_snapshot_too_large_for_memory_is_rejected_with_advice_and_the_old_data_is_kept() {
         othersCountOnData = false;
         byte[] masterSnapshot = masterSnapshot(300_000_000);
         assertThat(load.take(masterSnapshot, 0, masterSnapshot.length)).isEqualTo(Progress.FAILED);
@@ -191,12 +191,12 @@ final class UpstreamLoadsTest {
     }
 
     @Test
-    void the_load_mode_is_chosen_as_soon_as_the_first_database_comes() {
+    void the_load_mode_is_chosen_right_after_the_rdb_header() {
         othersCountOnData = false;
         byte[] masterSnapshot = masterSnapshot(100_000_000);
         int at = 0;
         while (hasOldData()) {
-            assertThat(load.take(masterSnapshot, at++, 1)).isEqualTo(Progress.HUNGRY);
+            assertThat(load.take(masterSnapshot, at++, 1)).isEqualTo(Progress.NEEDS_INPUT);
         }
         assertThat(at).isBetween(50, 150);
         load.take(masterSnapshot, at, masterSnapshot.length - at);
@@ -222,7 +222,7 @@ final class UpstreamLoadsTest {
     }
 
     @Test
-    void a_snapshot_that_can_not_be_kept_is_served_all_the_same() throws IOException {
+    void a_full_sync_succeeds_even_if_the_rdb_file_cannot_be_kept() throws IOException {
         Files.createDirectory(disk.file());
 
         syncAsStandaloneReplica();
@@ -234,7 +234,7 @@ final class UpstreamLoadsTest {
     }
 
     @Test
-    void a_replica_that_never_saves_can_be_told_to_leave_no_file() {
+    void rdb_del_sync_files_removes_the_file_when_persistence_is_off() {
         node.settings.set(Directives.SAVE, List.of());
         node.settings.set(Directives.RDB_DELETE_SYNC_FILES, true);
 
@@ -255,7 +255,7 @@ final class UpstreamLoadsTest {
     }
 
     @Test
-    void the_load_of_a_small_file_is_brief_until_the_file_has_its_name() {
+    void clients_wait_for_the_whole_load_of_a_small_file() {
         beginToLoadFromFile();
 
         do {
@@ -296,7 +296,7 @@ final class UpstreamLoadsTest {
     }
 
     @Test
-    void the_file_of_a_load_that_was_given_up_is_removed_by_the_thread_of_the_disk() throws IOException {
+    void the_disk_thread_deletes_the_temp_file_of_a_cancelled_load() throws IOException {
         beginToLoadFromFile();
 
         load.cancel();

@@ -100,7 +100,7 @@ final class UpstreamStreamTest {
     }
 
     @Test
-    void a_member_counts_what_came_before_the_failure_and_nothing_else() {
+    void a_managed_replica_stops_its_offset_before_a_failed_command() {
         take("SET key 1", "INCRBYFLOAT key nonsense", "SET other 2");
 
         assertThat(stream.applyError())
@@ -113,7 +113,7 @@ final class UpstreamStreamTest {
     }
 
     @Test
-    void a_transaction_that_fails_in_the_middle_does_not_count_at_all() {
+    void a_partially_applied_transaction_does_not_advance_the_offset() {
         take("MULTI", "SET key 1", "INCR key", "SELECT 99", "EXEC", "SET other 2");
 
         assertThat(stream.applyError())
@@ -125,7 +125,7 @@ final class UpstreamStreamTest {
     }
 
     @Test
-    void keys_and_values_stand_in_no_status() {
+    void an_apply_error_contains_no_keys_or_values() {
         take("HNEXT secret-key field secret-value");
 
         assertThat(stream.applyError())
@@ -134,7 +134,7 @@ final class UpstreamStreamTest {
     }
 
     @Test
-    void a_message_that_can_not_be_delivered_is_no_lost_data() {
+    void a_failed_spublish_does_not_stop_replication() {
         take("SPUBLISH channel", "SET key 1");
 
         assertThat(stream.applyError()).isNull();
@@ -143,7 +143,7 @@ final class UpstreamStreamTest {
     }
 
     @Test
-    void a_marker_that_can_not_continue_the_stream_does_not_count() {
+    void an_invalid_epoch_marker_stops_replication_before_its_offset() {
         takesMarkers = false;
         take("SET key 1", "PUBLISH " + HistoryMarker.CHANNEL + " nonsense", "SET other 2");
 
@@ -166,7 +166,7 @@ final class UpstreamStreamTest {
     }
 
     @Test
-    void a_writable_replica_logs_a_conflict_with_its_data_and_goes_on() {
+    void a_writable_replica_logs_a_failed_command_and_continues() {
         isMember = false;
         node.client().send("CONFIG SET replica-read-only no");
         take("SET key text", "INCR key", "SET key 1");
@@ -178,7 +178,7 @@ final class UpstreamStreamTest {
     }
 
     @Test
-    void a_stream_that_resumes_in_an_out_of_range_database_is_not_applied_to_another() {
+    void resuming_in_an_out_of_range_database_fails_without_applying_writes() {
         lineage.upstreamDatabase(99);
         stream = stream();
         take("PING", "SET key 1");
@@ -191,7 +191,7 @@ final class UpstreamStreamTest {
     }
 
     @Test
-    void a_stream_that_selects_another_database_first_goes_on() {
+    void resuming_in_an_out_of_range_database_succeeds_if_select_comes_first() {
         lineage.upstreamDatabase(99);
         stream = stream();
         take("PING", "SELECT 1", "SET key 1");
@@ -202,7 +202,7 @@ final class UpstreamStreamTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"panic", "panic-on-replicas"})
-    void a_replica_of_no_set_stops_where_it_is_told_to_unless_it_is_writable(String behavior) {
+    void propagation_error_behavior_panic_stops_only_a_read_only_standalone_replica(String behavior) {
         isMember = false;
         node.client().send("CONFIG SET replica-read-only no propagation-error-behavior " + behavior);
         take("SET key text", "INCR key");
@@ -212,7 +212,7 @@ final class UpstreamStreamTest {
     }
 
     @Test
-    void a_member_never_stops_over_a_command() {
+    void a_managed_replica_ignores_propagation_error_behavior_panic() {
         node.client().send("CONFIG SET propagation-error-behavior panic");
 
         take("HNEXT hash");

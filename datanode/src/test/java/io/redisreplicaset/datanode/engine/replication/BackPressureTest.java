@@ -73,7 +73,7 @@ final class BackPressureTest {
     }
 
     @Test
-    void writes_wait_for_the_quorum_instead_of_dropping_its_replicas() {
+    void writes_are_throttled_instead_of_dropping_replicas_needed_for_the_quorum() {
         stall(toSecond, true);
         stall(toThird, true);
         long written = 0;
@@ -94,7 +94,7 @@ final class BackPressureTest {
     }
 
     @Test
-    void waiting_writes_are_refused_unexecuted_when_nothing_is_committed_in_time() {
+    void throttled_writes_fail_unexecuted_with_noreplicas_after_the_quorum_timeout() {
         step();
         ClientUnderTest late = master.client();
         assertThat(late.send("SET late v")).isEmpty();
@@ -129,7 +129,7 @@ final class BackPressureTest {
     }
 
     @Test
-    void a_replica_outside_the_set_is_dropped_at_a_lowered_limit_and_slows_no_writer() {
+    void a_stalled_external_replica_is_dropped_without_throttling_writers() {
         FakeReplica redis = FakeReplica.online(master, 7001);
         redis.client.connection.pendingBytes = 1;
 
@@ -167,7 +167,7 @@ final class BackPressureTest {
     }
 
     @Test
-    void the_write_of_a_script_is_sent_without_waiting_for_a_tick() {
+    void a_script_write_is_replicated_without_waiting_for_the_next_timer_tick() {
         writer.send("EVAL", "return redis.call('INCR', 'n')", "0");
 
         master.engine.runIteration();
@@ -207,7 +207,7 @@ final class BackPressureTest {
     }
 
     @Test
-    void a_large_write_waits_for_a_full_sync_alone() {
+    void a_full_sync_delays_a_large_write_but_not_small_ones() {
         master.ask("CONFIG SET repl-throttle all");
         FakeReplica loading = new FakeReplica(master, 7001);
         loading.sendAndReceive("PSYNC ? -1");

@@ -72,7 +72,7 @@ final class FailoverTest {
     }
 
     @Test
-    void a_write_that_was_held_is_refused_once_the_target_has_taken_over() {
+    void a_paused_write_gets_readonly_after_the_failover_completes() {
         FakeUpstream target = handOver();
         assertThat(target.remoteAddress()).isEqualTo("10.0.0.1:7002");
         assertThat(node.info("master_failover_state")).isEqualTo("failover-in-progress");
@@ -86,7 +86,7 @@ final class FailoverTest {
     }
 
     @Test
-    void a_target_that_was_named_is_waited_for_although_another_replica_is_ready() {
+    void failover_to_waits_for_the_named_replica_even_if_another_is_caught_up() {
         FakeReplica named = FakeReplica.online(node, 7003);
         node.ask("SET k w");
         node.ask("FAILOVER TO 10.0.0.1 7003");
@@ -99,7 +99,7 @@ final class FailoverTest {
     }
 
     @Test
-    void at_the_timeout_the_held_writes_run_here() {
+    void a_timeout_aborts_the_failover_and_runs_the_paused_writes() {
         node.ask("FAILOVER TIMEOUT 250");
         holdWrite();
 
@@ -112,7 +112,7 @@ final class FailoverTest {
     }
 
     @Test
-    void with_force_the_target_takes_over_at_the_timeout_and_what_it_lacked_is_lost() {
+    void force_promotes_a_lagging_target_at_the_timeout_and_loses_unreplicated_writes() {
         node.ask("FAILOVER TO 10.0.0.1 7002 TIMEOUT 250 FORCE");
 
         node.advance(250);
@@ -125,7 +125,7 @@ final class FailoverTest {
     }
 
     @Test
-    void a_target_that_refuses_leaves_this_node_the_master() {
+    void the_node_stays_master_if_the_target_rejects_psync_failover() {
         FakeUpstream target = handOver();
 
         target.sendsLines("-ERR PSYNC FAILOVER replid must match my replid.");
@@ -149,7 +149,7 @@ final class FailoverTest {
     }
 
     @Test
-    void a_later_replicaof_does_not_ask_its_upstream_to_take_over() {
+    void replicaof_after_an_aborted_failover_sends_a_plain_psync() {
         handOver();
         node.ask("FAILOVER ABORT");
 
@@ -177,7 +177,7 @@ final class FailoverTest {
         "TO 10.0.0.1 7002 FORCE, -ERR FAILOVER with force option requires both a timeout and target HOST and IP.",
         "TO 10.0.0.1 7009, -ERR FAILOVER target HOST and PORT is not a replica."
     })
-    void an_order_that_is_refused_holds_no_write(String words, String answer) {
+    void a_rejected_failover_command_does_not_pause_writes(String words, String answer) {
         assertThat(node.ask("FAILOVER " + words)).isEqualTo(answer);
         assertThat(node.ask("SET k w")).isEqualTo("+OK");
     }
@@ -210,7 +210,7 @@ final class FailoverTest {
     /// After FORCE the old master is ahead of the target.
     @ParameterizedTest
     @CsvSource({"101, +CONTINUE", "150, +FULLRESYNC"})
-    void a_target_that_has_taken_over_grants_the_same_request_again_and_no_other(long from, String answer) {
+    void a_promoted_target_accepts_only_an_identical_retry_of_psync_failover(long from, String answer) {
         follow();
         askToTakeOver(OTHER_ID, from);
         String id = node.replicationId();

@@ -63,7 +63,7 @@ final class MembersReplicationTest {
     }
 
     @Test
-    void a_write_is_answered_when_the_ack_of_the_last_voter_has_come_up_the_chain() {
+    void a_quorum_write_waits_for_an_ack_relayed_through_a_replica_chain() {
         master.promote(1, second.status("nodeId"), third.status("nodeId"));
         Link upper = follow(second, master);
         follow(third, second);
@@ -81,7 +81,7 @@ final class MembersReplicationTest {
     }
 
     @Test
-    void a_client_not_logged_in_as_a_node_can_neither_pose_as_a_voter_nor_ack_for_one() {
+    void an_ordinary_client_cannot_identify_or_ack_as_a_voting_replica() {
         String voter = second.status("nodeId");
         master.promote(1, voter);
         FakeReplica stranger = FakeReplica.online(master, 7002);
@@ -96,7 +96,7 @@ final class MembersReplicationTest {
     }
 
     @Test
-    void a_voter_that_acks_more_than_there_is_is_let_go() {
+    void a_replica_that_acks_beyond_the_master_offset_is_disconnected() {
         String voter = second.status("nodeId");
         master.promote(1, voter);
         ClientUnderTest replica = follow(second, master).atUpstream();
@@ -120,7 +120,7 @@ final class MembersReplicationTest {
     }
 
     @Test
-    void only_the_coordinator_changes_the_master() {
+    void failover_and_psync_failover_are_rejected_on_managed_nodes() {
         master.promote(1);
         follow(second, master);
 

@@ -62,7 +62,7 @@ final class ReplicationTest {
     }
 
     @Test
-    void attempts_are_counted_until_the_replica_has_caught_up_and_downloads_are_not() {
+    void full_sync_attempts_are_counted_per_replica_excluding_rdb_downloads() {
         FullSyncLog log = node.engine.core.diagnostics().stats().fullSyncLog();
         FakeReplica interrupted = new FakeReplica(node, 7009);
         interrupted.sendAndReceive("PSYNC " + UPSTREAM_ID + " 1");
@@ -95,7 +95,7 @@ final class ReplicationTest {
     }
 
     @Test
-    void a_replica_that_comes_back_gets_just_the_bytes_that_it_lacks() {
+    void a_reconnecting_replica_gets_a_partial_resync_of_the_missing_bytes() {
         FakeReplica first = FakeReplica.online(node, 7002);
         node.ask("SET seen 1");
         long held = node.offset();
@@ -123,14 +123,14 @@ final class ReplicationTest {
     }
 
     @Test
-    void a_connection_that_is_still_owed_a_reply_does_not_become_a_replica() {
+    void psync_is_rejected_with_pending_output() {
         assertThat(node.client().sendPipeline("PING", "PSYNC ? -1"))
                 .isEqualTo("+PONG\n-ERR SYNC and PSYNC are invalid with pending output");
         assertThat(node.info("connected_slaves")).isEqualTo("0");
     }
 
     @Test
-    void fields_that_expire_go_only_to_a_replica_that_has_said_that_it_knows_them() {
+    void a_full_sync_with_field_ttls_requires_the_hash_field_expiry_capability() {
         node.ask("HSET h f v");
         node.ask("HEXPIRE h 100 FIELDS 1 f");
         FakeReplica replica = new FakeReplica(node, 7002);
@@ -151,7 +151,7 @@ final class ReplicationTest {
         "rdb-filter-only keys, -ERR Unsupported rdb-filter-only option: keys",
         "colour blue, -ERR Unrecognized REPLCONF option: colour"
     })
-    void replconf_passes_over_an_unknown_capability_and_over_nothing_else(String words, String answer) {
+    void replconf_ignores_unknown_capabilities_but_rejects_invalid_options(String words, String answer) {
         assertThat(node.ask("REPLCONF " + words)).isEqualTo(answer);
     }
 
@@ -170,7 +170,7 @@ final class ReplicationTest {
     }
 
     @Test
-    void all_waits_of_one_iteration_share_one_getack() {
+    void concurrent_wait_commands_share_one_getack() {
         FakeReplica replica = FakeReplica.online(node, 7002);
         ClientUnderTest first = node.client();
         ClientUnderTest second = node.client();
@@ -187,7 +187,7 @@ final class ReplicationTest {
     // ------------------------------------------------------------------ timeouts and pings
 
     @Test
-    void a_replica_that_stops_acking_first_counts_no_more_for_writes_and_then_is_let_go() {
+    void a_silent_replica_stops_counting_for_min_replicas_and_then_times_out() {
         FakeReplica replica = FakeReplica.online(node, 7002);
         node.ask("CONFIG SET min-replicas-to-write 1 min-replicas-max-lag 5");
 
@@ -216,7 +216,7 @@ final class ReplicationTest {
     }
 
     @Test
-    void an_unused_backlog_is_freed_after_its_ttl_and_no_replica_resumes_over_the_gap() {
+    void an_unused_backlog_is_freed_after_its_ttl_and_forces_a_full_sync() {
         FakeReplica replica = FakeReplica.online(node, 7002);
         node.advance(25_000);
         String id = node.replicationId();
@@ -251,7 +251,7 @@ final class ReplicationTest {
     }
 
     @Test
-    void the_same_order_again_leaves_the_link_alone() {
+    void replicaof_with_the_current_master_keeps_the_link() {
         FakeUpstream upstream = follow();
 
         assertThat(node.ask("REPLICAOF 10.0.0.2 6379")).isEqualTo("+OK Already connected to specified master");
@@ -261,7 +261,7 @@ final class ReplicationTest {
     }
 
     @Test
-    void a_replica_without_a_link_serves_no_sync_and_hides_its_data_if_configured() {
+    void a_disconnected_replica_rejects_psync_and_honors_replica_serve_stale_data() {
         follow().closes();
         node.advance(3000);
 
@@ -273,7 +273,7 @@ final class ReplicationTest {
     }
 
     @Test
-    void a_replica_passes_the_bytes_of_its_upstream_on_and_adds_none() {
+    void a_replica_relays_the_stream_of_its_master_unchanged() {
         node.ask("CONFIG SET replica-read-only no");
         FakeUpstream upstream = follow();
         FakeReplica replica = FakeReplica.online(node, 7002);
@@ -304,7 +304,7 @@ final class ReplicationTest {
     // ------------------------------------------------------------------ cycles
 
     @Test
-    void a_master_that_is_offered_its_own_replication_id_does_not_follow() {
+    void a_node_drops_an_upstream_that_answers_with_its_own_replication_id() {
         FakeReplica.online(node, 7002);
         node.ask("REPLICAOF 10.0.0.1 7002");
         FakeUpstream upstream = node.upstreams.last();
@@ -316,7 +316,7 @@ final class ReplicationTest {
     }
 
     @Test
-    void a_node_whose_own_probe_comes_back_leaves_its_upstream() {
+    void a_node_disconnects_from_its_upstream_on_detecting_a_replication_loop() {
         FakeUpstream first = follow();
         FakeReplica replica = FakeReplica.online(node, 7002);
         first.closes();
@@ -333,7 +333,7 @@ final class ReplicationTest {
     }
 
     @Test
-    void the_probe_of_another_node_is_passed_on_until_it_has_gone_too_far() {
+    void a_loop_detection_probe_is_forwarded_up_to_the_hop_limit() {
         FakeUpstream upstream = follow();
         FakeReplica replica = FakeReplica.online(node, 7002);
         String probe = "REPLCONF ACK 100 PROBE " + "c".repeat(40);
@@ -347,7 +347,7 @@ final class ReplicationTest {
     }
 
     @Test
-    void the_address_of_a_replica_forges_neither_lines_nor_fields() {
+    void replconf_ip_address_rejects_values_that_could_inject_info_fields() {
         var client = new FakeReplica(node, 7002).client;
 
         assertThat(client.send("REPLCONF", "ip-address", "a\r\nrole:slave")).startsWith("-ERR ");

@@ -91,7 +91,7 @@ final class SetReplicationTest {
     /// A master receives no replication stream that could clear the apply error, and a rolling update waits for it
     /// to clear.
     @Test
-    void a_master_has_nothing_that_it_could_not_apply() {
+    void promotion_clears_the_replication_apply_error() {
         fails("could not apply 'hset' of its master");
 
         replication.closeUpstream();

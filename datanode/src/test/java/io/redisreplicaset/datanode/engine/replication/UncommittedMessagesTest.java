@@ -79,7 +79,7 @@ final class UncommittedMessagesTest {
     }
 
     @Test
-    void the_event_of_an_expired_key_waits_for_its_deletion() {
+    void an_expired_event_waits_until_the_deletion_is_committed() {
         star();
         write("SET session v PX 500");
         links.carryAll();
@@ -93,7 +93,7 @@ final class UncommittedMessagesTest {
     }
 
     @Test
-    void the_message_of_a_long_script_stays_held_while_other_clients_are_served() {
+    void a_message_published_by_a_busy_script_is_held_until_committed() {
         star();
         master.ask("CONFIG SET busy-reply-threshold 100");
         ClientUnderTest subscriber = listener(master, "SUBSCRIBE news");
@@ -113,7 +113,7 @@ final class UncommittedMessagesTest {
     }
 
     @Test
-    void replies_keep_their_place_among_messages() {
+    void replies_and_held_messages_stay_in_order() {
         star();
         ClientUnderTest subscriber = listener(master, "SUBSCRIBE news");
 
@@ -135,7 +135,7 @@ final class UncommittedMessagesTest {
     }
 
     @Test
-    void subscribers_are_closed_without_a_message_that_is_never_committed() {
+    void a_commit_timeout_disconnects_subscribers_without_delivering_the_message() {
         Link fast = star();
         ClientUnderTest atMaster = listener(master, "SUBSCRIBE news");
         ClientUnderTest atReplica = listener(second, "SUBSCRIBE news");
@@ -151,7 +151,7 @@ final class UncommittedMessagesTest {
     }
 
     @Test
-    void the_commit_offset_travels_down_a_chain_on_request() {
+    void a_chained_replica_delivers_a_message_after_receiving_the_commit_offset() {
         Link upper = links.follow(second, master, 1);
         Link lower = links.follow(third, second, 1);
         ClientUnderTest subscriber = listener(third, "SUBSCRIBE news");
@@ -183,7 +183,7 @@ final class UncommittedMessagesTest {
     }
 
     @Test
-    void replicas_behind_an_upstream_that_reports_no_commits_hold_nothing() {
+    void replicas_deliver_immediately_if_their_upstream_does_not_report_commits() {
         // An older release ignores the capability.
         Link upper = links.follow(second, master, 1, request -> request.replace(" capa replicaset-commit", ""));
         Link lower = links.follow(third, second, 1);
@@ -200,7 +200,7 @@ final class UncommittedMessagesTest {
     }
 
     @Test
-    void a_replica_outside_the_set_gets_only_the_replication_stream() {
+    void an_external_replica_receives_no_commit_notices() {
         star();
         FakeReplica redis = FakeReplica.online(master, 7001);
         listener(second, "SUBSCRIBE news");
@@ -212,7 +212,7 @@ final class UncommittedMessagesTest {
     }
 
     @Test
-    void a_message_that_is_published_on_a_replica_waits_for_no_master() {
+    void a_message_published_on_a_replica_is_delivered_immediately() {
         Link fast = star();
         write("SET uncommitted v");
         WiredLinks.carry(fast);
@@ -293,7 +293,7 @@ final class UncommittedMessagesTest {
     }
 
     @Test
-    void a_master_that_lacks_the_write_refuses_its_carried_message() {
+    void a_new_master_rejects_a_handed_off_subscriber_whose_message_it_never_replicated() {
         byte[] state = carriedWithHeldMessage();
         third.promote(2);
         // The new master's offset now passes that of the message, and another epoch begins after it.

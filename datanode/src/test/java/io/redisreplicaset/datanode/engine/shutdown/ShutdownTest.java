@@ -44,7 +44,7 @@ final class ShutdownTest {
         }
     };
     private final ShutdownParticipants participants = new ShutdownParticipants(
-            wanted -> done.add(wanted ? "hold" : "go on"),
+            enabled -> done.add(enabled ? "hold" : "go on"),
             new ShutdownParticipants.Replicas() {
                 @Override
                 public List<ShutdownParticipants.Replica> attached() {
@@ -59,8 +59,8 @@ final class ShutdownTest {
             member,
             new ShutdownParticipants.ProxiedClients() {
                 @Override
-                public void end(boolean wanted) {
-                    isDrainingProxiedClients = wanted;
+                public void end(boolean enabled) {
+                    isDrainingProxiedClients = enabled;
                 }
 
                 @Override
@@ -159,7 +159,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void saves_only_where_that_is_wanted() {
+    void saving_on_exit_follows_save_points_and_the_save_and_nosave_options() {
         node.settings.set(Directives.SAVE, List.of());
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
         assertThat(disk.file()).doesNotExist();
@@ -174,7 +174,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void waits_for_a_replica_that_lags_and_ends_when_it_is_there() {
+    void waits_for_a_lagging_replica_to_catch_up() {
         replicas.add(new ShutdownParticipants.Replica("10.0.0.2:6379", -5, 1, "online"));
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
         runIteration();
@@ -193,7 +193,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void does_not_wait_longer_than_the_timeout_and_names_who_lagged() {
+    void exits_at_the_shutdown_timeout_and_logs_lagging_replicas() {
         replicas.add(new ShutdownParticipants.Replica("10.0.0.2:6379", -5, 3, "online"));
         replicas.add(new ShutdownParticipants.Replica("10.0.0.3:6379", 0, 0, "online"));
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
@@ -217,7 +217,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void goes_on_when_it_can_not_save() throws IOException {
+    void a_failed_save_aborts_the_shutdown() throws IOException {
         Files.createDirectories(disk.file().resolve("x"));
         assertThatThrownBy(() -> shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false))
                 .isInstanceOf(ErrorReply.class)
@@ -233,7 +233,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void goes_on_when_it_can_not_save_after_it_has_waited() throws IOException {
+    void a_failed_save_after_waiting_for_replicas_aborts_the_shutdown() throws IOException {
         replicas.add(new ShutdownParticipants.Replica("10.0.0.2:6379", -5, 3, "online"));
         Files.createDirectories(disk.file().resolve("x"));
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
@@ -245,7 +245,7 @@ final class ShutdownTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void flushed_data_do_not_come_back_after_nosave(boolean hasSaveBegun) throws IOException {
+    void shutdown_nosave_does_not_resurrect_flushed_data(boolean hasSaveBegun) throws IOException {
         node.set(0, "a", "1");
         disk.snapshots.save();
         node.core.dataset().dropData();
@@ -259,7 +259,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void leaves_unsaved_where_it_is_forced_to() throws IOException {
+    void shutdown_force_exits_despite_a_failed_save() throws IOException {
         Files.createDirectories(disk.file().resolve("x"));
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, true);
         assertThat(done).endsWith("exit 0");
@@ -268,7 +268,7 @@ final class ShutdownTest {
 
     /// Otherwise the coordinator would keep looking for a successor, and never choose this node as master again.
     @Test
-    void a_member_reports_an_aborted_shutdown() {
+    void shutdown_abort_withdraws_the_switchover_request() {
         member.isMember = true;
         member.isMaster = true;
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
@@ -279,7 +279,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void a_client_cannot_abort_the_sigterm_of_a_member() {
+    void a_client_cannot_abort_the_sigterm_shutdown_of_a_managed_node() {
         member.isMember = true;
         shutdown.signalled("SIGTERM");
 
@@ -287,7 +287,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void an_abort_takes_back_what_waits_and_nothing_else() {
+    void shutdown_abort_succeeds_only_while_a_shutdown_is_pending() {
         assertThat(shutdown.abortShutdown()).isFalse();
         replicas.add(new ShutdownParticipants.Replica("10.0.0.2:6379", -5, 3, "online"));
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
@@ -312,7 +312,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void a_node_that_is_loading_does_not_save_half_of_its_data() throws IOException {
+    void a_loading_node_exits_without_overwriting_its_rdb_file() throws IOException {
         Files.writeString(disk.file(), "the old file");
         node.core.dataset().state().beginLoading();
         shutdown.shutdown(SaveOnExit.ALWAYS, false, false);
@@ -321,7 +321,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void a_running_background_save_is_given_up_and_leaves_nothing() throws IOException {
+    void cancels_a_running_bgsave_and_removes_its_temp_file() throws IOException {
         disk.snapshots.saveInBackground(false, false);
         node.snapshotRunner.runSome(0);
         assertThat(disk.temporaries()).hasSize(1);
@@ -332,7 +332,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void a_master_of_a_set_first_waits_to_be_relieved() {
+    void a_managed_master_waits_for_a_switchover_before_exiting() {
         member.isMember = true;
         member.isMaster = true;
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
@@ -364,8 +364,8 @@ final class ShutdownTest {
 
     @ParameterizedTest
     @CsvSource({"30, 0, 25", "30, 500, 15", "90, 500, 75", "30, 5000, 10", ", 0, 10"})
-    void a_terminated_master_waits_as_long_as_its_save_allows(String graceSeconds, long mib, int waitedSeconds)
-            throws ConfigException {
+    void the_wait_for_a_switchover_leaves_enough_of_the_grace_period_to_save(
+            String graceSeconds, long mib, int waitedSeconds) throws ConfigException {
         grace = TerminationGrace.parse(graceSeconds);
         usedBytes = mib << 20;
         shutdown = shutdown();
@@ -375,7 +375,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void a_late_successor_ends_the_wait() {
+    void a_master_exits_as_soon_as_a_late_switchover_completes() {
         terminateMaster();
         runSeconds(15);
         member.isMaster = false;
@@ -385,7 +385,8 @@ final class ShutdownTest {
 
     @ParameterizedTest
     @CsvSource({"0, 10", "15, 1"})
-    void the_wait_is_extended_only_while_a_replica_is_left(int secondsWithReplica, int secondsWithout) {
+    void the_wait_for_a_switchover_is_extended_only_while_a_replica_is_connected(
+            int secondsWithReplica, int secondsWithout) {
         terminateMaster();
         runSeconds(secondsWithReplica);
         member.hasReplica = false;
@@ -402,7 +403,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void nothing_after_an_extended_wait_takes_the_time_of_the_save() {
+    void after_an_extended_switchover_wait_the_node_saves_without_further_waiting() {
         replicas.add(new ShutdownParticipants.Replica("10.0.0.2:6379", -5, 3, "online"));
         proxiedClients = 1;
         terminateMaster();
@@ -415,7 +416,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void an_invalid_grace_period_is_named() {
+    void an_invalid_grace_period_error_names_the_variable_and_value() {
         assertThatThrownBy(() -> TerminationGrace.parse("30s"))
                 .hasMessageContainingAll(TerminationGrace.VARIABLE, "'30s'");
     }
@@ -435,7 +436,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void clients_that_are_passed_on_to_the_master_are_let_go_first() {
+    void proxied_clients_are_drained_before_exit() {
         member.isMember = true;
         proxiedClients = 1;
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
@@ -448,7 +449,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void a_client_that_never_pauses_does_not_keep_the_node() {
+    void draining_proxied_clients_times_out_after_five_seconds() {
         proxiedClients = 1;
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
         node.clock.advanceMillis(4_900);
@@ -460,7 +461,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void a_shutdown_that_is_taken_back_leaves_passed_on_clients_alone() {
+    void shutdown_abort_stops_draining_proxied_clients() {
         proxiedClients = 1;
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
         assertThat(shutdown.abortShutdown()).isTrue();
@@ -468,7 +469,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void a_member_saves_without_save_points_unless_nosave_is_given() {
+    void a_managed_node_saves_without_save_points_unless_nosave_is_given() {
         node.settings.set(Directives.SAVE, List.of());
         member.isMember = true;
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
@@ -480,7 +481,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void a_member_that_can_not_save_has_let_go_already_and_leaves_with_a_failure() {
+    void a_managed_node_exits_with_status_1_if_its_save_fails() {
         member.isMember = true;
         member.canSave = false;
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
@@ -490,7 +491,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void a_signal_begins_the_end_at_the_next_tick() {
+    void sigterm_starts_the_shutdown_at_the_next_tick() {
         shutdown.signalled("SIGTERM");
         assertThat(done).isEmpty();
         assertThat(node.logged).containsExactly("Received SIGTERM scheduling shutdown...");
@@ -499,7 +500,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void a_signal_is_followed_as_it_was_configured() throws ConfigException {
+    void sigint_uses_the_shutdown_on_sigint_options() throws ConfigException {
         replicas.add(new ShutdownParticipants.Replica("10.0.0.2:6379", -5, 3, "online"));
         node.settings.apply(node.settings.check(Directives.SHUTDOWN_ON_SIGINT, List.of("nosave now")));
 
@@ -526,7 +527,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void a_member_saves_at_sigterm_whatever_was_configured() throws ConfigException {
+    void a_managed_node_saves_on_sigterm_even_if_nosave_is_configured() throws ConfigException {
         member.isMember = true;
         node.settings.apply(node.settings.check(Directives.SHUTDOWN_ON_SIGTERM, List.of("nosave")));
 
@@ -557,7 +558,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void after_a_failed_save_the_next_sigint_is_a_new_try() throws IOException {
+    void sigint_after_a_failed_save_retries_the_shutdown() throws IOException {
         Files.createDirectories(disk.file().resolve("x"));
         shutdown.signalled("SIGINT");
         shutdown.tick(0);
@@ -570,7 +571,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void a_crash_is_a_halt() {
+    void a_crash_halts_with_status_139() {
         shutdown.crash();
         assertThat(done).containsExactly("halt 139");
     }

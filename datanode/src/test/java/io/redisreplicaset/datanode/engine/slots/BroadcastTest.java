@@ -113,7 +113,7 @@ final class BroadcastTest {
     }
 
     @Test
-    void a_master_delivers_all_received_messages_but_relays_only_those_of_its_replicas() {
+    void a_master_delivers_all_messages_but_relays_to_other_shards_only_those_from_its_replicas() {
         assertThat(publisher.send("REPLICASET PUBLISH 1 SHARD news a ALL news b"))
                 .isEqualTo("+OK");
         advance(0);
@@ -124,7 +124,7 @@ final class BroadcastTest {
     }
 
     @Test
-    void messages_that_arrive_during_a_switchover_follow_the_master() {
+    void messages_received_during_a_switchover_are_forwarded_to_the_new_master() {
         stream.mayAppend = false;
         publisher.send("REPLICASET PUBLISH 1 SHARD news a");
         advance(100);
@@ -188,7 +188,7 @@ final class BroadcastTest {
     }
 
     @Test
-    void a_congested_inbox_delays_its_reply() {
+    void a_forwarded_publish_is_acknowledged_only_once_the_queue_has_drained() {
         stream.mayAppend = false;
         assertThat(publisher.send("REPLICASET PUBLISH 1 SHARD large " + LARGE.repeat(3)))
                 .isEmpty();

@@ -20,24 +20,24 @@ final class CatchUpTest {
     }
 
     @Test
-    void probes_repeat_until_one_is_fast() {
+    void catch_up_completes_only_after_a_fast_round_trip_to_the_target() {
         assertThat(isCompleteAfterProbe(SLOW_NANOS, 100)).isFalse();
         assertThat(isCompleteAfterProbe(CatchUp.FAST_PROBE_NANOS, 100)).isTrue();
     }
 
     @Test
-    void slots_without_writes_need_one_probe() {
+    void catch_up_completes_after_one_round_trip_if_there_were_no_writes() {
         assertThat(isCompleteAfterProbe(SLOW_NANOS, 0)).isTrue();
     }
 
     @Test
-    void probing_stops_if_it_would_get_writes_throttled() {
+    void catch_up_ends_early_when_pending_changes_would_throttle_writes() {
         long changeBytes = SlotExport.CAUGHT_UP_BYTES + 1;
         assertThat(isCompleteAfterProbe(SLOW_NANOS, changeBytes)).isTrue();
     }
 
     @Test
-    void a_target_that_is_always_slow_still_gets_the_slots() {
+    void catch_up_with_a_slow_target_ends_after_the_maximum_number_of_round_trips() {
         for (int probe = 1; probe < CatchUp.MAX_PROBES; probe++) {
             assertThat(isCompleteAfterProbe(SLOW_NANOS, 100)).isFalse();
         }

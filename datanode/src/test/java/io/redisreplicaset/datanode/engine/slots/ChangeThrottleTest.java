@@ -13,7 +13,7 @@ final class ChangeThrottleTest {
     private final ChangeThrottle throttle = new ChangeThrottle(LIMIT, SNAPSHOT);
 
     @Test
-    void a_copy_catches_up_within_the_limit_although_clients_write_as_fast_as_it_sends() {
+    void throttling_keeps_the_migration_backlog_within_its_limit_under_heavy_writes() {
         long backlog = 0;
         for (long sent = 0, now = 0; sent < SNAPSHOT || backlog > SlotExport.CAUGHT_UP_BYTES; now += MILLISECOND) {
             boolean isScanning = sent < SNAPSHOT;
@@ -26,7 +26,7 @@ final class ChangeThrottleTest {
     }
 
     @Test
-    void writes_wait_only_for_a_large_backlog_briefly_and_while_the_copy_advances() {
+    void writes_are_delayed_briefly_and_only_while_a_large_migration_backlog_makes_progress() {
         assertThat(throttle.update(true, 1, LIMIT / 4, 0)).isFalse();
         assertThat(throttle.update(true, 1, LIMIT / 2, 1)).isTrue();
         assertThat(throttle.update(true, 1, LIMIT / 2, ChangeThrottle.MAX_DELAY_NANOS))

@@ -23,13 +23,13 @@ final class TableGrowthTest {
     }
 
     @Test
-    void the_table_grows_to_the_expected_size_early_and_no_further() {
+    void a_slot_import_presizes_the_table_to_the_expected_key_count() {
         importKeys(4L * KEYS);
         assertThat(database.capacity()).isEqualTo(4L * KEYS);
     }
 
     @Test
-    void dropping_the_copy_undoes_the_growth_whatever_was_expected() {
+    void deleting_the_imported_keys_shrinks_the_table_to_its_initial_size() {
         long initialCapacity = database.capacity();
         importKeys(Long.MAX_VALUE);
         for (int i = 0; i < KEYS; i++) {

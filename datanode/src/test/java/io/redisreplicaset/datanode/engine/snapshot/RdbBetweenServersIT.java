@@ -37,7 +37,8 @@ final class RdbBetweenServersIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"yes", "no"})
-    void our_snapshots_pass_the_check_and_load_into_redis(String compression) throws IOException, InterruptedException {
+    void our_rdb_files_pass_redis_check_rdb_and_load_into_redis(String compression)
+            throws IOException, InterruptedException {
         long seed = TestSeed.next();
         Settings settings = new Settings();
         settings.set(Directives.RDB_COMPRESSION, compression.equals("yes"));
@@ -68,7 +69,7 @@ final class RdbBetweenServersIT {
     }
 
     @Test
-    void redis_reads_the_replication_offset_and_ignores_the_marker() throws IOException {
+    void redis_loads_our_replication_offset_and_ignores_the_epoch_marker() throws IOException {
         SnapshotFixture node = new SnapshotFixture();
         node.set(0, "key", "value");
         ReplicationPosition position = new ReplicationPosition(
@@ -92,7 +93,7 @@ final class RdbBetweenServersIT {
     }
 
     @Test
-    void what_redis_saves_loads_here() throws IOException {
+    void an_rdb_file_saved_by_redis_loads_with_the_same_digest() throws IOException {
         String digest;
         long seed = TestSeed.next();
         try (PeerServer redis = PeerServer.start(directory);
@@ -108,7 +109,7 @@ final class RdbBetweenServersIT {
     }
 
     @Test
-    void a_hundred_thousand_populated_keys_load_here() throws IOException {
+    void a_redis_rdb_file_with_100000_keys_loads_with_the_same_digest() throws IOException {
         String digest;
         try (PeerServer redis = PeerServer.start(directory);
                 Jedis client = redis.client()) {

@@ -107,7 +107,7 @@ final class RdbStartupLoaderTest {
     }
 
     @Test
-    void loads_in_slices_so_that_clients_get_replies() throws IOException {
+    void loads_incrementally_and_reports_progress_in_info() throws IOException {
         Files.write(disk.file(), snapshot);
         node.settings.set(Directives.LOADING_EVENTS_INTERVAL_BYTES, 64 * 1024L);
         start.begin(true, listener);
@@ -120,14 +120,14 @@ final class RdbStartupLoaderTest {
     }
 
     @Test
-    void a_node_without_a_file_has_loaded_nothing() {
+    void starts_empty_without_an_rdb_file() {
         start.begin(true, listener);
         assertThat(loaded).containsExactly(RdbMetadata.NONE);
         assertThat(start.nanosUntilNextRun(node.clock.nanos())).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
-    void a_file_cut_in_half_ends_the_process_with_one_line_and_stays_as_it_is() throws IOException {
+    void a_truncated_file_fails_startup_and_is_left_unchanged() throws IOException {
         byte[] half = Arrays.copyOf(snapshot, snapshot.length / 2);
         Files.write(disk.file(), half);
         load();
@@ -141,7 +141,7 @@ final class RdbStartupLoaderTest {
     }
 
     @Test
-    void a_wrong_checksum_ends_the_process() throws IOException {
+    void a_wrong_checksum_fails_startup() throws IOException {
         snapshot[snapshot.length - 1] ^= 1;
         Files.write(disk.file(), snapshot);
         load();
@@ -157,7 +157,7 @@ final class RdbStartupLoaderTest {
     }
 
     @Test
-    void an_empty_file_ends_the_process() throws IOException {
+    void an_empty_file_fails_startup() throws IOException {
         Files.write(disk.file(), new byte[0]);
         load();
         assertThat(events).containsExactly("exit 1");
@@ -165,7 +165,7 @@ final class RdbStartupLoaderTest {
     }
 
     @Test
-    void a_file_that_can_not_be_read_ends_the_process() throws IOException {
+    void an_unreadable_file_fails_startup() throws IOException {
         Files.createDirectory(disk.file());
         load();
         assertThat(events).containsExactly("exit 1");
@@ -174,7 +174,7 @@ final class RdbStartupLoaderTest {
     }
 
     @Test
-    void a_load_that_is_slowed_down_goes_on_by_the_clock() throws IOException {
+    void key_load_delay_paces_the_load_without_blocking() throws IOException {
         SnapshotFixture before = new SnapshotFixture();
         for (int i = 0; i < 50; i++) {
             before.set(0, "key" + i, "value");
@@ -194,7 +194,7 @@ final class RdbStartupLoaderTest {
     }
 
     @Test
-    void data_that_does_not_fit_is_retried_with_backoff() throws IOException {
+    void a_load_that_runs_out_of_memory_is_retried_with_backoff() throws IOException {
         Files.write(disk.file(), snapshot);
         Memory memory = node.core.dataset().keyspace().memory();
         int obstacle = memory.allocate(memory.capacity() - (1 << 20));
@@ -228,7 +228,7 @@ final class RdbStartupLoaderTest {
     }
 
     @Test
-    void removes_what_was_never_finished() throws IOException {
+    void deletes_leftover_temp_rdb_files() throws IOException {
         Files.write(disk.file(), snapshot);
         Files.writeString(directory.resolve("temp-4711-3.rdb"), "half");
         load();

@@ -80,7 +80,7 @@ final class SnapshotJobTest {
     }
 
     @Test
-    void keeps_the_times_at_which_fields_expire() {
+    void preserves_hash_field_ttls() {
         hash("small", 5);
         hash("large", 5_000);
 
@@ -95,7 +95,7 @@ final class SnapshotJobTest {
     }
 
     @Test
-    void is_of_a_later_version_only_while_fields_expire() {
+    void uses_rdb_version_12_only_if_field_ttls_exist() {
         node.set(0, "a", "1");
         assertThat(new String(node.snapshot(RdbMetadataSource.NONE), 0, 9, StandardCharsets.US_ASCII))
                 .isEqualTo("REDIS0010");
@@ -133,7 +133,7 @@ final class SnapshotJobTest {
     }
 
     @Test
-    void shows_its_instant_whatever_is_done_meanwhile() {
+    void a_snapshot_is_point_in_time_despite_concurrent_writes() {
         for (int run = 0; run < RANDOM_RUNS; run++) {
             long seed = TestSeed.next();
             Random random = new Random(seed);
@@ -141,7 +141,7 @@ final class SnapshotJobTest {
             for (int i = 1000 + random.nextInt(3000); i > 0; i--) {
                 busy.change(random);
             }
-            String wanted = busy.digest();
+            String expected = busy.digest();
             RecordingTarget target = new RecordingTarget();
             SnapshotJob snapshotJob = begin(busy, target);
             while (snapshotJob.stage() != Stage.OVER) {
@@ -154,7 +154,7 @@ final class SnapshotJobTest {
 
             SnapshotFixture other = new SnapshotFixture();
             other.load(target.bytes(), false);
-            assertThat(other.digest()).as("seed %d", seed).isEqualTo(wanted);
+            assertThat(other.digest()).as("seed %d", seed).isEqualTo(expected);
         }
     }
 
@@ -165,7 +165,7 @@ final class SnapshotJobTest {
     }
 
     @Test
-    void writes_a_block_a_step() {
+    void writes_one_block_per_step() {
         fill();
         RecordingTarget target = new RecordingTarget();
         SnapshotJob snapshotJob = begin(node, target);
@@ -183,7 +183,7 @@ final class SnapshotJobTest {
     }
 
     @Test
-    void a_long_value_goes_out_in_pieces() {
+    void a_large_value_is_written_over_several_steps() {
         node.set(0, "long", "x".repeat(3_000_000));
         SnapshotJob snapshotJob = begin(node, new RecordingTarget());
         ManualSnapshotExecutor.write(snapshotJob, 1);
@@ -194,7 +194,7 @@ final class SnapshotJobTest {
     }
 
     @Test
-    void removes_what_it_wrote_when_the_data_are_taken_away() {
+    void an_aborted_snapshot_discards_its_partial_output() {
         fill();
         RecordingTarget target = new RecordingTarget();
         SnapshotJob snapshotJob = begin(node, target);

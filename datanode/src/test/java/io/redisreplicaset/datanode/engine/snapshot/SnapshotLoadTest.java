@@ -60,7 +60,7 @@ final class SnapshotLoadTest {
     }
 
     @Test
-    void the_node_is_loading_only_while_it_loads_in_place() {
+    void only_an_in_place_load_puts_the_node_in_the_loading_state() {
         SnapshotLoad load = begin(IN_PLACE);
         assertThat(node.core.dataset().state().isLoading()).isTrue();
         assertThat(node.loads.loading()).isSameAs(load);
@@ -72,7 +72,7 @@ final class SnapshotLoadTest {
     }
 
     @Test
-    void data_loaded_aside_is_unseen_until_it_is_adopted_whole() {
+    void an_async_load_is_invisible_until_it_replaces_the_dataset() {
         node.set(0, "mine", "x");
         SnapshotLoad load = load(ASIDE, snapshot);
         assertThat(node.get(0, "mine")).isEqualTo("x");
@@ -84,7 +84,7 @@ final class SnapshotLoadTest {
     }
 
     @Test
-    void a_snapshot_cut_at_any_byte_leaves_the_old_data_and_says_where_it_ends() {
+    void a_snapshot_truncated_at_any_byte_fails_and_keeps_the_old_data() {
         node.set(0, "mine", "x");
         String before = node.digest();
         for (int length = 0; length < snapshot.length; length++) {
@@ -97,7 +97,7 @@ final class SnapshotLoadTest {
     }
 
     @Test
-    void takes_no_more_than_the_snapshot() {
+    void does_not_consume_bytes_after_the_end_of_the_rdb() {
         byte[] more = Arrays.copyOf(snapshot, snapshot.length + 40);
         SnapshotLoad load = load(ASIDE, more);
         assertThat(load.state()).isEqualTo(State.LOADED);
@@ -151,7 +151,7 @@ final class SnapshotLoadTest {
     }
 
     @Test
-    void a_long_value_comes_whole_and_leaves_nothing_behind_where_it_is_cut() {
+    void a_large_value_loads_completely_and_leaks_no_memory_if_truncated() {
         master.set(1, "long", "0123456789".repeat(100_000));
         snapshot = master.snapshot(RdbMetadataSource.NONE);
         long empty = node.core.dataset().keyspace().memory().usedBytes();
@@ -166,7 +166,7 @@ final class SnapshotLoadTest {
     }
 
     @Test
-    void refuses_a_key_that_comes_twice_as_damage() {
+    void rejects_a_duplicate_key() {
         byte[] twice = HexBytes.of("5245444953 30303130 FE00 00 016B 0176 00 016B 0177 FF 0000000000000000");
         SnapshotLoad load = load(ASIDE, twice);
         assertThat(load.state()).isEqualTo(State.FAILED);
@@ -184,7 +184,7 @@ final class SnapshotLoadTest {
     }
 
     @Test
-    void refuses_a_database_that_this_node_does_not_have() {
+    void rejects_an_out_of_range_database() {
         byte[] beyond = HexBytes.of("5245444953 30303130 FE10 00 016B 0176 FF 0000000000000000");
         SnapshotLoad load = load(ASIDE, beyond);
         assertThat(load.state()).isEqualTo(State.FAILED);
@@ -194,10 +194,11 @@ final class SnapshotLoadTest {
     @Test
     void does_not_trust_the_declared_key_count() {
         // The RESIZEDB hint of this RDB file declares 2^62 keys.
-        byte[] boast = HexBytes.of("5245444953 30303130 FE00 FB 814000000000000000 00 FF 0000000000000000");
-        assertThat(load(new Mode(true, true, false, boast.length), boast).state())
+        byte[] hugeKeyCount = HexBytes.of("5245444953 30303130 FE00 FB 814000000000000000 00 FF 0000000000000000");
+        assertThat(load(new Mode(true, true, false, hugeKeyCount.length), hugeKeyCount)
+                        .state())
                 .isEqualTo(State.LOADED);
-        assertThat(load(ASIDE, boast).state()).isEqualTo(State.LOADED);
+        assertThat(load(ASIDE, hugeKeyCount).state()).isEqualTo(State.LOADED);
     }
 
     @Test
@@ -217,7 +218,7 @@ final class SnapshotLoadTest {
     }
 
     @Test
-    void a_load_that_is_cancelled_has_failed() {
+    void cancelling_fails_the_load_and_ends_the_loading_state() {
         SnapshotLoad load = begin(IN_PLACE);
         load.cancel();
         assertThat(load.state()).isEqualTo(State.FAILED);

@@ -33,7 +33,7 @@ final class SnapshotOfCommandsIT {
     private static final int LOADED_EVERY = 25;
 
     @Test
-    void a_thousand_snapshots_equal_their_instants_under_every_command_that_writes() {
+    void snapshots_are_point_in_time_under_every_write_command() {
         try (Memory memory = Memory.reserve(Memory.DEFAULT_CAPACITY)) {
             RandomWrites writes = compare(memory, 1000);
 
@@ -42,7 +42,7 @@ final class SnapshotOfCommandsIT {
     }
 
     @Test
-    void each_command_announces_what_it_changes() {
+    void every_write_command_follows_the_copy_on_write_protocol() {
         try (Memory memory = CheckedMemory.reserve()) {
             compare(memory, 150);
         }
@@ -52,7 +52,7 @@ final class SnapshotOfCommandsIT {
     @ParameterizedTest
     @EnabledOnOs(OS.LINUX)
     @ValueSource(longs = {Memory.DEFAULT_CAPACITY, Memory.MAX_CAPACITY})
-    void data_may_lie_in_the_upper_half_of_a_memory_where_references_are_negative(long capacity) {
+    void snapshots_work_at_high_addresses_where_references_are_negative(long capacity) {
         try (Memory memory = Memory.reserve(capacity)) {
             memory.allocate(capacity / 2 - memory.takenBytes());
             assertThat(memory.allocate(16)).isNegative();

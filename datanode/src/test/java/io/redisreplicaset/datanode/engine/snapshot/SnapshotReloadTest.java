@@ -43,7 +43,7 @@ final class SnapshotReloadTest {
     }
 
     @Test
-    void the_data_comes_back_from_the_disk() {
+    void debug_reload_preserves_the_data() {
         String before = node.digest();
         reload.reload(true, true, false);
         assertThat(node.digest()).isEqualTo(before);
@@ -73,7 +73,7 @@ final class SnapshotReloadTest {
     }
 
     @Test
-    void functions_come_back_from_the_disk() {
+    void debug_reload_restores_function_libraries() {
         load("a", "f");
         load("b", "g");
         disk.snapshots.saveNow();
@@ -92,7 +92,7 @@ final class SnapshotReloadTest {
     }
 
     @Test
-    void without_a_save_the_data_becomes_what_the_file_holds() {
+    void debug_reload_nosave_reverts_to_the_saved_file() {
         disk.snapshots.saveNow();
         String saved = node.digest();
         node.set(0, "a", "changed");
@@ -118,7 +118,7 @@ final class SnapshotReloadTest {
     }
 
     @Test
-    void a_damaged_file_leaves_the_data_as_it_is() throws IOException {
+    void a_corrupt_file_leaves_the_data_unchanged() throws IOException {
         disk.snapshots.saveNow();
         byte[] file = Files.readAllBytes(disk.file());
         Files.write(disk.file(), Arrays.copyOf(file, file.length - 3));
@@ -133,7 +133,7 @@ final class SnapshotReloadTest {
     }
 
     @Test
-    void a_missing_file_is_named() {
+    void the_error_for_a_missing_file_includes_its_path() {
         assertThatThrownBy(() -> reload.reload(false, true, false))
                 .isInstanceOf(ErrorReply.class)
                 .hasMessageContaining("can't open " + disk.file() + ": No such file or directory");
@@ -142,7 +142,7 @@ final class SnapshotReloadTest {
     }
 
     @Test
-    void without_a_flush_a_key_that_is_there_twice_is_an_error_unless_they_are_merged() {
+    void noflush_rejects_duplicate_keys_unless_merge_is_given() {
         disk.snapshots.saveNow();
         node.set(0, "a", "changed");
         node.set(0, "c", "kept");

@@ -67,7 +67,7 @@ final class SnapshotSchedulerTest {
     }
 
     @Test
-    void one_job_serves_all_users_that_need_a_snapshot_when_it_begins() {
+    void one_job_serves_all_consumers_waiting_for_a_snapshot() {
         begin();
         assertThat(disk.scheduler.isIdle()).isFalse();
         disk.runIterations(1);
@@ -83,7 +83,7 @@ final class SnapshotSchedulerTest {
     }
 
     @Test
-    void the_memory_is_let_go_as_soon_as_all_keys_are_read() {
+    void copy_on_write_memory_is_released_once_all_keys_are_read() {
         begin();
         assertThat(node.core.dataset().keyspace().memory().hasSnapshot()).isTrue();
         disk.runIterations(1);
@@ -91,7 +91,7 @@ final class SnapshotSchedulerTest {
     }
 
     @Test
-    void a_job_continues_while_it_has_a_user() throws IOException {
+    void a_job_is_cancelled_when_its_last_consumer_leaves() throws IOException {
         begin();
         node.snapshotRunner.runSome(0);
         disk.scheduler.leave(one);
@@ -105,7 +105,7 @@ final class SnapshotSchedulerTest {
     }
 
     @Test
-    void the_next_one_may_begin_at_once_when_one_is_cancelled() {
+    void a_new_job_can_start_immediately_after_a_cancellation() {
         begin();
         disk.scheduler.cancel("it has to be");
         begin();
@@ -123,7 +123,7 @@ final class SnapshotSchedulerTest {
     }
 
     @Test
-    void without_memory_it_ends_and_none_begins_by_itself_for_a_while() {
+    void running_out_of_memory_aborts_the_job_and_delays_the_next() {
         begin();
         node.core.dataset().keyspace().memory().prepare(1L << 40);
         disk.runIterations(1);
@@ -137,7 +137,7 @@ final class SnapshotSchedulerTest {
 
     @ParameterizedTest
     @CsvSource({"5, true", "3, false"})
-    void the_reader_gives_way_to_clients_until_a_quarter_of_the_budget_is_spent(int part, boolean givesWay) {
+    void the_snapshot_thread_yields_until_a_quarter_of_the_copy_on_write_budget_is_used(int part, boolean givesWay) {
         long budget = 30_000_000;
         SnapshotScheduler scheduler = new SnapshotScheduler(
                 node.core.env(),
@@ -188,7 +188,7 @@ final class SnapshotSchedulerTest {
     }
 
     @Test
-    void a_disk_that_holds_all_threads_up_is_named_after_a_while() {
+    void a_job_fails_with_a_disk_error_if_all_snapshot_threads_stay_blocked() {
         node.snapshotRunner.isFull = true;
         begin();
         for (int seconds = 0; seconds <= SnapshotStallDetector.LIMIT_SECONDS; seconds++) {
@@ -201,7 +201,7 @@ final class SnapshotSchedulerTest {
     }
 
     @Test
-    void a_fault_of_the_second_thread_is_one_of_the_node() {
+    void an_exception_in_the_snapshot_thread_is_rethrown_on_the_main_thread() {
         disk.scheduler.register(new Listening("three") {
             @Override
             public boolean joins(SharedSnapshotFile file) {

@@ -18,7 +18,7 @@ final class SnapshotStallDetectorTest {
     }
 
     @Test
-    void begins_anew_with_each_step() {
+    void progress_resets_the_stall_timer() {
         for (int second = 1; second < 100; second++) {
             assertThat(detector.isStalled(second / 9, second * SECOND)).isFalse();
         }

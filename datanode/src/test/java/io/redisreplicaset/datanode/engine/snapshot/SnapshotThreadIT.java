@@ -25,7 +25,7 @@ final class SnapshotThreadIT {
     Path directory = Path.of("");
 
     @Test
-    void each_file_holds_its_instant() throws IOException {
+    void every_rdb_file_is_point_in_time_despite_concurrent_writes() throws IOException {
         long seed = TestSeed.next();
         Random random = new Random(seed);
         ConcurrentLinkedQueue<Runnable> tasks = new ConcurrentLinkedQueue<>();
@@ -50,7 +50,7 @@ final class SnapshotThreadIT {
                     node.loads,
                     RdbMetadataSource.NONE);
             for (int snapshot = 0; snapshot < SNAPSHOTS; snapshot++) {
-                String wanted = node.digest();
+                String expected = node.digest();
                 snapshots.saveInBackground(false, false);
                 while (!scheduler.isIdle()) {
                     for (int i = 0; i < 100; i++) {
@@ -65,7 +65,7 @@ final class SnapshotThreadIT {
                 other.load(Files.readAllBytes(directory.resolve("dump.rdb")), false);
                 assertThat(other.digest())
                         .as("seed %d, snapshot %d", seed, snapshot)
-                        .isEqualTo(wanted);
+                        .isEqualTo(expected);
                 other.core.dataset().keyspace().memory().close();
             }
         }

@@ -92,7 +92,7 @@ final class SnapshotUnderLoadTest {
 
     @ParameterizedTest
     @CsvSource({"SET key, 4000", "SET key, 500000", "HSET one field, 4000"})
-    void it_finishes_under_a_greedy_writer_that_is_still_served(String command, int length) {
+    void a_snapshot_completes_under_heavy_writes_without_starving_the_writer(String command, int length) {
         String value = "v".repeat(length);
         fillAndBegin(command, value);
         writeUntilHeld(command, value);
@@ -109,7 +109,7 @@ final class SnapshotUnderLoadTest {
     }
 
     @Test
-    void a_transaction_is_charged_for_all_its_commands_while_small_writes_go_on() {
+    void a_large_transaction_is_throttled_while_small_writes_continue() {
         fillAndBegin("SET key", VALUE);
         overwriteKeys(35);
         writer.send("MULTI");
@@ -123,7 +123,7 @@ final class SnapshotUnderLoadTest {
     }
 
     @Test
-    void deleting_more_than_the_budget_neither_waits_nor_aborts_it() {
+    void deleting_a_huge_key_neither_blocks_nor_aborts_the_snapshot() {
         writer.send("SETRANGE large " + DATA_BYTES + " x");
         scheduler.begin(RdbMetadataSource.NONE);
 
@@ -135,7 +135,7 @@ final class SnapshotUnderLoadTest {
     }
 
     @Test
-    void a_command_that_needs_its_memory_is_refused() {
+    void a_command_that_would_exhaust_the_snapshot_memory_gets_oom() {
         fillAndBegin("SET key", VALUE);
         overwriteKeys(35);
 
@@ -145,7 +145,7 @@ final class SnapshotUnderLoadTest {
     }
 
     @Test
-    void a_hung_disk_costs_the_snapshot_and_not_the_writes() {
+    void a_hung_disk_aborts_the_snapshot_instead_of_blocking_writes() {
         fillAndBegin("SET key", VALUE);
         writeUntilHeld("SET key", VALUE);
 
@@ -159,7 +159,7 @@ final class SnapshotUnderLoadTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"async", "quorum"})
-    void a_replica_holds_a_large_value_back_unless_a_quorum_has_waited_for_a_second(String durability) {
+    void a_snapshot_delays_a_large_replicated_write_for_at_most_a_second_in_quorum_mode(String durability) {
         node.core.env().settings().set(Directives.REPLICASET_DURABILITY, durability);
         fillAndBegin("SET key", VALUE);
         assertThat(node.applier.holdReason()).isEmpty();
@@ -176,7 +176,7 @@ final class SnapshotUnderLoadTest {
     }
 
     @Test
-    void a_large_upload_is_not_read_until_it_fits() {
+    void reading_a_large_request_pauses_until_memory_is_available() {
         fillAndBegin("SET key", VALUE);
 
         assertThat(node.sessions.uploads().pauses(writer.client(), MIB)).isTrue();

@@ -50,7 +50,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void a_background_save_holds_its_instant_and_subtracts_only_what_it_covers() throws IOException {
+    void writes_during_bgsave_are_excluded_from_the_file_and_stay_counted_as_changes() throws IOException {
         String before = node.digest();
         assertThat(disk.snapshots.saveInBackground(false, false)).isEqualTo("Background saving started");
         write("a", "changed");
@@ -83,7 +83,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void a_save_asked_for_inside_of_a_transaction_begins_behind_it() throws IOException {
+    void bgsave_in_a_transaction_starts_after_exec() throws IOException {
         assertThat(disk.snapshots.saveInBackground(false, true)).isEqualTo("Background saving scheduled");
         write("a", "the rest of the transaction");
         disk.runIterations(5);
@@ -91,7 +91,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void a_save_point_is_due_when_both_its_time_and_its_changes_have_passed() {
+    void a_save_point_triggers_when_both_its_time_and_change_count_are_reached() {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(60, 3)));
         node.clock.advanceMillis(61_000);
         disk.tick();
@@ -109,7 +109,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void no_save_begins_by_itself_while_the_disk_outranks_memory() {
+    void automatic_saves_are_suspended_while_the_data_exists_only_on_disk() {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(1, 1)));
         disk.snapshots.saveInBackground(true, true);
         node.core.dataset().state().standaloneDataDiscarded();
@@ -125,7 +125,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void a_failed_save_keeps_the_old_file_stops_writes_and_is_tried_again_in_a_while() throws IOException {
+    void a_failed_save_keeps_the_old_file_blocks_writes_and_is_retried() throws IOException {
         disk.snapshots.saveNow();
         byte[] old = Files.readAllBytes(disk.file());
         node.settings.set(Directives.SAVE, List.of(new SavePoint(1, 1)));
@@ -160,7 +160,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void a_requested_save_is_not_satisfied_by_one_that_began_earlier() throws IOException {
+    void an_internally_requested_save_is_not_satisfied_by_one_that_started_earlier() throws IOException {
         disk.snapshots.saveInBackground(false, false);
         write("c", "3");
         BooleanSupplier isSaved = requestWithSavePoints();
@@ -189,7 +189,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void a_requested_save_gives_way_to_bgsave_and_outlasts_its_cancellation() {
+    void an_internally_requested_save_still_runs_after_an_overlapping_bgsave_is_cancelled() {
         BooleanSupplier isSaved = requestWithSavePoints();
         disk.tick();
         assertThat(disk.snapshots.saveInBackground(false, false)).isEqualTo("Background saving started");
@@ -202,7 +202,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void a_requested_save_writes_nothing_without_save_points() {
+    void an_internally_requested_save_is_skipped_without_save_points() {
         assertThat(disk.snapshots.saveSoon().getAsBoolean()).isTrue();
         runDueSave();
         assertThat(disk.file()).doesNotExist();
@@ -221,7 +221,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void a_failed_save_command_says_why() throws IOException {
+    void a_failed_save_command_returns_the_cause() throws IOException {
         Files.createDirectories(disk.file().resolve("x"));
         assertThatThrownBy(disk.snapshots::saveNow)
                 .isInstanceOf(ErrorReply.class)
@@ -231,7 +231,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void a_save_that_was_given_up_never_takes_the_place_of_a_later_one() throws IOException {
+    void a_cancelled_save_never_overwrites_a_later_one() throws IOException {
         disk.snapshots.saveInBackground(false, false);
         node.snapshotRunner.runSome(0);
         write("a", "newer");
@@ -245,7 +245,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void flushing_all_data_aborts_a_save_and_leaves_the_changes_counted() throws IOException {
+    void flushall_aborts_bgsave_without_resetting_the_change_counter() throws IOException {
         disk.snapshots.saveInBackground(false, false);
         node.snapshotRunner.runSome(0);
         assertThat(disk.temporaries()).hasSize(1);
@@ -263,7 +263,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void flushing_all_data_is_saved_at_once_where_there_are_save_points() throws IOException {
+    void flushall_triggers_a_save_if_save_points_are_configured() throws IOException {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
         disk.snapshots.saveNow();
         node.core.dataset().keyspace().clear();
@@ -305,7 +305,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void the_count_of_changes_begins_anew_with_a_flush_and_not_some_time_after_it() {
+    void flushall_resets_the_change_counter_before_its_save_completes() {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
         node.core.dataset().keyspace().clear();
         disk.snapshots.allRemoved();
@@ -333,8 +333,8 @@ final class SnapshotsTest {
 
     @ParameterizedTest
     @CsvSource({"1, true", "2, true", "1, false"})
-    void bgsave_behind_a_flush_starts_and_holds_its_own_instant(int flushes, boolean isInLaterIteration)
-            throws IOException {
+    void bgsave_right_after_flushall_starts_and_saves_the_data_as_of_that_command(
+            int flushes, boolean isInLaterIteration) throws IOException {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
         node.core.dataset().keyspace().clear();
         for (int i = 0; i < flushes; i++) {
@@ -370,7 +370,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void a_save_that_ran_out_of_memory_is_no_failed_one_and_is_tried_again() throws IOException {
+    void a_save_that_runs_out_of_memory_is_retried_without_counting_as_failed() throws IOException {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
         disk.snapshots.saveInBackground(false, false);
         String digest = node.digest();
@@ -404,7 +404,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void a_disk_that_hangs_fails_a_save_that_is_waited_for() {
+    void a_hung_disk_fails_a_foreground_save() {
         node.snapshotRunner.hangs = true;
         assertThatThrownBy(disk.snapshots::save)
                 .isInstanceOf(IOException.class)
@@ -412,7 +412,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void a_save_waits_for_a_snapshot_job_of_other_users() throws IOException {
+    void a_save_waits_for_another_running_snapshot_job() throws IOException {
         List<String> events = new ArrayList<>();
         disk.scheduler.register(new SnapshotScheduler.User() {
             @Override

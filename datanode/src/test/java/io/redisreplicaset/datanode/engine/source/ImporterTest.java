@@ -33,7 +33,7 @@ final class ImporterTest {
     // ------------------------------------------------------------------ REPLICASET commands
 
     @Test
-    void data_is_replaced_only_if_named_and_is_kept_until_the_full_sync_completes() {
+    void replacing_existing_data_needs_confirmation_and_waits_for_the_full_sync_to_complete() {
         node.ask("SET own 1");
 
         assertThat(source.sourceCommand("BEGIN")).startsWith("-HOLDSDATA ");
@@ -53,7 +53,7 @@ final class ImporterTest {
     }
 
     @Test
-    void a_foreign_or_invalid_command_opens_no_connection() {
+    void an_invalid_import_command_opens_no_connection() {
         source.sourceCommand("BEGIN");
         String good = ImportUnderTest.sealed(WiredNode.SET_PASSWORD, ImportUnderTest.ACCESS);
 
@@ -68,7 +68,7 @@ final class ImporterTest {
     }
 
     @Test
-    void both_connections_log_in_and_the_stream_names_no_port_that_a_sentinel_could_promote() {
+    void both_source_connections_authenticate_and_replication_announces_port_zero() {
         source.sourceCommand("BEGIN");
 
         source.link(ImportUnderTest.ACCESS + "\nuser copier\npassword secret");
@@ -84,7 +84,7 @@ final class ImporterTest {
     }
 
     @Test
-    void repeated_commands_change_nothing_and_new_settings_resume_over_new_connections() {
+    void repeated_commands_are_no_ops_and_new_settings_reconnect_with_a_partial_resync() {
         source.follow();
         List<FakeUpstream> first = node.upstreams.attempts();
 
@@ -99,7 +99,7 @@ final class ImporterTest {
     }
 
     @Test
-    void without_its_link_the_set_keeps_its_data_and_stays_closed() {
+    void unlinking_the_source_keeps_the_data_and_stays_read_only() {
         source.follow();
 
         source.sourceCommand("UNLINK");
@@ -111,7 +111,7 @@ final class ImporterTest {
     }
 
     @Test
-    void a_later_mastership_waits_for_a_new_link_command_and_resumes_at_the_same_offset() {
+    void after_a_new_promotion_the_import_waits_for_link_and_resumes_at_the_same_offset() {
         source.follow();
         source.write("SET n 1");
 
@@ -126,7 +126,7 @@ final class ImporterTest {
     }
 
     @Test
-    void a_set_yields_its_writes_only_while_another_set_follows_it() {
+    void replicaset_yield_stops_writes_only_if_another_replica_set_is_importing() {
         assertThat(node.ask("REPLICASET YIELD")).isEqualTo("-ERR No other set follows this one");
         FakeReplica.online(node, 0);
 
@@ -152,7 +152,7 @@ final class ImporterTest {
     }
 
     @Test
-    void the_stream_reaches_the_replicas_as_it_is_and_is_acked_in_the_offsets_of_the_source() {
+    void the_source_stream_is_relayed_unchanged_and_acked_with_source_offsets() {
         source.follow();
         FakeReplica replica = FakeReplica.online(node, 7002);
 
@@ -165,7 +165,7 @@ final class ImporterTest {
 
     /// WAIT and SHUTDOWN on the source block until this ack arrives.
     @Test
-    void a_source_that_asks_for_an_ack_gets_it_at_once() {
+    void getack_from_the_source_is_answered_immediately() {
         source.follow();
 
         source.write("SET n 1", "REPLCONF GETACK *");
@@ -174,7 +174,7 @@ final class ImporterTest {
     }
 
     @Test
-    void a_marker_in_the_stream_is_counted_but_replaced_by_one_of_this_set() {
+    void an_epoch_marker_from_the_source_is_acked_but_replaced_with_a_local_one() {
         source.follow();
         FakeReplica replica = FakeReplica.online(node, 7002);
 
@@ -186,7 +186,7 @@ final class ImporterTest {
     }
 
     @Test
-    void while_the_source_is_silent_the_replicas_get_markers_that_keep_the_source_offset() {
+    void markers_sent_while_the_source_is_idle_do_not_change_the_source_offset() {
         source.follow();
         FakeReplica replica = FakeReplica.online(node, 7002);
 
@@ -197,7 +197,7 @@ final class ImporterTest {
     }
 
     @Test
-    void a_switchover_holds_the_stream() {
+    void a_switchover_pauses_the_import_stream() {
         source.follow();
         node.coordinatorCommand("PAUSE set-1 1000");
         long offset = node.offset();
@@ -210,7 +210,7 @@ final class ImporterTest {
     }
 
     @Test
-    void a_lost_stream_goes_on_where_it_was_also_under_the_id_of_another_master_of_the_source() {
+    void a_reconnect_resumes_at_the_same_offset_even_if_the_source_replication_id_changed() {
         source.follow();
         source.write("SELECT 2", "INCR n");
         source.stream().closes();
@@ -239,7 +239,7 @@ final class ImporterTest {
     }
 
     @Test
-    void half_a_transaction_forces_a_full_sync_of_the_replicas() {
+    void a_partially_applied_transaction_forces_a_full_sync_of_the_replicas() {
         source.follow();
         FakeReplica replica = FakeReplica.online(node, 7002);
         String id = node.replicationId();
@@ -261,7 +261,7 @@ final class ImporterTest {
     }
 
     @Test
-    void a_diverged_source_replaces_nothing_and_is_not_asked_for_another_full_sync() {
+    void a_full_sync_from_a_diverged_source_is_rejected_and_not_retried() {
         source.follow();
 
         sourceComesBack();
@@ -275,7 +275,7 @@ final class ImporterTest {
     }
 
     @Test
-    void a_full_sync_is_accepted_once_the_source_reports_that_it_continues_the_sets_stream() {
+    void a_full_sync_is_accepted_once_replid2_of_the_source_matches_the_imported_stream() {
         source.follow();
         sourceComesBack();
 
@@ -289,7 +289,7 @@ final class ImporterTest {
     }
 
     @Test
-    void a_set_does_not_copy_itself() {
+    void a_replica_set_cannot_import_from_itself() {
         source.sourceCommand("BEGIN");
         source.link(ImportUnderTest.ACCESS);
         source.stream().completesHandshake();
@@ -303,7 +303,7 @@ final class ImporterTest {
     // ------------------------------------------------------------------ control connection
 
     @Test
-    void the_source_is_asked_each_second_how_far_it_is_and_that_is_the_lag() {
+    void lag_is_computed_by_polling_the_source_offset_every_second() {
         source.follow();
         source.offset += 500;
 
@@ -335,7 +335,7 @@ final class ImporterTest {
     @CsvSource({
         "AUTH secret, -WRONGPASS no, answers WRONGPASS no",
         "INFO replication, -NOPERM no, answers NOPERM no",
-        "INFO replication, +OK, wanted master_replid",
+        "INFO replication, +OK, expected master_replid",
         "AUTH secret, HTTP/1.1 400, sent an invalid RESP reply",
         "AUTH secret, '+OK\r\n+OK', sent an unexpected reply"
     })

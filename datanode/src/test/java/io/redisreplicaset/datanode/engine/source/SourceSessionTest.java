@@ -65,7 +65,7 @@ final class SourceSessionTest {
     }
 
     @Test
-    void the_source_is_paused_then_fenced_and_let_go_when_the_set_is_open() {
+    void cutover_pauses_and_fences_the_source_then_enables_writes_and_unpauses_it() {
         reachFencing();
         assertIsClosed();
 
@@ -79,7 +79,7 @@ final class SourceSessionTest {
     }
 
     @Test
-    void a_write_that_slips_in_before_the_fence_is_with_a_quorum_before_the_set_opens() {
+    void cutover_waits_for_a_quorum_to_replicate_a_write_made_just_before_fencing() {
         reachFencing();
         source.offset += RequestText.wire("SET slipped 1").length();
 
@@ -94,7 +94,7 @@ final class SourceSessionTest {
     }
 
     @Test
-    void a_source_is_not_paused_for_a_set_that_is_behind() {
+    void cutover_does_not_pause_the_source_while_the_import_lags() {
         source.offset += 500;
         source.sourceCommand("CUTOVER safe");
 
@@ -107,7 +107,7 @@ final class SourceSessionTest {
     }
 
     @Test
-    void a_set_that_does_not_catch_up_in_a_second_gives_the_source_its_writes_back() {
+    void cutover_fails_and_unpauses_the_source_if_catching_up_takes_over_a_second() {
         reachHolding();
 
         node.advance(1000);
@@ -120,7 +120,7 @@ final class SourceSessionTest {
     }
 
     @Test
-    void cancel_ends_the_pause_and_the_set_follows_on() {
+    void cancelling_a_cutover_unpauses_the_source_and_continues_the_import() {
         reachHolding();
 
         source.sourceCommand("CUTOVER cancel");
@@ -144,7 +144,7 @@ final class SourceSessionTest {
     }
 
     @Test
-    void losing_the_control_connection_in_the_pause_fails_the_attempt_and_the_next_unpauses() {
+    void a_lost_control_connection_fails_the_cutover_and_unpauses_the_source_on_reconnect() {
         reachHolding();
 
         source.line().closes();
@@ -158,7 +158,7 @@ final class SourceSessionTest {
 
     /// The source may already reject writes, so aborting could leave neither side writable.
     @Test
-    void a_fence_whose_answer_is_lost_is_set_again() {
+    void fencing_the_source_is_retried_after_a_lost_reply() {
         reachFencing();
 
         source.line().closes();
@@ -172,7 +172,7 @@ final class SourceSessionTest {
     }
 
     @Test
-    void a_source_that_refuses_the_fence_keeps_the_writes() {
+    void cutover_fails_and_unpauses_the_source_if_fencing_is_rejected() {
         reachFencing();
         source.answers.put(FENCE, "-NOPERM no");
 
@@ -184,7 +184,7 @@ final class SourceSessionTest {
     }
 
     @Test
-    void a_source_that_is_found_closed_is_not_paused() {
+    void cutover_does_not_pause_an_already_fenced_source() {
         source.answers.put(
                 SURVEY, RequestText.wire("min-replicas-to-write 1000000").strip());
 
@@ -197,7 +197,7 @@ final class SourceSessionTest {
     }
 
     @Test
-    void a_master_that_is_deposed_in_the_pause_ends_it_and_sets_no_fence() {
+    void a_master_deposed_during_cutover_unpauses_the_source_without_fencing_it() {
         reachHolding();
 
         node.coordinatorCommand("FENCE set-1 2 me");
@@ -208,7 +208,7 @@ final class SourceSessionTest {
     }
 
     @Test
-    void an_unfenced_cut_over_waits_for_all_that_the_source_holds_and_sends_it_nothing() {
+    void an_unfenced_cutover_waits_to_catch_up_without_pausing_or_fencing_the_source() {
         source.write("SET last 1");
 
         source.sourceCommand("CUTOVER unfenced");
@@ -222,7 +222,7 @@ final class SourceSessionTest {
     }
 
     @Test
-    void force_opens_the_set_without_the_source_but_only_for_the_data_that_were_named() {
+    void a_forced_cutover_works_without_the_source_but_requires_the_replication_id() {
         source.stream().closes();
         source.line().closes();
 
@@ -236,7 +236,7 @@ final class SourceSessionTest {
     }
 
     @Test
-    void the_first_own_write_selects_its_database_wherever_the_source_left_the_stream() {
+    void the_first_write_after_cutover_is_propagated_with_select() {
         FakeReplica replica = FakeReplica.online(node, 7002);
         source.write("SELECT 2", "SET n 1");
         source.sourceCommand("FORCE " + node.replicationId().substring(0, 8));

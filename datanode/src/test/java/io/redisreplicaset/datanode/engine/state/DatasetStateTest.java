@@ -8,7 +8,7 @@ final class DatasetStateTest {
     private final DatasetState state = new DatasetState();
 
     @Test
-    void a_member_that_discarded_its_data_stays_loading_after_a_failed_load() {
+    void a_managed_node_that_discarded_its_data_stays_loading_after_a_failed_load() {
         state.beginLoading();
         state.memberDataDiscarded();
         state.endLoading();
@@ -20,7 +20,7 @@ final class DatasetStateTest {
     }
 
     @Test
-    void a_standalone_replica_that_discarded_its_data_serves_but_protects_its_files() {
+    void a_standalone_replica_that_discarded_its_data_serves_clients_without_overwriting_its_files() {
         state.beginLoading();
         state.standaloneDataDiscarded();
         state.endLoading();

@@ -51,7 +51,7 @@ final class FunctionsTest {
     }
 
     @Test
-    void a_function_that_takes_long_is_ended_by_its_own_command_alone() {
+    void a_busy_function_is_killed_by_function_kill_but_not_script_kill() {
         load("", "while true do end");
         meanwhile("PING", "FUNCTION STATS", "SCRIPT KILL", "SHUTDOWN", "FUNCTION LIST", "FUNCTION KILL");
 
@@ -68,7 +68,7 @@ final class FunctionsTest {
     }
 
     @Test
-    void a_script_is_not_ended_as_a_function() {
+    void function_kill_does_not_kill_an_eval_script() {
         meanwhile("FUNCTION STATS", "FUNCTION KILL", "SCRIPT KILL");
 
         call("EVAL", "while true do end", "0");
@@ -77,7 +77,7 @@ final class FunctionsTest {
     }
 
     @Test
-    void what_only_reads_needs_not_wait_with_writes() {
+    void no_writes_scripts_and_functions_run_during_client_pause_write() {
         load("'no-writes'", "return 1");
         String sha =
                 client.send("SCRIPT", "LOAD", "#!lua flags=no-writes\nreturn 1").replace("\"", "");
@@ -94,7 +94,7 @@ final class FunctionsTest {
 
     /// The FCALL was queued as read-only, so it never passed the checks for writes.
     @Test
-    void a_function_that_has_learnt_to_write_since_it_was_queued_does_not_run() {
+    void a_queued_read_only_fcall_fails_if_the_function_is_replaced_by_a_writing_one() {
         load("'no-writes'", "return 1");
         client.send("MULTI");
         client.send("FCALL f 0");
@@ -110,7 +110,7 @@ final class FunctionsTest {
     }
 
     @Test
-    void a_replica_has_the_functions_of_its_master_and_no_others() {
+    void a_replica_accepts_library_changes_only_from_its_master() {
         load("'no-writes'", "return 1");
         node.dependencies.isReplica = true;
 
@@ -124,7 +124,7 @@ final class FunctionsTest {
     }
 
     @Test
-    void info_counts_what_there_is() {
+    void info_reports_function_counts_and_memory() {
         load("", "return 1");
 
         assertThat(node.control.info(List.of("memory")))
@@ -165,7 +165,7 @@ final class FunctionsTest {
     }
 
     @Test
-    void what_was_dumped_comes_back_beside_over_or_instead_of_others() {
+    void function_restore_supports_append_replace_and_flush() {
         client.send("FUNCTION", "LOAD", library("a", "f", "g"));
         client.send("FUNCTION", "LOAD", library("b", "h"));
         byte[] dump = dump();
@@ -200,7 +200,7 @@ final class FunctionsTest {
     }
 
     @Test
-    void a_dumped_key_is_no_library() {
+    void function_restore_rejects_a_key_dump_payload() {
         client.send("SET a 1");
         byte[] shown = client.send("DUMP a").getBytes(StandardCharsets.US_ASCII);
 

@@ -46,13 +46,13 @@ final class PauseGateTest {
     }
 
     @Test
-    void holds_nothing_at_first() {
+    void nothing_is_paused_initially() {
         assertThat(holds(SET, 0)).isFalse();
         assertThat(gate.isPaused(0)).isFalse();
     }
 
     @Test
-    void holds_everything_until_its_end() {
+    void pause_all_blocks_reads_and_writes_until_its_deadline() {
         gate.pause(100, false, 0);
 
         assertThat(holds(GET, 99)).isTrue();
@@ -61,7 +61,7 @@ final class PauseGateTest {
     }
 
     @Test
-    void holds_writes_alone() {
+    void pause_write_blocks_only_writes_and_publish() {
         gate.pause(100, true, 0);
 
         assertThat(holds(GET, 1)).isFalse();
@@ -74,7 +74,7 @@ final class PauseGateTest {
     }
 
     @Test
-    void keeps_the_later_end_and_the_stricter_kind() {
+    void overlapping_pauses_use_the_later_deadline_and_stricter_mode() {
         gate.pause(100, false, 0);
         gate.pause(50, true, 0);
         assertThat(holds(GET, 99)).isTrue();
@@ -84,7 +84,7 @@ final class PauseGateTest {
     }
 
     @Test
-    void begins_anew_when_the_one_before_is_over() {
+    void a_new_pause_does_not_inherit_the_mode_of_an_expired_one() {
         gate.pause(100, false, 0);
 
         gate.pause(150, true, 120);
@@ -95,7 +95,7 @@ final class PauseGateTest {
     }
 
     @Test
-    void can_be_ended() {
+    void unpause_ends_the_pause_early() {
         gate.pause(100, false, 0);
 
         gate.end();
@@ -104,7 +104,7 @@ final class PauseGateTest {
     }
 
     @Test
-    void does_not_come_back_when_the_clock_does() {
+    void an_expired_pause_stays_ended_if_the_clock_goes_back() {
         gate.pause(100, false, 0);
 
         gate.endIfOver(150);
@@ -113,7 +113,7 @@ final class PauseGateTest {
     }
 
     @Test
-    void holds_writes_for_the_end_of_the_process_whatever_clients_pause_and_unpause() {
+    void client_unpause_does_not_lift_the_write_pause_of_a_shutdown() {
         gate.holdWrites(WritePauseReason.SHUTDOWN, true);
         gate.pause(100, false, 0);
         gate.end();
@@ -127,7 +127,7 @@ final class PauseGateTest {
     }
 
     @Test
-    void the_end_of_one_hold_leaves_the_other() {
+    void ending_the_shutdown_pause_keeps_the_failover_pause() {
         gate.holdWrites(WritePauseReason.SHUTDOWN, true);
         gate.holdWrites(WritePauseReason.FAILOVER, true);
 

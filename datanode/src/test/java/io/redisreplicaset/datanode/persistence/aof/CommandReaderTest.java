@@ -48,14 +48,14 @@ final class CommandReaderTest {
     }
 
     @Test
-    void blocks_of_any_size_give_the_same_result() throws AofFormatException {
+    void the_result_is_independent_of_the_read_block_size() throws AofFormatException {
         for (int size = 1; size <= lastEnd; size++) {
             assertThat(read(file.toByteArray(), lastEnd, size).lastCommit()).contains(LAST);
         }
     }
 
     @Test
-    void a_file_that_is_cut_at_any_byte_is_valid_up_to_its_last_commit_record() throws AofFormatException {
+    void a_file_truncated_at_any_byte_is_valid_up_to_its_last_commit_record() throws AofFormatException {
         for (int length = 0; length < lastEnd; length++) {
             assertThat(read(file.toByteArray(), length, 64).committedOffset())
                     .isEqualTo(length < firstEnd ? 0 : firstEnd);
@@ -63,7 +63,7 @@ final class CommandReaderTest {
     }
 
     @Test
-    void any_flipped_bit_is_refused_and_never_taken_for_a_torn_end() {
+    void any_flipped_bit_is_reported_as_corruption_instead_of_truncation() {
         for (int bit = 0; bit < lastEnd * 8; bit++) {
             byte[] bytes = file.toByteArray();
             bytes[bit / 8] ^= (byte) (1 << (bit % 8));

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ManifestTextTest {
     @ParameterizedTest
     @ValueSource(strings = {"appendonly.aof", " a \"b\"\n\t'c", "größe"})
-    void what_is_written_is_read(String stem) throws AofFormatException {
+    void render_and_parse_round_trip(String stem) throws AofFormatException {
         Manifest first = Manifest.ofSingleFile(stem).continuedBy(Manifest.NONE.nextIncrement(stem));
         Manifest second = first.rebasedOn(first.nextBase(stem, true), List.of(first.nextIncrement(stem)));
 
@@ -32,12 +32,12 @@ final class ManifestTextTest {
                 "file a seq 1 type i\nfile b seq 1 type i\n",
                 "file a seq 1 type i\nfile b seq 2 type h\n"
             })
-    void what_is_no_manifest_is_refused_with_its_line(String text) {
+    void a_malformed_manifest_is_rejected_with_its_line_number(String text) {
         assertThatThrownBy(() -> ManifestText.parse(text)).hasMessageMatching(".+ in line \\d: expected .+, got .+");
     }
 
     @Test
-    void a_new_increment_does_not_get_the_name_of_one_that_is_still_to_be_removed() {
+    void a_new_incr_file_does_not_reuse_the_name_of_one_awaiting_deletion() {
         Manifest first = Manifest.NONE.continuedBy(Manifest.NONE.nextIncrement("a"));
 
         assertThat(first.rebasedOn(first.nextBase("a", true), List.of())

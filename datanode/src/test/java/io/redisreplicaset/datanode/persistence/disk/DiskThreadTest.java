@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class DiskThreadTest {
     @Test
-    void waits_for_what_was_handed_over_before() throws IOException {
+    void await_runs_after_previously_submitted_tasks() throws IOException {
         DiskThread disk = new DiskThread("disk-under-test");
         List<String> done = new ArrayList<>();
         disk.execute(() -> done.add("earlier"));
@@ -21,7 +21,7 @@ final class DiskThreadTest {
     }
 
     @Test
-    void passes_a_refusal_on() {
+    void await_rethrows_an_io_exception() {
         DiskThread disk = new DiskThread("disk-under-test");
         assertThatThrownBy(() -> disk.await(() -> {
                     throw new IOException("No space left on device");
@@ -31,7 +31,7 @@ final class DiskThreadTest {
     }
 
     @Test
-    void gives_a_disk_up_that_does_not_answer() {
+    void await_times_out_on_a_hung_disk() {
         DiskThread disk = new DiskThread("disk-under-test", Duration.ZERO);
         CountDownLatch answers = new CountDownLatch(1);
         disk.execute(() -> {

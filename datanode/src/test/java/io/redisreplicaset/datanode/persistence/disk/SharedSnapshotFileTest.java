@@ -79,7 +79,7 @@ final class SharedSnapshotFileTest {
     }
 
     @Test
-    void takes_the_place_of_the_one_before_when_it_is_whole() throws IOException {
+    void replaces_the_old_rdb_file_only_when_complete() throws IOException {
         file.saveAs("dump.rdb");
         file.begin();
         write("new ");
@@ -93,7 +93,7 @@ final class SharedSnapshotFileTest {
     }
 
     @Test
-    void a_file_that_is_not_kept_has_no_name_and_can_still_be_joined() throws IOException {
+    void a_replication_only_file_is_unlinked_but_readable_by_late_replicas() throws IOException {
         SnapshotTail first = file.tail(() -> {});
         file.begin();
         write("new ");
@@ -107,7 +107,7 @@ final class SharedSnapshotFileTest {
     }
 
     @Test
-    void leaves_the_one_before_when_it_is_discarded() throws IOException {
+    void discarding_keeps_the_old_rdb_file() throws IOException {
         file.saveAs("dump.rdb");
         file.begin();
         write("new");
@@ -117,7 +117,7 @@ final class SharedSnapshotFileTest {
     }
 
     @Test
-    void leaves_the_one_before_when_it_is_not_wanted_any_more() throws IOException {
+    void a_cancelled_save_keeps_the_old_rdb_file() throws IOException {
         file.saveAs("dump.rdb");
         file.begin();
         write("new");
@@ -128,7 +128,7 @@ final class SharedSnapshotFileTest {
     }
 
     @Test
-    void a_full_disk_is_named_and_leaves_the_file_before() throws IOException {
+    void a_full_disk_is_reported_and_keeps_the_old_rdb_file() throws IOException {
         Files.createSymbolicLink(directory.resolve(FIRST), Path.of("/dev/full"));
         file.saveAs("dump.rdb");
         file.begin();
@@ -140,7 +140,7 @@ final class SharedSnapshotFileTest {
     }
 
     @Test
-    void a_directory_that_is_not_there_is_named() {
+    void the_error_for_a_missing_directory_includes_the_path() {
         file = new SharedSnapshotFile(disk, directory.resolve("none"), memory);
         assertThatThrownBy(file::begin)
                 .isInstanceOf(IOException.class)
@@ -148,7 +148,7 @@ final class SharedSnapshotFileTest {
     }
 
     @Test
-    void a_name_that_can_not_be_taken_is_named_and_nothing_is_left() throws IOException {
+    void a_failed_rename_is_reported_and_removes_the_temp_file() throws IOException {
         Files.delete(dump());
         Files.createDirectories(dump().resolve("full"));
         file.saveAs("dump.rdb");
@@ -162,7 +162,7 @@ final class SharedSnapshotFileTest {
     }
 
     @Test
-    void replicas_read_it_while_it_is_written_each_at_its_own_pace() throws IOException {
+    void replicas_read_independently_while_the_file_is_written() throws IOException {
         SnapshotTail quick = file.tail(() -> notifications++);
         SnapshotTail slow = file.tail(() -> {});
         file.begin();
@@ -183,7 +183,7 @@ final class SharedSnapshotFileTest {
     }
 
     @Test
-    void no_more_is_read_than_a_few_blocks_ahead_of_a_replica() throws IOException {
+    void read_ahead_for_a_replica_is_bounded() throws IOException {
         byte[] content = new byte[20_000_000];
         new Random(1).nextBytes(content);
         SnapshotTail tail = file.tail(() -> {});
@@ -209,7 +209,7 @@ final class SharedSnapshotFileTest {
     }
 
     @Test
-    void a_full_disk_keeps_no_replica_from_its_full_sync() throws IOException {
+    void a_full_sync_falls_back_to_memory_on_a_full_disk() throws IOException {
         Files.createSymbolicLink(directory.resolve(FIRST), Path.of("/dev/full"));
         SnapshotTail tail = file.tail(() -> {});
         file.saveAs("dump.rdb");
@@ -225,7 +225,7 @@ final class SharedSnapshotFileTest {
     }
 
     @Test
-    void what_goes_to_memory_has_a_bound() throws IOException {
+    void the_memory_fallback_has_a_size_limit() throws IOException {
         Files.createSymbolicLink(directory.resolve(FIRST), Path.of("/dev/full"));
         file.tail(() -> {});
         file.begin();
@@ -237,7 +237,7 @@ final class SharedSnapshotFileTest {
     }
 
     @Test
-    void nothing_stays_open_when_all_replicas_have_gone() throws IOException {
+    void a_closed_reader_gets_no_more_data_or_notifications() throws IOException {
         SnapshotTail tail = file.tail(() -> notifications++);
         file.begin();
         tail.close();

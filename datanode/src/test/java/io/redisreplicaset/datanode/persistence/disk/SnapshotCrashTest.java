@@ -112,7 +112,8 @@ final class SnapshotCrashTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void the_snapshot_is_always_whole_and_never_older_than_was_reported(boolean isReceived) throws IOException {
+    void after_any_disk_failure_the_rdb_file_is_complete_and_at_least_the_last_reported_save(boolean isReceived)
+            throws IOException {
         Scenario undisturbed = new Scenario(0).execute(isReceived);
         assertThat(undisturbed.reported).isEqualTo(VERSIONS.size() - 1);
 

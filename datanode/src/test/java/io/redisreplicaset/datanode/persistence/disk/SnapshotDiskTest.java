@@ -47,7 +47,7 @@ final class SnapshotDiskTest {
     };
 
     @Test
-    void the_main_thread_hands_blocks_over_without_touching_the_disk() throws IOException {
+    void a_background_file_is_written_only_on_the_disk_thread() throws IOException {
         BackgroundSnapshotFile file = disk.createInBackground(directory.toString(), "dump.rdb", listener);
         file.add(block("new "));
         file.add(block("data"));
@@ -62,7 +62,7 @@ final class SnapshotDiskTest {
     }
 
     @Test
-    void a_file_is_not_writable_while_too_much_waits_for_the_disk() {
+    void a_full_write_queue_applies_backpressure() {
         BackgroundSnapshotFile file = disk.createInBackground(directory.toString(), "dump.rdb", listener);
         int blocks = 0;
         while (file.isWritable()) {
@@ -106,7 +106,7 @@ final class SnapshotDiskTest {
     }
 
     @Test
-    void a_disk_that_hangs_is_not_given_more_and_more_files() {
+    void new_files_are_rejected_once_too_many_are_queued_on_a_hung_disk() {
         for (int i = 0; i < 100; i++) {
             BackgroundSnapshotFile file = disk.createInBackground(directory.toString(), "dump.rdb", listener);
             file.add(block("new"));
@@ -125,7 +125,7 @@ final class SnapshotDiskTest {
     }
 
     @Test
-    void leftovers_of_dead_processes_are_removed_and_nothing_else() throws IOException {
+    void only_temp_files_of_dead_processes_are_removed() throws IOException {
         long living = ProcessHandle.current().parent().orElseThrow().pid();
         for (String name : List.of(
                 "temp-" + PROCESS_ID + ".rdb",
@@ -145,7 +145,7 @@ final class SnapshotDiskTest {
     }
 
     @Test
-    void files_that_are_being_written_are_removed_when_the_process_ends_at_once() throws IOException {
+    void temp_files_in_use_are_removed_on_an_immediate_exit() throws IOException {
         SharedSnapshotFile save = disk.share(directory.toString());
         save.saveAs("dump.rdb");
         save.begin();
@@ -157,7 +157,7 @@ final class SnapshotDiskTest {
     }
 
     @Test
-    void a_reader_gives_the_file_block_by_block_and_reads_only_so_far_ahead() throws IOException {
+    void the_reader_returns_the_whole_file_with_bounded_read_ahead() throws IOException {
         byte[] content = new byte[12_000_000];
         new Random(1).nextBytes(content);
         Files.write(file(), content);
@@ -185,7 +185,7 @@ final class SnapshotDiskTest {
     }
 
     @Test
-    void a_file_that_is_not_there_is_none_and_a_directory_in_its_place_is_a_failure() throws IOException {
+    void a_missing_file_reads_as_absent_and_a_directory_as_an_error() throws IOException {
         assertThat(disk.read(directory.toString(), "dump.rdb", () -> {})).isEmpty();
         Files.createDirectory(file());
         BackgroundSnapshotReader reader =

@@ -33,7 +33,7 @@ final class SnapshotThreadsTest {
     }
 
     @Test
-    void runs_jobs_one_after_the_other() throws IOException {
+    void runs_every_submitted_job() throws IOException {
         CountDownLatch isSecondThere = new CountDownLatch(1);
         threads.begin(() -> {
             awaitLatch(isSecondThere);
@@ -64,7 +64,7 @@ final class SnapshotThreadsTest {
     }
 
     @Test
-    void refuses_more_where_one_hangs() throws IOException {
+    void rejects_new_jobs_while_four_are_blocked() throws IOException {
         CountDownLatch answers = new CountDownLatch(1);
         int begun = 0;
         while (threads.begin(() -> {

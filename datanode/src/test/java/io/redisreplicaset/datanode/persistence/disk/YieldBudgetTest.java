@@ -26,12 +26,12 @@ final class YieldBudgetTest {
     }
 
     @Test
-    void a_snapshot_job_always_yields_to_short_work() {
+    void a_snapshot_job_always_yields_while_yields_are_short() {
         assertThat(runJob(100_000)).isEqualTo(STRIDES);
     }
 
     @Test
-    void a_snapshot_job_keeps_a_quarter_of_a_contended_cpu_however_idle_it_was_before() {
+    void a_snapshot_job_gets_a_quarter_of_a_contended_cpu() {
         runJob(0);
         long began = nowNanos;
 

@@ -31,7 +31,7 @@ final class CollectionBuilderTest {
 
     @ParameterizedTest
     @EnumSource
-    void frees_a_value_that_outgrows_the_memory(Kind kind) {
+    void leaks_nothing_when_a_value_runs_out_of_memory(Kind kind) {
         long before = memory.usedBytes();
         CollectionBuilder value = CollectionBuilder.of(kind, parts);
 
@@ -43,16 +43,16 @@ final class CollectionBuilderTest {
 
     @ParameterizedTest
     @EnumSource
-    void frees_a_value_that_is_read_into_nearly_full_memory(Kind kind) {
+    void leaks_nothing_when_loading_a_value_into_nearly_full_memory(Kind kind) {
         int spare = memory.allocate(LARGE_BYTES / 2);
         takeAll();
         memory.free(spare);
 
-        frees_a_value_that_outgrows_the_memory(kind);
+        leaks_nothing_when_a_value_runs_out_of_memory(kind);
     }
 
     @Test
-    void frees_a_stream_that_is_read_into_full_memory() {
+    void leaks_nothing_when_loading_a_stream_into_full_memory() {
         StreamBuilder stream = new StreamBuilder(new StreamRestorer(parts), () -> 0, () -> {});
         int spare = memory.allocate(LARGE_BYTES / 2);
         takeAll();

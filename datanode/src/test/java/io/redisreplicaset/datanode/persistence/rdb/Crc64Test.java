@@ -8,17 +8,17 @@ import org.junit.jupiter.api.Test;
 
 final class Crc64Test {
     @Test
-    void gives_the_check_value_of_the_catalogue() {
+    void matches_the_standard_check_value() {
         assertThat(crcOf("123456789")).isEqualTo(0xe9c6d914c4b8d9caL);
     }
 
     @Test
-    void gives_zero_for_nothing() {
+    void empty_input_has_checksum_zero() {
         assertThat(new Crc64().value()).isZero();
     }
 
     @Test
-    void does_not_depend_on_where_the_bytes_are_cut() {
+    void incremental_updates_match_a_single_update() {
         byte[] bytes = new byte[1000];
         new Random(7).nextBytes(bytes);
         Crc64 whole = new Crc64();
@@ -32,7 +32,7 @@ final class Crc64Test {
     }
 
     @Test
-    void gives_what_a_bit_by_bit_division_gives() {
+    void matches_a_bitwise_reference_implementation() {
         byte[] bytes = new byte[257];
         new Random(8).nextBytes(bytes);
         Crc64 crc = new Crc64();

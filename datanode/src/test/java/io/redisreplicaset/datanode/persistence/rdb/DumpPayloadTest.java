@@ -126,7 +126,7 @@ final class DumpPayloadTest {
 
     @ParameterizedTest
     @MethodSource("payloads")
-    void reads_what_redis_reads(Payload payload) throws RdbFormatException {
+    void decodes_the_same_elements_as_redis(Payload payload) throws RdbFormatException {
         assertThat(DumpPayload.isValid(ByteBuffer.wrap(payload.bytes))).isTrue();
 
         List<String> read = read(payload.bytes);
@@ -140,7 +140,7 @@ final class DumpPayloadTest {
 
     @ParameterizedTest
     @MethodSource("payloads")
-    void knows_a_damaged_payload(Payload payload) {
+    void detects_a_corrupt_or_truncated_payload(Payload payload) {
         int length = payload.bytes.length;
         for (int at = 0; at < length; at += at < DAMAGED_BYTES || at > length - 20 ? 1 : 97) {
             byte[] damaged = payload.bytes.clone();
@@ -177,21 +177,21 @@ final class DumpPayloadTest {
             RecordingVisitor visitor = new RecordingVisitor();
             DumpPayload.read(ByteBuffer.wrap(payload), Long.MAX_VALUE, visitor);
         } catch (RdbFormatException refused) {
-            assertThat(refused.wanted()).as(how).isNotEmpty();
+            assertThat(refused.expected()).as(how).isNotEmpty();
         } catch (RuntimeException | Error other) {
             throw new AssertionError(how, other);
         }
     }
 
     @Test
-    void refuses_what_a_replica_of_redis_7_0_would_not_know() {
+    void rejects_a_set_listpack_in_a_version_10_payload() {
         byte[] listpackOfSet = HexFormat.of().parseHex("140807000000000001ff" + "0a00" + "0000000000000000");
 
         assertThatThrownBy(() -> read(listpackOfSet)).isInstanceOf(RdbFormatException.class);
     }
 
     @Test
-    void refuses_a_later_version() {
+    void rejects_a_newer_rdb_version() {
         Payload payload = payloads().findFirst().orElseThrow();
         byte[] later = payload.bytes.clone();
         int footer = later.length - 10;

@@ -21,7 +21,7 @@ final class LibrariesPayloadTest {
     }
 
     @Test
-    void gives_back_every_library_compressed_or_not() throws RdbFormatException {
+    void libraries_round_trip_with_and_without_compression() throws RdbFormatException {
         List<String> sources = List.of("#!lua name=a\n\u0000\u00ff", "-- ".repeat(100_000), "12", "");
 
         for (boolean compresses : new boolean[] {false, true}) {
@@ -35,7 +35,7 @@ final class LibrariesPayloadTest {
     }
 
     @Test
-    void no_library_at_all_makes_a_payload_too() throws RdbFormatException {
+    void an_empty_library_list_is_a_valid_payload() throws RdbFormatException {
         byte[] payload = LibrariesPayload.write(List.of(), true);
 
         assertThat(LibrariesPayload.isValid(payload)).isTrue();
@@ -44,7 +44,7 @@ final class LibrariesPayloadTest {
     }
 
     @Test
-    void a_part_of_a_library_is_refused() {
+    void a_truncated_payload_is_rejected() {
         byte[] payload = LibrariesPayload.write(List.of(bytes("x".repeat(1000))), false);
 
         for (int end : new int[] {12, 13, 500, payload.length - 1}) {
@@ -55,7 +55,7 @@ final class LibrariesPayloadTest {
     }
 
     @Test
-    void what_claims_to_be_huge_is_refused_before_it_takes_memory() {
+    void an_oversized_declared_length_is_rejected_before_allocation() {
         byte[] payload = new byte[100];
         payload[0] = (byte) RdbOpcode.LIBRARY;
         payload[1] = (byte) RdbOpcode.LENGTH_32_BITS;

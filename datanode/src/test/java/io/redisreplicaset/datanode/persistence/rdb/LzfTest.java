@@ -34,7 +34,7 @@ final class LzfTest {
     }
 
     @Test
-    void does_not_compress_what_gains_nothing() {
+    void does_not_compress_incompressible_input() {
         byte[] noise = new byte[1000];
         new Random(1).nextBytes(noise);
         assertThat(lzf.compress(noise, 0, noise.length)).isFalse();
@@ -43,7 +43,7 @@ final class LzfTest {
     }
 
     @Test
-    void gives_back_whatever_it_compressed() {
+    void random_input_round_trips() {
         long seed = TestSeed.next();
         Random random = new Random(seed);
         for (int i = 0; i < RANDOM_STRINGS; i++) {
@@ -63,7 +63,7 @@ final class LzfTest {
     }
 
     @Test
-    void gives_back_records_that_differ_in_single_bytes() {
+    void nearly_identical_records_round_trip() {
         long seed = TestSeed.next();
         Random random = new Random(seed);
         for (int i = 0; i < RANDOM_STRINGS; i++) {
@@ -84,7 +84,7 @@ final class LzfTest {
     }
 
     @Test
-    void compresses_a_string_the_same_whatever_came_before() {
+    void output_is_independent_of_earlier_calls() {
         byte[] text = "one two three one two three one two three".getBytes(StandardCharsets.US_ASCII);
         assertThat(lzf.compress(text, 0, text.length)).isTrue();
         byte[] first = Arrays.copyOf(lzf.compressed(), lzf.length());
@@ -95,7 +95,7 @@ final class LzfTest {
     }
 
     @Test
-    void whatever_is_cut_or_damaged_stays_in_its_bounds() {
+    void decompressing_corrupt_input_does_not_throw() {
         byte[] text = textOf(new Random(3), 2000);
         assertThat(lzf.compress(text, 0, text.length)).isTrue();
         byte[] packed = Arrays.copyOf(lzf.compressed(), lzf.length());
@@ -112,7 +112,7 @@ final class LzfTest {
     }
 
     @Test
-    void refuses_a_copy_from_before_the_start() {
+    void rejects_a_back_reference_before_the_start() {
         LzfDecompressor decompressor = new LzfDecompressor();
         byte[] packed = HexFormat.of().parseHex("0061200120ff");
         assertThat(decompressor.decompress(packed, 0, packed.length)).isEqualTo(-1);

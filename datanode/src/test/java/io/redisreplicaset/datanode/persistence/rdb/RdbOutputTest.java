@@ -17,7 +17,7 @@ final class RdbOutputTest {
 
     @ParameterizedTest
     @ValueSource(ints = {64, 3000})
-    void after_much_noise_strings_of_its_length_are_sampled_until_one_compresses(int length) {
+    void compression_is_skipped_after_many_incompressible_strings_until_a_sample_compresses(int length) {
         byte[] noise = new byte[length];
         new Random(1).nextBytes(noise);
         for (int i = 0; i < 1000; i++) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class RdbReaderTest {
     @Test
-    void reads_every_form_of_a_string_that_redis_writes() throws RdbFormatException {
+    void reads_every_redis_string_encoding() throws RdbFormatException {
         ReadSnapshot read = ReadSnapshot.of(ReadSnapshot.file("strings.rdb"));
 
         assertThat(read.entries).hasSize(24);
@@ -50,13 +50,13 @@ final class RdbReaderTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 7, 64, 1000, 16384})
-    void reads_the_same_whatever_the_size_of_the_pieces(int pieceBytes) throws RdbFormatException {
+    void the_result_is_independent_of_the_chunk_size(int pieceBytes) throws RdbFormatException {
         byte[] file = ReadSnapshot.file("strings.rdb");
         assertThat(ReadSnapshot.inPieces(file, pieceBytes).entries).isEqualTo(ReadSnapshot.of(file).entries);
     }
 
     @Test
-    void refuses_a_file_cut_at_any_byte() {
+    void rejects_a_file_truncated_at_any_byte() {
         byte[] file = ReadSnapshot.file("strings.rdb");
         for (int length = 0; length < file.length; length++) {
             byte[] cut = Arrays.copyOf(file, length);
@@ -82,7 +82,7 @@ final class RdbReaderTest {
     }
 
     @Test
-    void survives_noise_of_any_kind() {
+    void random_input_throws_only_a_format_exception() {
         long seed = TestSeed.next();
         Random random = new Random(seed);
         byte[] magic = "REDIS0010".getBytes(java.nio.charset.StandardCharsets.US_ASCII);
@@ -99,7 +99,7 @@ final class RdbReaderTest {
     }
 
     @Test
-    void leaves_what_follows_the_snapshot_unread() throws RdbFormatException {
+    void does_not_consume_bytes_after_the_end_of_the_rdb() throws RdbFormatException {
         byte[] file = ReadSnapshot.file("lru.rdb");
         byte[] more = Arrays.copyOf(file, file.length + 40);
         RdbReader reader = new RdbReader(new ReadSnapshot(), true);
@@ -115,7 +115,7 @@ final class RdbReaderTest {
     }
 
     @Test
-    void refuses_an_unsupported_value_by_its_key_and_its_type() {
+    void the_error_for_an_unsupported_value_names_its_key_and_type() {
         assertThatThrownBy(() -> ReadSnapshot.of(bytes("524544495330303131 fe00 17 0468617368 00")))
                 .isInstanceOf(RdbFormatException.class)
                 .hasMessageContaining("key 'hash' of database 0, a hash with fields that expire (type 23)")
@@ -123,7 +123,7 @@ final class RdbReaderTest {
     }
 
     @Test
-    void reads_a_library_of_functions_in_pieces_of_any_size() throws RdbFormatException {
+    void reads_a_function_library_in_chunks_of_any_size() throws RdbFormatException {
         byte[] file = ReadSnapshot.file("function.rdb");
         for (int pieceBytes : new int[] {1, 7, file.length}) {
             assertThat(ReadSnapshot.inPieces(file, pieceBytes).events.getFirst())
@@ -132,7 +132,7 @@ final class RdbReaderTest {
     }
 
     @Test
-    void drops_idle_times_and_frequencies() throws RdbFormatException {
+    void skips_lru_and_lfu_metadata() throws RdbFormatException {
         assertThat(ReadSnapshot.of(ReadSnapshot.file("lru.rdb")).valueOf("a")).isEqualTo("1");
         assertThat(ReadSnapshot.of(ReadSnapshot.file("lfu.rdb")).valueOf("b")).isEqualTo("1");
     }
@@ -152,13 +152,13 @@ final class RdbReaderTest {
     }
 
     @Test
-    void takes_a_checksum_of_zero_for_none() throws RdbFormatException {
+    void a_zero_checksum_disables_verification() throws RdbFormatException {
         assertThat(ReadSnapshot.of(bytes("5245444953 30303130 FF 0000000000000000")).entries)
                 .isEmpty();
     }
 
     @Test
-    void refuses_a_wrong_checksum_with_both_numbers() {
+    void a_checksum_error_reports_the_expected_and_actual_value() {
         assertThatThrownBy(() -> ReadSnapshot.of(bytes("5245444953 30303130 FF 0100000000000000")))
                 .isInstanceOf(RdbFormatException.class)
                 .hasMessageContaining("offset 10: expected checksum ")
@@ -166,21 +166,21 @@ final class RdbReaderTest {
     }
 
     @Test
-    void reads_on_with_a_wrong_checksum_where_it_is_told_not_to_check() throws RdbFormatException {
+    void ignores_a_wrong_checksum_if_verification_is_off() throws RdbFormatException {
         byte[] file = bytes("5245444953 30303130 FF 0100000000000000");
         assertThat(new RdbReader(new ReadSnapshot(), false).readAll(file, 0, file.length))
                 .isEqualTo(Progress.OVER);
     }
 
     @Test
-    void passes_over_the_slots_of_a_redis_8_cluster() throws RdbFormatException {
+    void skips_redis_8_cluster_slot_info() throws RdbFormatException {
         ReadSnapshot read =
                 ReadSnapshot.of(bytes("5245444953 30303132 FE00 F4 4064 05 01 00 01 6B 01 76 FF 0000000000000000"));
         assertThat(read.valueOf("k")).isEqualTo("v");
     }
 
     @Test
-    void passes_over_what_a_module_keeps_beside_the_keys() throws RdbFormatException {
+    void skips_module_aux_data() throws RdbFormatException {
         // Module ID of "ReJSON-RL" version 3, `when` = 1, one value of each module opcode, then the EOF opcode.
         ReadSnapshot read = ReadSnapshot.of(bytes("5245444953 30303130 F7 81" + moduleId("ReJSON-RL", 3)
                 + " 02 01  01 05  02 06  03 00000000  04 0000000000000000  05 02 6162  00"
@@ -214,7 +214,7 @@ final class RdbReaderTest {
         "524544495330303134 1D 016B, an unknown kind of value (type 29)",
         "56414C4B4559303830 1A 016B, an unknown kind of value (type 26)"
     })
-    void refuses_a_later_type_by_its_key(String hex, String type) {
+    void the_error_for_a_newer_value_type_names_its_key(String hex, String type) {
         assertThatThrownBy(() -> ReadSnapshot.of(bytes(hex))).hasMessageEndingWith("key 'k' of database 0, " + type);
     }
 
@@ -227,7 +227,7 @@ final class RdbReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"REDIS0000", "REDIS0015", "REDIS9999", "REDISxxxx", "VALKEY011", "VALKEY081", "<!DOCTYPE"})
-    void refuses_a_version_that_it_does_not_know(String magic) {
+    void rejects_an_unknown_rdb_version(String magic) {
         byte[] file = magic.getBytes(java.nio.charset.StandardCharsets.US_ASCII);
         assertThatThrownBy(() -> ReadSnapshot.of(file))
                 .isInstanceOf(RdbFormatException.class)
@@ -243,7 +243,7 @@ final class RdbReaderTest {
     }
 
     @Test
-    void asks_for_no_memory_on_the_word_of_a_length() {
+    void does_not_preallocate_for_a_declared_length() {
         // The files declare data they lack: a string of 2^31 - 100 bytes, and 2 LZF bytes that expand to 1 GiB.
         assertThatThrownBy(() -> ReadSnapshot.of(bytes("5245444953 30303130 FE00 00 807FFFFF9C 6B")))
                 .isInstanceOf(RdbFormatException.class)
@@ -255,7 +255,7 @@ final class RdbReaderTest {
 
     @ParameterizedTest
     @ValueSource(ints = {40, 1000, 65536, 1 << 20})
-    void a_long_compressed_value_comes_in_parts(int pieceBytes) throws RdbFormatException {
+    void reads_a_large_compressed_value_in_chunks(int pieceBytes) throws RdbFormatException {
         byte[] text = "all work and no play makes a dull dump, ".repeat(10_000).getBytes(StandardCharsets.US_ASCII);
         Lzf lzf = new Lzf();
         assertThat(lzf.compress(text, 0, text.length)).isTrue();
@@ -270,7 +270,7 @@ final class RdbReaderTest {
     }
 
     @Test
-    void reads_a_huge_value_in_small_pieces_in_time_that_grows_with_its_length() throws RdbFormatException {
+    void reading_a_huge_value_in_small_chunks_takes_linear_time() throws RdbFormatException {
         long small = nanosToRead(1 << 20);
         long large = nanosToRead(1 << 25);
         // The input is 32 times larger. A reader that restarted at each chunk would take about 1000 times as long.

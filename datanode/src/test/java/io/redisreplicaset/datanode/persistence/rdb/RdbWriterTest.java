@@ -42,7 +42,7 @@ final class RdbWriterTest {
     }
 
     @Test
-    void writes_the_bytes_that_redis_would() {
+    void output_matches_redis_byte_for_byte() {
         RdbWriter writer = new RdbWriter(true, false);
         writer.begin();
         writer.aux("redis-bits", "64");
@@ -57,10 +57,10 @@ final class RdbWriterTest {
     }
 
     @Test
-    void gives_back_every_value_whatever_it_is() throws RdbFormatException {
+    void random_values_round_trip() throws RdbFormatException {
         long seed = TestSeed.next();
         Random random = new Random(seed);
-        Map<String, String> wanted = new LinkedHashMap<>();
+        Map<String, String> expected = new LinkedHashMap<>();
         RdbWriter writer = new RdbWriter(random.nextBoolean(), random.nextBoolean());
         writer.begin();
         for (int i = 0; i < 3000; i++) {
@@ -68,7 +68,7 @@ final class RdbWriterTest {
             byte[] value = randomValue(random);
             byte[] key =
                     ascii(random.nextBoolean() ? "key" + i : Long.toString(random.nextLong() >> random.nextInt(64)));
-            wanted.put(database + "/" + text(key), text(value));
+            expected.put(database + "/" + text(key), text(value));
             writer.database(database, 1000, 0);
             writer.entry(stored(key, value, StoredKey.NO_EXPIRY));
             while (writer.hasRest()) {
@@ -83,7 +83,7 @@ final class RdbWriterTest {
         ReadSnapshot read = ReadSnapshot.of(file.toByteArray());
         Map<String, String> found = new LinkedHashMap<>();
         read.entries.forEach((key, entry) -> found.put(key, entry.value()));
-        assertThat(found).as("seed %d", seed).isEqualTo(wanted);
+        assertThat(found).as("seed %d", seed).isEqualTo(expected);
     }
 
     @Test
@@ -118,7 +118,7 @@ final class RdbWriterTest {
     }
 
     @Test
-    void writes_a_long_value_as_it_was_though_it_changes_meanwhile() throws RdbFormatException {
+    void a_large_value_modified_during_the_save_is_written_unmodified() throws RdbFormatException {
         byte[] original = new byte[1_000_000];
         new Random(5).nextBytes(original);
         StoredKey key = stored("k", original);
@@ -141,7 +141,7 @@ final class RdbWriterTest {
     }
 
     @Test
-    void refuses_an_entry_inside_of_another() {
+    void rejects_a_new_entry_while_the_previous_is_unfinished() {
         RdbWriter writer = new RdbWriter(true, true);
         writer.begin();
         writer.database(0, 1, 0);

@@ -124,7 +124,7 @@ final class StreamFormatTest {
     }
 
     @Test
-    void writes_the_very_bytes_that_it_has_read() throws RdbFormatException {
+    void redis_streams_round_trip_byte_for_byte() throws RdbFormatException {
         byte[] file = ReadSnapshot.file("streams.rdb");
         read(file, file.length);
 
@@ -195,7 +195,7 @@ final class StreamFormatTest {
 
     @ParameterizedTest
     @ValueSource(ints = {15, 19, 21})
-    void reads_the_forms_of_all_releases(int type) throws RdbFormatException {
+    void reads_every_rdb_stream_format_version(int type) throws RdbFormatException {
         read(ofType(type), 1000);
 
         StreamReader stream = Objects.requireNonNull(keyspace.database(0).find(ascii("k"))).stream();

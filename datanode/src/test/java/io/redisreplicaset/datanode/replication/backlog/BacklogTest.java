@@ -119,7 +119,7 @@ final class BacklogTest {
     }
 
     @Test
-    void a_returning_replica_reads_the_disk_and_then_the_memory() {
+    void a_reconnecting_replica_reads_from_the_disk_backlog_and_then_from_memory() {
         writeFor(12);
 
         assertThat(stream.allocatedBytes()).isLessThan(2 * MIB);
@@ -136,7 +136,7 @@ final class BacklogTest {
     }
 
     @Test
-    void a_full_sync_holds_memory_only_once_the_disk_is_at_its_limit() {
+    void writes_during_a_full_sync_stay_in_memory_only_once_the_disk_backlog_is_full() {
         BacklogReader reader = readerAt(1);
         writeFor(15);
         assertThat(stream.allocatedBytes()).isLessThan(2 * MIB);
@@ -184,7 +184,7 @@ final class BacklogTest {
     }
 
     @Test
-    void a_hung_disk_takes_bounded_memory_and_is_used_again_when_it_answers() {
+    void memory_stays_bounded_while_the_disk_hangs_and_disk_use_resumes_afterwards() {
         BacklogReader healthy = readerAt(1);
         isHung = true;
         for (int i = 0; i < 40; i++) {
@@ -202,7 +202,7 @@ final class BacklogTest {
     }
 
     @Test
-    void a_segment_that_cannot_be_written_leaves_its_reader_in_memory() throws IOException {
+    void a_reader_is_served_from_memory_if_a_segment_write_fails() throws IOException {
         Path obstacle = Files.createDirectory(
                 directory.resolve("backlog-" + ProcessHandle.current().pid() + "-1.resp"));
         BacklogReader reader = readerAt(1);
@@ -215,7 +215,7 @@ final class BacklogTest {
     }
 
     @Test
-    void segments_yield_to_a_growing_file_and_those_that_a_replica_needs_yield_last() throws IOException {
+    void low_disk_space_deletes_unneeded_segments_first_and_needed_ones_last() throws IOException {
         limits = new BacklogLimits(16 * MIB, false, DiskSpace.MARGIN_BYTES + 26 * MIB, 10 * MIB, 0, 8 * MIB);
         writeFor(20);
         BacklogReader reader = readerAt(stream.offset() - 10 * MIB);
@@ -236,7 +236,7 @@ final class BacklogTest {
     }
 
     @Test
-    void a_new_stream_offers_nothing_of_the_old_one() {
+    void restarting_the_stream_discards_the_old_segments() {
         writeFor(8);
 
         stream.restartAt(3 * MIB);
@@ -247,7 +247,7 @@ final class BacklogTest {
     }
 
     @Test
-    void a_transfer_uses_the_reserve_and_a_blocking_save_takes_it_back() {
+    void the_backlog_frees_reserved_disk_space_for_a_blocking_save() {
         limits = new BacklogLimits(16 * MIB, false, DiskSpace.MARGIN_BYTES + 26 * MIB, 10 * MIB, 10 * MIB, 8 * MIB);
         writeFor(20);
         assertThat(backlog.diskBytes()).isEqualTo(16 * MIB);
@@ -258,7 +258,7 @@ final class BacklogTest {
     }
 
     @Test
-    void only_the_reader_in_the_oldest_segment_blocks_a_full_disk() {
+    void only_a_reader_of_the_oldest_segment_blocks_trimming_a_full_backlog() {
         BacklogReader stuck = readerAt(1);
         writeFor(10);
         BacklogReader syncing = readerAt(stream.offset());

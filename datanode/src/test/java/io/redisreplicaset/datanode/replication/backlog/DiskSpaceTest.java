@@ -17,7 +17,7 @@ final class DiskSpaceTest {
         "a full disk, 1024, 10, 0, false, false, 0",
         "a tmpfs, 100000, 90000, 0, true, true, 0"
     })
-    void the_backlog_of_300_mib_of_data_gets_what_the_disk_can_spare(
+    void the_backlog_budget_is_limited_to_spare_disk_space(
             String name, long capacity, long free, long saving, boolean isMemory, boolean isAutomatic, long expected) {
         DiskSpace space = new DiskSpace(capacity << 20, free << 20, saving << 20, saving << 20, isMemory);
 

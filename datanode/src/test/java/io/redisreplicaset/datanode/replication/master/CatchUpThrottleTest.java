@@ -56,18 +56,18 @@ final class CatchUpThrottleTest {
         "8000, 40000, 8000000, 5000",
         "50000, 40000, 300, 600000"
     })
-    void a_replica_catches_up_within_the_capacity_plus_one_write(long offered, long link, long write, long load) {
+    void replica_lag_never_exceeds_the_backlog_capacity_plus_one_write(long offered, long link, long write, long load) {
         assertThat(sync(25 * MB, offered, link, write, load).maxLagBytes()).isLessThan(25 * MB + write);
     }
 
     @Test
-    void small_writes_keep_flowing_in_every_phase() {
+    void small_writes_are_delayed_at_most_30_ms_during_a_full_sync() {
         assertThat(sync(25 * MB, 100_000, 40_000, 300, 10_000).longestWaitMillis())
                 .isBetween(1L, 30L);
     }
 
     @Test
-    void a_replica_that_returns_far_behind_gets_a_share_of_the_remaining_capacity() {
+    void a_replica_that_reconnects_far_behind_limits_writes_to_part_of_the_free_backlog() {
         CatchUpThrottle throttle = new CatchUpThrottle(0);
         throttle.update(new CatchUpThrottle.Position(0, 0, 100 * MB, 0, 0, true), 0);
         assertThat(throttle.hasCaughtUp()).isTrue();
@@ -80,12 +80,12 @@ final class CatchUpThrottleTest {
     }
 
     @Test
-    void a_member_that_is_only_as_fast_as_the_writes_catches_up_without_filling_the_backlog() {
+    void a_replica_only_as_fast_as_the_writers_catches_up_without_filling_the_backlog() {
         assertThat(sync(16_000 * MB, 10_000, 10_000, 300, 0).maxLagBytes()).isLessThan(SNAPSHOT_BYTES + MB);
     }
 
     @Test
-    void a_full_sync_that_has_overrun_the_capacity_holds_no_writes() {
+    void writes_are_not_throttled_once_a_full_sync_has_overrun_the_backlog() {
         var overrun = new CatchUpThrottle.Position(45 * MB, 45 * MB, 40 * MB, MB, SNAPSHOT_BYTES, true);
 
         assertThat(new CatchUpThrottle(0).update(overrun, 0)).isEqualTo(Long.MAX_VALUE);

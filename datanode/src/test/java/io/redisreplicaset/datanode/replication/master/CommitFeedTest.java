@@ -9,13 +9,13 @@ final class CommitFeedTest {
     private final CommitFeed feed = new CommitFeed();
 
     @Test
-    void the_first_notice_precedes_the_stream_and_covers_only_what_the_replica_has() {
+    void the_first_commit_notice_is_capped_at_the_replica_offset() {
         assertThat(feed.next(100, 500, 400)).hasValue(100);
         assertThat(feed.next(500, 500, 500)).isEmpty();
     }
 
     @Test
-    void an_async_master_sends_none() {
+    void an_async_master_sends_no_commit_notices() {
         feed.await(200);
 
         assertThat(feed.next(100, 500, CommitNotice.UNTRACKED)).isEmpty();
@@ -23,7 +23,7 @@ final class CommitFeedTest {
     }
 
     @Test
-    void a_replica_that_never_catches_up_gets_its_notice_between_two_commands() {
+    void a_lagging_replica_gets_commit_notices_at_command_boundaries() {
         assertThat(feed.next(0, 500, 0)).hasValue(0);
         feed.await(300);
 
@@ -34,7 +34,7 @@ final class CommitFeedTest {
     }
 
     @Test
-    void a_relay_reports_when_its_own_upstream_stops_or_starts_reporting() {
+    void a_chained_replica_is_notified_when_commit_tracking_stops_or_starts() {
         assertThat(feed.next(100, 100, 100)).hasValue(100);
 
         assertThat(feed.next(100, 100, CommitNotice.UNTRACKED)).hasValue(CommitNotice.UNTRACKED);

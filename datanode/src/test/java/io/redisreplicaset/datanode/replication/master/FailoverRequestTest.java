@@ -24,7 +24,7 @@ final class FailoverRequestTest {
     }
 
     @Test
-    void takes_the_first_server_that_has_everything() {
+    void picks_the_first_caught_up_replica() {
         FailoverRequest order = new FailoverRequest(Optional.empty(), FailoverRequest.NO_TIMEOUT, false);
 
         assertThat(order.next(REPLICAS, 0)).isEqualTo(new Step.HandOver(LEVEL));
@@ -37,13 +37,13 @@ final class FailoverRequestTest {
     }
 
     @Test
-    void uses_force_only_at_the_timeout_and_also_on_a_replica_that_is_gone() {
+    void force_applies_only_at_the_timeout_even_if_the_target_disconnected() {
         assertThat(to(BEHIND, true).next(REPLICAS, 99)).isEqualTo(new Step.Wait());
         assertThat(to(BEHIND, true).next(List.of(), 100)).isEqualTo(new Step.Force(BEHIND));
     }
 
     @Test
-    void refuses_a_target_that_is_no_replica_or_has_no_data_yet() {
+    void rejects_a_target_that_is_not_an_online_replica() {
         assertThat(to(new Address("BEHIND", 1), false).refusal(REPLICAS)).isEmpty();
         assertThat(to(new Address("behind", 2), false).refusal(REPLICAS))
                 .contains("ERR FAILOVER target HOST and PORT is not a replica.");

@@ -12,13 +12,13 @@ final class OutputLimitWatchTest {
     private final OutputLimitWatch watch = new OutputLimitWatch();
 
     @Test
-    void the_hard_limit_ends_it_at_once() {
+    void the_hard_limit_triggers_immediately() {
         assertThat(watch.isExceeded(1000, LIMITS, 0)).isFalse();
         assertThat(watch.isExceeded(1001, LIMITS, 0)).isTrue();
     }
 
     @Test
-    void the_soft_limit_ends_it_after_its_time() {
+    void the_soft_limit_triggers_after_its_duration() {
         assertThat(watch.isExceeded(101, LIMITS, 0)).isFalse();
         assertThat(watch.isExceeded(101, LIMITS, 60 * SECOND)).isFalse();
         assertThat(watch.isExceeded(101, LIMITS, 60 * SECOND + 1)).isTrue();
@@ -41,7 +41,7 @@ final class OutputLimitWatchTest {
     }
 
     @Test
-    void a_limit_below_the_backlog_is_the_backlogs() {
+    void a_limit_below_the_backlog_size_is_raised_to_it() {
         Limits low = new Limits(1000, 100, 0, 5000);
         assertThat(watch.isExceeded(5000, low, 0)).isFalse();
         assertThat(watch.isExceeded(5001, low, 0)).isTrue();

@@ -25,7 +25,7 @@ final class ReplicaSessionTest {
     }
 
     @Test
-    void a_replica_that_resumes_is_online_at_once() {
+    void a_replica_is_online_immediately_after_a_partial_resync() {
         ReplicaSession session = ReplicaSession.resumed(now);
         assertThat(session.isOnline()).isTrue();
         assertThat(session.hasSnapshot()).isTrue();
@@ -33,7 +33,7 @@ final class ReplicaSessionTest {
     }
 
     @Test
-    void one_that_waits_for_a_snapshot_gets_a_keepalive_each_second() {
+    void a_replica_waiting_for_a_snapshot_gets_a_keepalive_every_second() {
         ReplicaSession session = waiting();
         assertThat(due(session, false)).isEqualTo(Due.NOTHING);
         now += SECOND;
@@ -44,14 +44,14 @@ final class ReplicaSessionTest {
     }
 
     @Test
-    void one_that_waits_is_never_given_up_for_its_silence() {
+    void a_replica_waiting_for_a_snapshot_never_times_out() {
         ReplicaSession session = waiting();
         now += 100 * TIMEOUT;
         assertThat(due(session, false)).isEqualTo(Due.SEND_KEEPALIVE);
     }
 
     @Test
-    void the_end_of_a_file_brings_the_stream_at_once() {
+    void a_replica_is_online_as_soon_as_a_disk_based_transfer_ends() {
         ReplicaSession session = waiting();
         assertThat(session.infoState()).isEqualTo("wait_bgsave");
         session.snapshotBegan(FROM_FILE, now);
@@ -62,7 +62,7 @@ final class ReplicaSessionTest {
     }
 
     @Test
-    void the_end_of_a_snapshot_without_a_length_must_be_confirmed_first() {
+    void after_a_diskless_transfer_streaming_waits_for_the_first_ack() {
         ReplicaSession session = waiting();
         session.snapshotBegan(WHILE_MADE, now);
         assertThat(session.infoState()).isEqualTo("wait_bgsave");
@@ -76,7 +76,7 @@ final class ReplicaSessionTest {
     }
 
     @Test
-    void a_snapshot_can_not_end_that_did_not_begin() {
+    void out_of_order_snapshot_transitions_throw() {
         ReplicaSession session = waiting();
         assertThatThrownBy(() -> session.snapshotSent(now)).isInstanceOf(IllegalStateException.class);
         session.snapshotBegan(FROM_FILE, now);
@@ -84,7 +84,7 @@ final class ReplicaSessionTest {
     }
 
     @Test
-    void one_that_takes_bytes_is_waited_for_however_long_it_takes() {
+    void a_transfer_that_makes_progress_never_times_out() {
         ReplicaSession session = waiting();
         session.snapshotBegan(FROM_FILE, now);
         for (int i = 0; i < 10; i++) {
@@ -95,7 +95,7 @@ final class ReplicaSessionTest {
     }
 
     @Test
-    void one_that_takes_no_bytes_is_given_up() {
+    void a_stalled_transfer_times_out() {
         ReplicaSession session = waiting();
         session.snapshotBegan(FROM_FILE, now);
         now += TIMEOUT + 1;
@@ -105,7 +105,7 @@ final class ReplicaSessionTest {
     }
 
     @Test
-    void one_that_acks_nothing_is_given_up() {
+    void an_online_replica_without_acks_times_out() {
         ReplicaSession session = ReplicaSession.resumed(now);
         now += TIMEOUT;
         assertThat(due(session, false)).isEqualTo(Due.NOTHING);
@@ -114,7 +114,7 @@ final class ReplicaSessionTest {
     }
 
     @Test
-    void one_that_loads_is_alive_as_long_as_it_sends_keepalives() {
+    void keepalives_prevent_a_timeout_while_the_replica_loads() {
         ReplicaSession session = waiting();
         session.snapshotBegan(WHILE_MADE, now);
         session.snapshotSent(now);
@@ -126,7 +126,7 @@ final class ReplicaSessionTest {
     }
 
     @Test
-    void one_that_came_by_sync_may_be_silent_for_ever() {
+    void a_legacy_sync_replica_cannot_time_out_before_its_first_ack() {
         ReplicaSession session = ReplicaSession.awaitingSnapshot(false, now);
         session.snapshotBegan(FROM_FILE, now);
         session.snapshotSent(now);
@@ -140,7 +140,7 @@ final class ReplicaSessionTest {
     }
 
     @Test
-    void an_ack_never_takes_an_earlier_one_back() {
+    void the_acked_offset_never_decreases() {
         ReplicaSession session = ReplicaSession.resumed(now);
         session.acked(100, now);
         session.acked(99, now);
@@ -160,7 +160,7 @@ final class ReplicaSessionTest {
     }
 
     @Test
-    void one_without_its_snapshot_is_not_good() {
+    void a_replica_awaiting_its_snapshot_does_not_count_for_min_replicas() {
         assertThat(waiting().isGood(10, now)).isFalse();
     }
 }

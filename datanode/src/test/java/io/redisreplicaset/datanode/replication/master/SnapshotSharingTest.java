@@ -27,7 +27,7 @@ final class SnapshotSharingTest {
     }
 
     @Test
-    void a_snapshot_that_is_sent_while_it_is_written_waits_for_others_to_come() {
+    void a_diskless_sync_waits_for_the_configured_delay() {
         List<Waiting> first = List.of(modern(0));
         assertThat(SnapshotSharing.isDue(first, 0, WHILE_WRITTEN, 5 * SECOND - 1))
                 .isFalse();
@@ -35,13 +35,13 @@ final class SnapshotSharingTest {
     }
 
     @Test
-    void the_first_waiting_replica_sets_the_time() {
+    void the_sync_delay_counts_from_the_first_waiting_replica() {
         List<Waiting> waiting = List.of(modern(4 * SECOND), modern(0));
         assertThat(SnapshotSharing.isDue(waiting, 0, WHILE_WRITTEN, 5 * SECOND)).isTrue();
     }
 
     @Test
-    void enough_replicas_need_not_wait() {
+    void reaching_diskless_sync_max_replicas_skips_the_delay() {
         Policy two = new Policy(true, 3600 * SECOND, 2);
         assertThat(SnapshotSharing.isDue(List.of(modern(0)), 0, two, SECOND)).isFalse();
         assertThat(SnapshotSharing.isDue(List.of(modern(0), modern(0)), 0, two, SECOND))
@@ -56,14 +56,14 @@ final class SnapshotSharingTest {
     }
 
     @Test
-    void each_gets_it_in_the_way_that_it_can_take() {
+    void diskless_transfer_requires_both_the_setting_and_eof_capability() {
         assertThat(WHILE_WRITTEN.isSentWhileWritten(true)).isTrue();
         assertThat(WHILE_WRITTEN.isSentWhileWritten(false)).isFalse();
         assertThat(WHEN_WHOLE.isSentWhileWritten(true)).isFalse();
     }
 
     @Test
-    void slow_replicas_keep_no_more_than_two_files() {
+    void no_new_snapshot_starts_while_two_are_still_being_sent() {
         List<Waiting> waiting = List.of(old(0));
         assertThat(SnapshotSharing.isDue(waiting, 1, WHILE_WRITTEN, 100 * SECOND))
                 .isTrue();

@@ -20,13 +20,13 @@ final class WaitSpecTest {
     }
 
     @Test
-    void replicas_count_that_acknowledged_the_write_or_more() {
+    void counts_replicas_that_acked_at_least_the_write_offset() {
         List<ReplicaSession> replicas = List.of(at(99), at(100), at(101));
         assertThat(AckLedger.countAcked(replicas, 100)).isEqualTo(2);
     }
 
     @Test
-    void a_client_that_has_written_nothing_is_served_by_every_replica() {
+    void every_replica_counts_for_a_client_without_writes() {
         assertThat(AckLedger.countAcked(List.of(at(0), at(7)), 0)).isEqualTo(2);
     }
 
@@ -37,7 +37,7 @@ final class WaitSpecTest {
     }
 
     @Test
-    void a_replica_that_is_still_at_its_snapshot_does_not_count() {
+    void a_replica_in_full_sync_is_not_counted() {
         ReplicaSession waiting = ReplicaSession.awaitingSnapshot(true, now);
         ReplicaSession unconfirmed = ReplicaSession.awaitingSnapshot(true, now);
         unconfirmed.snapshotBegan(new SnapshotFraming.UntilMark("x".repeat(40)), now);
@@ -46,7 +46,7 @@ final class WaitSpecTest {
     }
 
     @Test
-    void good_replicas_are_those_whose_lag_is_not_above_the_bound() {
+    void good_replicas_are_those_within_the_max_lag() {
         ReplicaSession old = at(1);
         now += 3 * SECOND;
         ReplicaSession fresh = at(1);

@@ -34,7 +34,7 @@ final class ApplyFailuresTest {
     }
 
     @Test
-    void a_link_that_is_lost_on_the_way_begins_the_ten_minutes_anew() {
+    void a_disconnect_restarts_the_ten_minute_recovery_period() {
         failures.failed("could not apply 'hset'");
         failures.tick(true, 500 * SECOND);
         failures.tick(false, 501 * SECOND);
@@ -43,7 +43,7 @@ final class ApplyFailuresTest {
     }
 
     @Test
-    void another_upstream_begins_without_a_record_and_the_same_one_does_not() {
+    void the_last_failure_is_cleared_only_when_the_upstream_changes() {
         failures.follows("10.0.0.1:6379");
         failures.failed("could not");
         failures.follows("10.0.0.1:6379");

@@ -22,7 +22,7 @@ final class HalfOpenLinkTest {
     }
 
     @Test
-    void is_reopened_once_long_before_repl_timeout() {
+    void a_silent_link_is_reopened_once_well_before_repl_timeout() {
         assertThat(tick(BACK_AT + RESUME_NANOS - 1)).isEmpty();
         assertThat(tick(BACK_AT + RESUME_NANOS)).contains(new LinkAction.Close());
         assertThat(tick(BACK_AT + 2 * RESUME_NANOS)).contains(new LinkAction.Open("10.0.0.1", 6379));
@@ -30,7 +30,7 @@ final class HalfOpenLinkTest {
     }
 
     @Test
-    void is_kept_if_it_receives_bytes_in_time() {
+    void a_link_that_receives_data_in_time_stays_open() {
         link.bytesReceived(BACK_AT + 1);
 
         assertThat(tick(BACK_AT + 2 * RESUME_NANOS)).isEmpty();

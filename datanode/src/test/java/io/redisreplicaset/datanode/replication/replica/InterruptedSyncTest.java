@@ -25,7 +25,7 @@ final class InterruptedSyncTest {
     }
 
     @Test
-    void the_time_spent_in_a_failed_handshake_counts() {
+    void time_in_a_failed_handshake_counts_as_unreachable() {
         UpstreamLink link = LinkTrace.after("follow 10.0.0.1:6379", "opened", "+9000 closed");
 
         assertThat(link.unreachableNanos(10 * SECOND)).isEqualTo(10 * SECOND);

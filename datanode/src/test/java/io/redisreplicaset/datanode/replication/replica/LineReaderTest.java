@@ -15,14 +15,14 @@ final class LineReaderTest {
     }
 
     @Test
-    void takes_one_line_and_not_a_byte_more() {
+    void consumes_exactly_one_line() {
         byte[] bytes = ascii("+CONTINUE\r\n*1\r\n");
         assertThat(reader.take(bytes, 0, bytes.length)).isEqualTo(11);
         assertThat(reader.line()).isEqualTo("+CONTINUE");
     }
 
     @Test
-    void puts_a_line_together_from_single_bytes() {
+    void assembles_a_line_from_single_bytes() {
         for (byte each : ascii("+PONG\r")) {
             assertThat(reader.take(new byte[] {each}, 0, 1)).isEqualTo(1);
             assertThat(reader.line()).isNull();
@@ -32,13 +32,13 @@ final class LineReaderTest {
     }
 
     @Test
-    void takes_a_bare_newline_for_an_empty_line() {
+    void a_bare_newline_is_an_empty_line() {
         assertThat(reader.take(ascii("\n\n"), 0, 2)).isEqualTo(1);
         assertThat(reader.line()).isEmpty();
     }
 
     @Test
-    void forgets_the_beginning_of_a_line_with_its_connection() {
+    void reset_discards_a_partial_line() {
         reader.take(ascii("+PO"), 0, 3);
         reader.reset();
         reader.take(ascii("+OK\r\n"), 0, 5);
@@ -46,7 +46,7 @@ final class LineReaderTest {
     }
 
     @Test
-    void refuses_a_line_without_end() {
+    void rejects_a_line_above_the_length_limit() {
         byte[] bytes = ascii("x".repeat(LineReader.MAX_LINE_BYTES + 1));
         assertThatThrownBy(() -> reader.take(bytes, 0, bytes.length))
                 .isInstanceOf(RespProtocolException.class)

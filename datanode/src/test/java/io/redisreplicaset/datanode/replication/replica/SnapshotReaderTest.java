@@ -28,7 +28,7 @@ final class SnapshotReaderTest {
     }
 
     @Test
-    void leaves_what_comes_behind_a_counted_snapshot_to_the_next_reader() {
+    void consumes_only_the_declared_snapshot_length() {
         SnapshotReader reader = new SnapshotReader(new OfLength(5));
 
         assertThat(feed(reader, ascii("abc"), 0, 3)).isEqualTo(3);
@@ -40,12 +40,12 @@ final class SnapshotReaderTest {
     }
 
     @Test
-    void is_complete_at_once_where_nothing_is_announced() {
+    void a_zero_length_snapshot_is_complete_immediately() {
         assertThat(new SnapshotReader(new OfLength(0)).isComplete()).isTrue();
     }
 
     @Test
-    void takes_a_mark_that_is_cut_anywhere_for_the_end_and_not_for_data() {
+    void detects_an_eof_mark_split_at_any_byte() {
         byte[] all = ascii("snapshot" + MARK);
         for (int cut = 0; cut <= all.length; cut++) {
             taken.reset();
@@ -59,7 +59,7 @@ final class SnapshotReaderTest {
     }
 
     @Test
-    void lets_data_through_that_looks_like_the_beginning_of_the_mark() {
+    void a_partial_match_of_the_eof_mark_is_treated_as_data() {
         String data = MARK.substring(0, 39) + "x" + MARK.substring(0, 20) + MARK.substring(0, 39);
         SnapshotReader reader = new SnapshotReader(new UntilMark(MARK));
         for (byte each : ascii(data + MARK)) {
@@ -70,7 +70,7 @@ final class SnapshotReaderTest {
     }
 
     @RepeatedTest(200)
-    void gives_the_same_bytes_however_they_arrive() {
+    void output_is_independent_of_chunk_boundaries() {
         long seed = TestSeed.next();
         SplittableRandom random = new SplittableRandom(seed);
         byte[] data = new byte[random.nextInt(500)];
@@ -96,7 +96,7 @@ final class SnapshotReaderTest {
     }
 
     @Test
-    void reads_both_forms_of_the_announcing_line_and_nothing_else() {
+    void parses_length_and_eof_headers_and_rejects_others() {
         assertThat(SnapshotFraming.parse("$123")).contains(new OfLength(123));
         assertThat(SnapshotFraming.parse("$EOF:" + MARK)).contains(new UntilMark(MARK));
         for (String bad : new String[] {"", "$", "$-1", "$x", "123", "$EOF:", "$EOF:short", "$EOF:" + MARK + "x"}) {

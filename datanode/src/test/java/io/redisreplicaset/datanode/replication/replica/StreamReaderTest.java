@@ -37,7 +37,7 @@ final class StreamReaderTest {
         boolean isOpen;
         String stopsAt = "nowhere";
         String reportsAt = "nowhere";
-        boolean goesOn = true;
+        boolean shouldContinue = true;
 
         @Override
         public After run(Request request) {
@@ -60,9 +60,11 @@ final class StreamReaderTest {
         @Override
         public boolean applied(byte[] bytes, int offset, int length) {
             applied.write(bytes, offset, length);
-            assertThat(occurrences("MULTI")).as("told inside a transaction").isEqualTo(occurrences("EXEC"));
+            assertThat(occurrences("MULTI"))
+                    .as("offset reported inside a transaction")
+                    .isEqualTo(occurrences("EXEC"));
             appliedUpTo.add(applied.size());
-            return goesOn;
+            return shouldContinue;
         }
 
         private long occurrences(String word) {
@@ -114,7 +116,7 @@ final class StreamReaderTest {
     }
 
     @Test
-    void reports_once_for_all_that_arrived_together() {
+    void reports_the_applied_offset_once_per_batch() {
         byte[] bytes = requests("SET", "DEL", "PING");
         take(bytes);
         assertThat(node.ran).containsExactly("SET", "DEL", "PING");
@@ -122,7 +124,7 @@ final class StreamReaderTest {
     }
 
     @Test
-    void does_not_count_a_transaction_before_its_exec() {
+    void the_offset_excludes_a_transaction_until_exec() {
         byte[] begin = requests("SET", "MULTI", "INCR");
         byte[] end = requests("INCR", "EXEC");
         take(begin);
@@ -134,7 +136,7 @@ final class StreamReaderTest {
     }
 
     @Test
-    void forgets_an_open_transaction_when_the_link_is_another_one() {
+    void reset_discards_an_open_transaction() {
         take(requests("MULTI", "INCR"));
         node.isOpen = false;
         reader.reset();
@@ -143,7 +145,7 @@ final class StreamReaderTest {
     }
 
     @Test
-    void reports_at_once_when_the_applier_requests_it() {
+    void reports_the_offset_mid_batch_when_requested() {
         node.reportsAt = "MARKER";
         take(requests("SET", "MARKER", "DEL"));
         assertThat(node.appliedUpTo)
@@ -154,7 +156,7 @@ final class StreamReaderTest {
     }
 
     @Test
-    void runs_nothing_behind_a_stop_and_counts_only_what_came_before_it() {
+    void a_failed_command_stops_processing_and_is_excluded_from_the_offset() {
         node.stopsAt = "BAD";
         take(requests("SET", "BAD", "DEL"));
         assertThat(node.ran).containsExactly("SET", "BAD");
@@ -164,16 +166,16 @@ final class StreamReaderTest {
     }
 
     @Test
-    void runs_nothing_when_a_report_ends_the_link() {
+    void stops_processing_when_the_offset_callback_closes_the_link() {
         node.reportsAt = "MARKER";
-        node.goesOn = false;
+        node.shouldContinue = false;
         take(requests("MARKER", "DEL"));
         assertThat(node.ran).containsExactly("MARKER");
         assertThat(reader.pendingBytes()).isZero();
     }
 
     @Test
-    void takes_empty_lines_as_part_of_the_stream() {
+    void empty_lines_count_towards_the_offset() {
         byte[] bytes = "\r\n*1\r\n$4\r\nPING\r\n".getBytes(StandardCharsets.US_ASCII);
         take(bytes);
         assertThat(node.ran).containsExactly("", "PING");
@@ -181,13 +183,13 @@ final class StreamReaderTest {
     }
 
     @Test
-    void refuses_what_is_no_stream() {
+    void rejects_malformed_resp() {
         assertThatThrownBy(() -> take("*x\r\n".getBytes(StandardCharsets.US_ASCII)))
                 .isInstanceOf(RespProtocolException.class);
     }
 
     @RepeatedTest(300)
-    void applies_the_same_bytes_however_they_arrive() {
+    void applied_commands_are_independent_of_chunk_boundaries() {
         long seed = TestSeed.next();
         SplittableRandom random = new SplittableRandom(seed);
         List<String> names = new ArrayList<>();

@@ -44,7 +44,7 @@ final class UpstreamLinkPropertyTest {
     private int promises;
 
     @RepeatedTest(200)
-    void keeps_its_rules_under_any_order_of_events() {
+    void invariants_hold_under_random_event_sequences() {
         long seed = TestSeed.next();
         history.add("seed " + seed);
         SplittableRandom random = new SplittableRandom(seed);
@@ -141,13 +141,13 @@ final class UpstreamLinkPropertyTest {
             }
             case LinkAction.Close _ -> {
                 assertThat(isOpen || isOpening)
-                        .as("closed nothing: %s", history)
+                        .as("closed without a connection: %s", history)
                         .isTrue();
                 isOpen = false;
                 isOpening = false;
             }
             case LinkAction.Send _, LinkAction.SendOldSync _, LinkAction.SendKeepalive _, LinkAction.Ack _ ->
-                assertThat(isOpen).as("spoke into nothing: %s", history).isTrue();
+                assertThat(isOpen).as("sent without a connection: %s", history).isTrue();
             case LinkAction.Judge _ -> promises++;
             case LinkAction.Resume _ -> assertThat(isOpen).as("%s", history).isTrue();
             case LinkAction.Receive _ -> {
@@ -163,6 +163,6 @@ final class UpstreamLinkPropertyTest {
             }
             case LinkAction.Log _ -> {}
         }
-        assertThat(promises).as("judged more than once a link: %s", history).isLessThanOrEqualTo(1);
+        assertThat(promises).as("epoch checked twice on one link: %s", history).isLessThanOrEqualTo(1);
     }
 }

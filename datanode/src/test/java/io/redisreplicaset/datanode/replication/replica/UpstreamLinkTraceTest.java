@@ -21,7 +21,7 @@ final class UpstreamLinkTraceTest {
     private static final Path SOURCES = Path.of("src", "test", "resources", "replication", "link");
 
     @TestFactory
-    Stream<DynamicTest> does_what_the_golden_trace_says() throws IOException, URISyntaxException {
+    Stream<DynamicTest> link_actions_match_the_golden_traces() throws IOException, URISyntaxException {
         URL directory = Objects.requireNonNull(getClass().getResource("/replication/link"));
         try (Stream<Path> files = Files.list(Path.of(directory.toURI()))) {
             List<Path> traces = files.sorted().toList();

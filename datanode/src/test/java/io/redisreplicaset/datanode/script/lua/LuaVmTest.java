@@ -35,7 +35,7 @@ final class LuaVmTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"f()", "f(...)", "type(f)"})
-    void a_call_and_a_loop_iteration_count_one_step_each(String call) {
+    void calls_and_loop_iterations_each_count_as_one_step_towards_the_kill_check(String call) {
         run("local function f() end for i=1,4096 do " + call + " end");
 
         assertThat(watch.polls).isEqualTo(2);
@@ -82,7 +82,7 @@ final class LuaVmTest {
     }
 
     @Test
-    void a_reused_frame_shows_nothing_of_the_previous_call() {
+    void a_reused_call_frame_leaks_no_values_from_the_previous_call() {
         assertThat(run("""
                 local function f(a, b, ...) local c return type(b), type(c), type(arg), select('#', ...) end
                 f(1, 2, 3, 4)

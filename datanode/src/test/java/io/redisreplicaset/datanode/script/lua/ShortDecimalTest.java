@@ -38,7 +38,7 @@ final class ShortDecimalTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-", ".", "1.2.3", "1e5", "0x10", " 1", "1-", "9007199254740993"})
-    void does_not_parse_other_text(String text) {
+    void rejects_text_that_is_not_a_short_decimal(String text) {
         assertThat(parse(text)).isNull();
     }
 

@@ -31,7 +31,7 @@ final class AclStartupLoaderTest {
     }
 
     @Test
-    void come_from_the_configuration_where_the_default_user_begins_anew() throws ConfigException {
+    void user_directives_define_users_and_override_requirepass() throws ConfigException {
         EngineUnderTest node =
                 started(List.of("user ann on >pw (~a +get)", "user default on nopass ~* +@all"), "requirepass old");
 
@@ -41,7 +41,7 @@ final class AclStartupLoaderTest {
     }
 
     @Test
-    void come_from_the_file_that_is_named() throws ConfigException, IOException {
+    void loads_users_from_the_aclfile() throws ConfigException, IOException {
         Files.writeString(directory.resolve("users.acl"), "user ann on nopass +@all\n");
 
         EngineUnderTest node = started(List.of(), "aclfile users.acl");
@@ -50,7 +50,7 @@ final class AclStartupLoaderTest {
     }
 
     @Test
-    void are_refused_without_revealing_a_password() {
+    void invalid_user_definitions_are_rejected_without_revealing_passwords() {
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> started(List.of("user ann <secret")))
                 .withMessage("redis.conf line 1: 'user (redacted)': The password you are trying to remove from the user"
@@ -68,7 +68,7 @@ final class AclStartupLoaderTest {
     }
 
     @Test
-    void may_have_the_rules_of_other_versions_and_keep_their_denials() throws ConfigException, IOException {
+    void accepts_rules_of_other_versions_and_keeps_their_denials() throws ConfigException, IOException {
         Files.writeString(directory.resolve("users.acl"), "# staff\nuser ann on alldbs +@all -VADD -@array +stralgo\n");
 
         assertThat(started(List.of(), "aclfile users.acl").client().send("ACL LIST"))
@@ -76,13 +76,13 @@ final class AclStartupLoaderTest {
     }
 
     @Test
-    void are_all_reported_if_limited_to_databases_or_mistyped() {
+    void reports_every_database_restriction_and_misspelled_command() {
         assertThatThrownBy(() -> started(List.of("user a db=0,1", "user b (resetdbs +get)", "user c -flushal")))
                 .hasMessageContainingAll("3 errors", "cannot be limited to some databases", "-flushal");
     }
 
     @Test
-    void keep_bytes_that_are_not_utf8_in_a_rewrite() throws ConfigException {
+    void non_utf8_key_patterns_survive_a_config_rewrite() throws ConfigException {
         EngineUnderTest node = started(List.of("user ann \"~\\xff*\""));
 
         String line = node.core.clientState().access().linesForConfig().getFirst();

@@ -23,7 +23,7 @@ final class PasswordFileTest {
     }
 
     @Test
-    void a_node_of_no_set_logs_in_at_its_master_as_its_clients_do() throws ConfigException, IOException {
+    void a_standalone_node_uses_the_password_for_requirepass_and_masterauth() throws ConfigException, IOException {
         apply();
 
         assertThat(settings.get(Directives.REQUIRE_PASS)).isEqualTo("of-the-clients");
@@ -31,7 +31,7 @@ final class PasswordFileTest {
     }
 
     @Test
-    void a_member_sends_no_server_the_password_of_its_clients() throws ConfigException, IOException {
+    void a_managed_node_does_not_use_the_client_password_as_masterauth() throws ConfigException, IOException {
         settings.set(Directives.REPLICASET_ID, "set");
 
         apply();

@@ -72,7 +72,7 @@ final class MetaFileCrashTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void no_answered_promise_is_forgotten(boolean restarts) throws IOException {
+    void an_acknowledged_epoch_survives_a_failure_of_any_disk_operation(boolean restarts) throws IOException {
         Scenario undisturbed = new Scenario(0).execute(restarts);
         assertThat(undisturbed.answered).isEqualTo(PROMISES);
 

@@ -70,7 +70,7 @@ final class MetaFileMigrationTest {
     }
 
     @Test
-    void every_field_is_kept_and_the_next_promise_wins() throws IOException {
+    void migration_keeps_every_field_and_allows_later_writes() throws IOException {
         NodeMeta next = new NodeMeta(META.setId(), META.nodeId(), 3, "operator", Optional.empty(), Optional.empty());
 
         MetaFile migrated = open(volume());
@@ -84,7 +84,7 @@ final class MetaFileMigrationTest {
 
     @ParameterizedTest
     @ValueSource(ints = {20, NodeMetaSlots.FILE_BYTES / 2 + 20})
-    void the_promise_survives_damage_to_either_slot_of_the_migrated_file(int position) throws IOException {
+    void the_promised_epoch_survives_corruption_of_either_migrated_slot(int position) throws IOException {
         open(volume());
         byte[] bytes = Files.readAllBytes(file);
         bytes[position] ^= 1;
@@ -154,7 +154,7 @@ final class MetaFileMigrationTest {
 
     @ParameterizedTest
     @MethodSource("resavedFiles")
-    void a_file_that_a_tool_has_saved_differently_keeps_every_field(String resaved) throws IOException {
+    void a_file_reformatted_by_an_editor_migrates_with_every_field(String resaved) throws IOException {
         Files.writeString(file, resaved);
 
         assertThat(open(volume()).persisted()).contains(META);
@@ -168,12 +168,12 @@ final class MetaFileMigrationTest {
     }
 
     @Test
-    void a_damaged_file_of_the_size_of_format_2_is_not_taken_for_a_new_one() throws IOException {
+    void a_corrupt_format_1_file_padded_to_format_2_size_is_rejected() throws IOException {
         assertRefused(padded(FORMAT_1.replace("epoch=2", "epoch=1")));
     }
 
     @Test
-    void a_slot_of_format_2_that_damage_has_marked_as_format_1_is_not_migrated() throws IOException {
+    void a_format_2_file_with_a_corrupt_version_is_not_migrated() throws IOException {
         open(volume());
         Files.writeString(file, Files.readString(file).replaceFirst("format=2", "format=1"));
 

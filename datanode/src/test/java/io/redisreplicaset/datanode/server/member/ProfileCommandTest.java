@@ -31,12 +31,12 @@ final class ProfileCommandTest {
 
         @Override
         public void run(Invocation in) {
-            throw new AssertionError("PROFILE was passed on");
+            throw new AssertionError("PROFILE was forwarded");
         }
     }
 
     @Test
-    void a_profile_may_be_longer_than_other_text() throws ConfigException {
+    void a_settings_profile_may_exceed_the_usual_argument_length_limit() throws ConfigException {
         EngineUnderTest node = new EngineUnderTest();
         ProfileFiles files = new ProfileFiles(node.core.env().settings());
         node.dependencies.replicaset = new ProfileCommand(
@@ -59,7 +59,7 @@ final class ProfileCommandTest {
     }
 
     @Test
-    void a_profile_replaces_runtime_changes_but_keeps_keyspace_events_that_it_does_not_change() throws ConfigException {
+    void a_settings_profile_resets_runtime_changes_except_unchanged_keyspace_events() throws ConfigException {
         EngineUnderTest node = new EngineUnderTest();
         ProfileFiles files = new ProfileFiles(node.core.env().settings());
         node.dependencies.replicaset = new ProfileCommand(

@@ -35,7 +35,7 @@ final class ProfileFilesTest {
     }
 
     @Test
-    void the_later_of_the_given_profile_and_the_copy_counts() throws IOException, ConfigException {
+    void startup_uses_the_profile_with_the_higher_serial() throws IOException, ConfigException {
         assertThat(hzAtStart("serial 1\nconfig hz 21\nend\n", "serial 2\nconfig hz 22\nend\n"))
                 .isEqualTo(22);
         assertThat(hzAtStart("serial 3\nconfig hz 23\nend\n", "serial 2\nconfig hz 22\nend\n"))
@@ -43,13 +43,13 @@ final class ProfileFilesTest {
     }
 
     @Test
-    void a_copy_that_is_cut_off_does_not_count() throws IOException, ConfigException {
+    void a_truncated_saved_profile_is_ignored() throws IOException, ConfigException {
         assertThat(hzAtStart("serial 1\nconfig hz 21\nend\n", "serial 2\nconfig hz 2"))
                 .isEqualTo(21);
     }
 
     @Test
-    void a_wrong_line_is_named_and_no_password_is_shown() {
+    void an_invalid_line_is_reported_without_its_password() {
         Map.of(
                         "config hz often",
                         "hz: ",

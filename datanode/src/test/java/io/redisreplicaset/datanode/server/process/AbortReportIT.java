@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class AbortReportIT {
     @Test
-    void a_node_that_is_aborted_logs_a_thread_dump(@TempDir Path directory) throws IOException {
+    void sigabrt_logs_a_thread_dump(@TempDir Path directory) throws IOException {
         try (NodeProcess node = NodeProcess.serving(NodeProcess.LaunchOptions.in(directory))) {
             node.signal("ABRT");
 

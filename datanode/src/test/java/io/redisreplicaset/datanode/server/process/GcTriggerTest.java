@@ -51,7 +51,7 @@ final class GcTriggerTest {
     }
 
     @Test
-    void when_they_have_ceased_it_is_collected_until_the_heap_is_small() {
+    void an_idle_heap_is_collected_until_it_has_shrunk() {
         pass(1, 200);
         pass(9, 0);
         assertThat(collections).isZero();
@@ -64,7 +64,7 @@ final class GcTriggerTest {
     }
 
     @Test
-    void a_heap_that_does_not_shrink_is_not_collected_for_ever() {
+    void forced_gcs_stop_if_the_heap_does_not_shrink() {
         takenMib = 1024;
 
         pass(1000, 0);
@@ -73,7 +73,7 @@ final class GcTriggerTest {
     }
 
     @Test
-    void a_heap_full_of_what_lives_is_collected_once() {
+    void a_heap_of_only_live_objects_is_collected_once() {
         liveMib = 100;
 
         pass(1000, 0);
@@ -82,7 +82,7 @@ final class GcTriggerTest {
     }
 
     @Test
-    void where_much_lives_and_garbage_trickles_collections_are_rare() {
+    void gcs_are_rare_with_a_large_live_heap_and_little_garbage() {
         liveMib = 200;
         pauseMillis = 400;
 

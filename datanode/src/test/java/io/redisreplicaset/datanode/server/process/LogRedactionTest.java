@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LogRedactionTest {
     @ParameterizedTest
     @ValueSource(strings = {"NONSENSE secret", "XCLAIM a'secret secret c 0 1-1", "XGROUP SETID secret secret 0"})
-    void the_error_of_a_replicated_command_loses_its_arguments(String command) {
+    void command_arguments_are_redacted_from_error_messages(String command) {
         EngineUnderTest node = new EngineUnderTest();
         node.client().send("XADD secret 1-1 a b");
         String error = node.client().send(command);
@@ -20,7 +20,7 @@ final class LogRedactionTest {
     }
 
     @Test
-    void the_rest_of_a_line_stays() {
+    void only_key_client_and_user_names_are_redacted_from_a_line() {
         assertThat(LogRedaction.apply("key 'a\nb' of database 0")).isEqualTo("key '*redacted*' of database 0");
         assertThat(LogRedaction.apply("id=3 name=me db=0 user=me"))
                 .isEqualTo("id=3 name=*redacted* db=0 user=*redacted*");

@@ -35,7 +35,8 @@ final class OomScoreTest {
     }
 
     @Test
-    void is_left_alone_unless_that_is_wanted_and_comes_back_after_it() throws IOException, ConfigException {
+    void oom_score_adj_applies_relative_or_absolute_values_and_restores_the_original()
+            throws IOException, ConfigException {
         OomScore score = score("22");
         set(Directives.OOM_SCORE_ADJ_VALUES, "9 20 30");
         score.applySettings();
@@ -54,7 +55,7 @@ final class OomScoreTest {
     }
 
     @Test
-    void follows_the_role_of_the_node() throws IOException, ConfigException {
+    void the_score_changes_when_the_node_becomes_a_replica() throws IOException, ConfigException {
         OomScore score = score("0");
         set(Directives.OOM_SCORE_ADJ, "yes");
         score.applySettings();
@@ -65,7 +66,7 @@ final class OomScoreTest {
     }
 
     @Test
-    void reports_that_the_system_does_not_allow_it() throws IOException, ConfigException {
+    void reports_a_failure_to_set_the_score() throws IOException, ConfigException {
         OomScore score = score("nonsense");
         set(Directives.OOM_SCORE_ADJ, "yes");
 

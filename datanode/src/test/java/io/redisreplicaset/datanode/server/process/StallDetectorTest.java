@@ -10,7 +10,7 @@ final class StallDetectorTest {
     private final StallDetector stalls = new StallDetector(300 * MILLIS, 0);
 
     @Test
-    void an_iteration_that_takes_the_whole_period_is_reported_once() {
+    void an_event_loop_stall_is_reported_once() {
         assertThat(stalls.isNew(100 * MILLIS, 399 * MILLIS)).isFalse();
         assertThat(stalls.quietNanos(399 * MILLIS)).isEqualTo(MILLIS);
 
@@ -21,19 +21,19 @@ final class StallDetectorTest {
     }
 
     @Test
-    void the_next_long_iteration_is_reported_again() {
+    void a_second_stall_is_reported_separately() {
         assertThat(stalls.isNew(0, 300 * MILLIS)).isTrue();
 
         assertThat(stalls.isNew(500 * MILLIS, 800 * MILLIS)).isTrue();
     }
 
     @Test
-    void what_was_before_the_watch_began_does_not_count() {
+    void time_before_the_detector_started_is_ignored() {
         assertThat(stalls.isNew(-5000 * MILLIS, 299 * MILLIS)).isFalse();
     }
 
     @Test
-    void the_sleep_of_an_idle_main_thread_is_no_stall_however_short_the_period() {
+    void an_idle_main_thread_is_not_reported_as_stalled() {
         assertThat(new StallDetector(MILLIS, 0).isNew(0, 150 * MILLIS)).isFalse();
     }
 }

@@ -9,12 +9,12 @@ final class SystemClockTest {
     private final Reading first = new Reading(100, 50, 7);
 
     @Test
-    void a_thread_that_never_slept_has_waited_for_the_host_too() {
+    void all_off_cpu_time_counts_as_cpu_wait_if_the_thread_never_slept() {
         assertThat(SystemClock.waitBetween(first, new Reading(103, 52, 7), 20)).isEqualTo(17);
     }
 
     @Test
-    void sleep_is_no_wait_for_a_processor() {
+    void sleep_does_not_count_as_cpu_wait() {
         assertThat(SystemClock.waitBetween(first, new Reading(103, 52, 8), 20)).isEqualTo(2);
     }
 }

@@ -29,7 +29,7 @@ final class SystemMemoryTest {
     }
 
     @Test
-    void maxmemory_follows_the_limit_of_a_running_pod() {
+    void default_maxmemory_follows_a_pod_resize() {
         EngineUnderTest node = new EngineUnderTest();
 
         resize(node, 352 * MB);
@@ -40,7 +40,7 @@ final class SystemMemoryTest {
     }
 
     @Test
-    void a_maxmemory_that_the_configuration_names_stays() {
+    void an_explicit_maxmemory_is_kept_after_a_pod_resize() {
         EngineUnderTest node = new EngineUnderTest("maxmemory 50mb");
 
         resize(node, 352 * MB);
@@ -49,7 +49,7 @@ final class SystemMemoryTest {
     }
 
     @Test
-    void a_maxmemory_that_does_not_fit_is_capped_and_stays_configured() {
+    void an_oversized_maxmemory_is_capped_but_config_get_shows_the_configured_value() {
         EngineUnderTest node = new EngineUnderTest("maxmemory 180mb");
 
         resize(node, 256 * MB);
@@ -61,30 +61,30 @@ final class SystemMemoryTest {
     }
 
     @Test
-    void a_limit_that_the_process_alone_would_fill_is_refused() throws ConfigException {
+    void a_memory_limit_below_200_mib_is_rejected() throws ConfigException {
         SystemMemory.requireEnough(200 << 20);
 
         assertThatThrownBy(() -> SystemMemory.requireEnough(128 << 20))
-                .hasMessage("memory limit: wanted at least 200 MiB, got 128 MiB");
+                .hasMessage("memory limit: expected at least 200 MiB, got 128 MiB");
     }
 
     @Test
-    void a_backlog_that_does_not_fit_names_the_limit_to_raise() {
+    void an_oversized_backlog_is_rejected_with_advice_to_raise_the_memory_limit() {
         EngineUnderTest node = new EngineUnderTest("repl-backlog-size 1000gb");
 
         assertThatThrownBy(() -> SystemMemory.fit(
                         node.core.env().settings(), node.core.env().log()))
-                .hasMessageStartingWith("repl-backlog-size: wanted at most ")
+                .hasMessageStartingWith("repl-backlog-size: expected at most ")
                 .hasMessageContaining("raise the memory limit (spec.resources.limits.memory");
     }
 
     @Test
-    void a_member_whose_backlog_would_evict_every_key_is_refused() {
+    void a_managed_node_rejects_a_backlog_larger_than_maxmemory() {
         EngineUnderTest node = new EngineUnderTest("replicaset-id orders", "maxmemory 2mb", "repl-backlog-size 4mb");
 
         assertThatThrownBy(() -> SystemMemory.fit(
                         node.core.env().settings(), node.core.env().log()))
                 .hasMessage(
-                        "repl-backlog-size: wanted less than maxmemory, towards which it counts (2097152 bytes), got 4194304");
+                        "repl-backlog-size: expected less than maxmemory, towards which it counts (2097152 bytes), got 4194304");
     }
 }

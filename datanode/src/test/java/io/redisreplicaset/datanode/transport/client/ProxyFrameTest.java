@@ -31,7 +31,7 @@ final class ProxyFrameTest {
     }
 
     @Test
-    void no_reply_passes_for_a_frame_wherever_the_reads_end() {
+    void reply_bytes_are_never_mistaken_for_frame_headers() {
         String forged = "S\0\0\0\4userE\0\0\0\0";
         EmbeddedChannel master = new EmbeddedChannel(new ProxyFrame.Writer());
         master.writeOutbound(
@@ -55,7 +55,7 @@ final class ProxyFrameTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"+OK\r\n", "R\377\0\0\0", "E\0\0\0\0", "S\0\0\0\0R\0\0\0\0"})
-    void refuses_what_is_no_frame_or_out_of_its_place(String wire) {
+    void rejects_malformed_or_out_of_order_frames(String wire) {
         assertThatThrownBy(() -> read(wire, 1)).isInstanceOf(RespProtocolException.class);
     }
 }

@@ -17,13 +17,13 @@ final class DrainClosePolicyTest {
     private final ByteBuf ping = Unpooled.copiedBuffer("*1\r\n$4\r\nPING\r\n", StandardCharsets.US_ASCII);
 
     @Test
-    void never_grows_too_old() {
-        assertThat(clock.at(Duration.ofDays(100).toNanos(), false, false)).isEqualTo(Stage.PASSES);
+    void a_persistent_proxied_connection_has_no_maximum_age() {
+        assertThat(clock.at(Duration.ofDays(100).toNanos(), false, false)).isEqualTo(Stage.FORWARDING);
         assertThat(clock.stopsBefore(ping)).isFalse();
     }
 
     @Test
-    void where_the_node_is_to_end_it_stops_at_the_test_of_a_pool() {
+    void during_shutdown_forwarding_stops_before_a_ping() {
         clock.at(1, true, false);
 
         assertThat(clock.stopsBefore(ping.slice(0, 4))).isFalse();
@@ -32,24 +32,24 @@ final class DrainClosePolicyTest {
     }
 
     @Test
-    void or_when_it_is_quiet() {
-        assertThat(clock.at(IDLE_NANOS - 1, true, false)).isEqualTo(Stage.PASSES);
-        assertThat(clock.at(IDLE_NANOS, true, false)).isEqualTo(Stage.STOPS);
+    void during_shutdown_forwarding_stops_when_the_connection_is_idle() {
+        assertThat(clock.at(IDLE_NANOS - 1, true, false)).isEqualTo(Stage.FORWARDING);
+        assertThat(clock.at(IDLE_NANOS, true, false)).isEqualTo(Stage.DRAINING);
     }
 
     @Test
-    void or_when_the_time_is_up() {
+    void during_shutdown_forwarding_stops_at_the_drain_timeout() {
         clock.onRequest();
-        assertThat(clock.at(DRAIN_NANOS - 1, true, false)).isEqualTo(Stage.PASSES);
+        assertThat(clock.at(DRAIN_NANOS - 1, true, false)).isEqualTo(Stage.FORWARDING);
         clock.onReply();
-        assertThat(clock.at(DRAIN_NANOS, true, false)).isEqualTo(Stage.STOPS);
+        assertThat(clock.at(DRAIN_NANOS, true, false)).isEqualTo(Stage.DRAINING);
         assertThat(clock.at(DRAIN_NANOS + MaxAgeClosePolicy.MAX_AGE_NANOS, false, false))
-                .isEqualTo(Stage.ENDS);
+                .isEqualTo(Stage.CLOSING);
     }
 
     @Test
-    void ends_where_a_master_has_a_successor_and_does_not_give_it_back() {
-        assertThat(clock.at(SUPERSEDED_NANOS - 1, false, true)).isEqualTo(Stage.PASSES);
-        assertThat(clock.at(SUPERSEDED_NANOS, false, true)).isEqualTo(Stage.ENDS);
+    void a_connection_to_a_replaced_master_is_closed_after_a_timeout() {
+        assertThat(clock.at(SUPERSEDED_NANOS - 1, false, true)).isEqualTo(Stage.FORWARDING);
+        assertThat(clock.at(SUPERSEDED_NANOS, false, true)).isEqualTo(Stage.CLOSING);
     }
 }

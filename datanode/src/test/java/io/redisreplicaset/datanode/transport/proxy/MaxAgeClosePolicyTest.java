@@ -12,59 +12,59 @@ final class MaxAgeClosePolicyTest {
     private final MaxAgeClosePolicy policy = new MaxAgeClosePolicy(0);
 
     @Test
-    void stops_behind_a_reply_when_it_is_old_enough() {
+    void an_idle_connection_stops_forwarding_at_the_idle_close_age() {
         policy.onRequest();
         policy.onReply();
-        assertThat(policy.at(IDLE_CLOSE_AGE_NANOS - 1, false, false)).isEqualTo(Stage.PASSES);
+        assertThat(policy.at(IDLE_CLOSE_AGE_NANOS - 1, false, false)).isEqualTo(Stage.FORWARDING);
         assertThat(policy.isForwarding()).isTrue();
 
-        assertThat(policy.at(IDLE_CLOSE_AGE_NANOS, false, false)).isEqualTo(Stage.STOPS);
+        assertThat(policy.at(IDLE_CLOSE_AGE_NANOS, false, false)).isEqualTo(Stage.DRAINING);
         assertThat(policy.isForwarding()).isFalse();
     }
 
     @Test
-    void a_request_that_is_being_sent_is_not_cut_off() {
+    void a_connection_with_a_request_in_flight_outlives_the_idle_close_age() {
         policy.onRequest();
 
-        assertThat(policy.at(IDLE_CLOSE_AGE_NANOS, false, false)).isEqualTo(Stage.PASSES);
-        assertThat(policy.at(IDLE_CLOSE_AGE_NANOS, true, false)).isEqualTo(Stage.PASSES);
+        assertThat(policy.at(IDLE_CLOSE_AGE_NANOS, false, false)).isEqualTo(Stage.FORWARDING);
+        assertThat(policy.at(IDLE_CLOSE_AGE_NANOS, true, false)).isEqualTo(Stage.FORWARDING);
     }
 
     @Test
-    void a_client_that_always_has_a_request_under_way_is_stopped_all_the_same() {
+    void a_busy_connection_stops_forwarding_at_the_drain_age() {
         policy.onRequest();
 
-        assertThat(policy.at(DRAIN_AGE_NANOS - 1, false, false)).isEqualTo(Stage.PASSES);
-        assertThat(policy.at(DRAIN_AGE_NANOS, false, false)).isEqualTo(Stage.STOPS);
+        assertThat(policy.at(DRAIN_AGE_NANOS - 1, false, false)).isEqualTo(Stage.FORWARDING);
+        assertThat(policy.at(DRAIN_AGE_NANOS, false, false)).isEqualTo(Stage.DRAINING);
     }
 
     @Test
-    void once_stopped_it_stays_so() {
-        assertThat(policy.at(IDLE_CLOSE_AGE_NANOS, false, false)).isEqualTo(Stage.STOPS);
+    void a_new_request_does_not_resume_forwarding() {
+        assertThat(policy.at(IDLE_CLOSE_AGE_NANOS, false, false)).isEqualTo(Stage.DRAINING);
 
         policy.onRequest();
 
-        assertThat(policy.at(IDLE_CLOSE_AGE_NANOS + 1, false, false)).isEqualTo(Stage.STOPS);
+        assertThat(policy.at(IDLE_CLOSE_AGE_NANOS + 1, false, false)).isEqualTo(Stage.DRAINING);
     }
 
     @Test
-    void stops_at_any_age_when_the_node_shuts_down() {
-        assertThat(policy.at(1, true, false)).isEqualTo(Stage.STOPS);
+    void shutdown_stops_forwarding_at_any_connection_age() {
+        assertThat(policy.at(1, true, false)).isEqualTo(Stage.DRAINING);
     }
 
     @Test
     void a_client_that_does_not_read_its_replies_is_closed_at_the_max_age() {
-        assertThat(policy.at(MAX_AGE_NANOS - 1, false, false)).isEqualTo(Stage.STOPS);
-        assertThat(policy.at(MAX_AGE_NANOS, false, false)).isEqualTo(Stage.ENDS);
+        assertThat(policy.at(MAX_AGE_NANOS - 1, false, false)).isEqualTo(Stage.DRAINING);
+        assertThat(policy.at(MAX_AGE_NANOS, false, false)).isEqualTo(Stage.CLOSING);
     }
 
     @Test
-    void a_request_to_a_master_that_was_replaced_does_not_wait_for_the_longest_time() {
+    void a_connection_to_a_replaced_master_closes_before_the_max_age() {
         policy.onRequest();
 
-        assertThat(policy.at(1, false, false)).isEqualTo(Stage.PASSES);
-        assertThat(policy.at(DrainClosePolicy.SUPERSEDED_NANOS, false, true)).isEqualTo(Stage.PASSES);
+        assertThat(policy.at(1, false, false)).isEqualTo(Stage.FORWARDING);
+        assertThat(policy.at(DrainClosePolicy.SUPERSEDED_NANOS, false, true)).isEqualTo(Stage.FORWARDING);
         assertThat(policy.at(DrainClosePolicy.SUPERSEDED_NANOS + 1, false, true))
-                .isEqualTo(Stage.ENDS);
+                .isEqualTo(Stage.CLOSING);
     }
 }

@@ -15,7 +15,7 @@ final class ReadSwitchTest {
     }
 
     @Test
-    void a_connection_is_read_on_when_the_reason_is_gone() {
+    void reading_resumes_when_the_stop_reason_is_cleared() {
         switchReading(false, StopReason.HELD_REPLIES);
         assertThat(channel.config().isAutoRead()).isFalse();
 

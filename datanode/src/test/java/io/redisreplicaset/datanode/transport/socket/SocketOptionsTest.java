@@ -32,7 +32,7 @@ final class SocketOptionsTest {
     }
 
     @Test
-    void a_silent_peer_is_probed_after_tcp_keepalive_and_given_up_after_twice_that() throws IOException {
+    void an_idle_peer_is_probed_after_tcp_keepalive_and_dropped_after_twice_that() throws IOException {
         withKeepalive(60, socket -> {
             assertThat(socket.isKeepAlive()).isTrue();
             assertThat(socket.getTcpKeepIdle()).isEqualTo(60);

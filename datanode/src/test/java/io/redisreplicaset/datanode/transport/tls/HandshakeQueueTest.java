@@ -33,7 +33,7 @@ final class HandshakeQueueTest {
     }
 
     @Test
-    void a_free_slot_goes_to_the_oldest_waiting_connection() {
+    void a_free_handshake_slot_goes_to_the_oldest_waiting_connection() {
         HandshakeQueue.PendingHandshake first = greeting("a");
         queue.unregister(greeting("b"));
         HandshakeQueue.PendingHandshake third = greeting("c");
@@ -48,7 +48,7 @@ final class HandshakeQueueTest {
     }
 
     @Test
-    void silent_connections_push_out_each_other_and_not_one_that_waits() {
+    void a_full_queue_evicts_silent_connections_before_those_that_sent_a_hello() {
         greeting("a");
         greeting("b");
         List.of("c", "d", "e", "f").forEach(this::silent);
@@ -57,7 +57,7 @@ final class HandshakeQueueTest {
     }
 
     @Test
-    void a_stalled_slot_goes_to_the_newest_connection_and_the_oldest_stalled_one_is_aborted() {
+    void the_newest_connection_takes_over_the_slot_of_a_stalled_handshake() {
         HandshakeQueue.PendingHandshake first = greeting("a");
         greeting("b");
         greeting("c");

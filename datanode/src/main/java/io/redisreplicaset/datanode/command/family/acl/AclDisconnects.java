@@ -18,8 +18,8 @@ final class AclDisconnects {
         Users users = in.node().access().users();
         close(in, client -> {
             User user = client.user();
-            boolean isOfTheNode = client.isControl() || client.isUpstream();
-            return !isOfTheNode && users.find(user.name()) != user;
+            boolean isInternal = client.isControl() || client.isUpstream();
+            return !isInternal && users.find(user.name()) != user;
         });
     }
 

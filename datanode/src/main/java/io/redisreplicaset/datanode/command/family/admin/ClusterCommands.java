@@ -59,8 +59,8 @@ final class ClusterCommands {
         };
     }
 
-    private static void readOnly(Invocation in, boolean wanted) {
-        in.client().readOnly(wanted);
+    private static void readOnly(Invocation in, boolean enabled) {
+        in.client().readOnly(enabled);
         in.reply().ok();
     }
 

@@ -119,9 +119,9 @@ public final class ConnectionCommands {
         for (int i = 1; i < in.count(); i++) {
             in.secret(i);
         }
-        Optional<InternalPassword> ofTheSet = in.node().membership().password();
-        if (ofTheSet.isPresent() && InternalAuthCommand.matches(in)) {
-            InternalAuthCommand.run(in, ofTheSet.get());
+        Optional<InternalPassword> internal = in.node().membership().password();
+        if (internal.isPresent() && InternalAuthCommand.matches(in)) {
+            InternalAuthCommand.run(in, internal.get());
             return;
         }
         if (in.count() > 3) {
@@ -137,9 +137,9 @@ public final class ConnectionCommands {
     }
 
     private static void authenticate(Invocation in, String name, byte[] password) {
-        Optional<InternalUser> ofTheSet = InternalUser.named(name).filter(named -> isPasswordOf(named, in, password));
-        User user = ofTheSet.isPresent()
-                ? ofTheSet.get().user()
+        Optional<InternalUser> internal = InternalUser.named(name).filter(named -> isPasswordOf(named, in, password));
+        User user = internal.isPresent()
+                ? internal.get().user()
                 : in.node().access().users().authenticate(name, password);
         if (user == null) {
             in.node().access().logFailedLogin(in, name);
@@ -149,8 +149,8 @@ public final class ConnectionCommands {
     }
 
     private static boolean isPasswordOf(InternalUser user, Invocation in, byte[] given) {
-        Optional<InternalPassword> ofTheSet = in.node().membership().password();
-        return ofTheSet.isPresent() && ofTheSet.get().is(user, given);
+        Optional<InternalPassword> internal = in.node().membership().password();
+        return internal.isPresent() && internal.get().is(user, given);
     }
 
     private static void hello(Invocation in) {

@@ -76,8 +76,8 @@ final class HyperLogLog {
     }
 
     /// Call this after copying a stored HyperLogLog into [#bytes]. It records the length and marks nothing as modified.
-    void fill(int itsLength) {
-        length = itsLength;
+    void fill(int newLength) {
+        length = newLength;
         changedFrom = length;
         changedTo = HEADER_BYTES;
     }

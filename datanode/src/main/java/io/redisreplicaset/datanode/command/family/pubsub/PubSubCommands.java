@@ -35,8 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /// SUBSCRIBE, PUBLISH and PUBSUB, and their shard channel variants.
 public final class PubSubCommands {
-    /// A reserved Pub/Sub channel. A master publishes to it to tell its replicas that a new epoch (like a Raft
-    /// term) has begun.
+    /// A reserved Pub/Sub channel. A master publishes to it to tell its replicas that a new epoch has begun.
     ///
     /// Clients may never publish to it, because replicas would trust a forged message. This also holds on a
     /// standalone node, since a replica set may replicate from one.

@@ -26,7 +26,7 @@ public final class IdempotencyChanges {
         in.propagateInstead(record.toCommand(in.bytes(1)));
     }
 
-    /// Whether a REPLCONF carries a record from the replication stream or the AOF.
+    /// Whether this REPLCONF comes from the master or the AOF and carries the state of `XADD … IDMP`.
     public static boolean isReplicated(Invocation in) {
         return in.client().isUpstream() && in.count() == KEY + 1 && in.is(NAME, IdempotencyRecord.NAME);
     }
@@ -53,7 +53,7 @@ public final class IdempotencyChanges {
         if (table != null && !table.header().hasLimitsOf(record.header())) {
             in.database().freeValue(stream.detachIdempotency());
         } else if (table != null && record.id() != null) {
-            // The entry's time keeps a lagging replica equal to its master. It can lie in the future, though.
+            // Expire by the entry's timestamp, so a lagging replica matches its master. Cap future timestamps at now.
             table.removeSomeExpired(Math.clamp(record.id().entry().millis(), 0, in.nowMillis()));
         }
         record.applyTo(stream);

@@ -292,11 +292,11 @@ final class SortedSetAlgebra {
             in.spend(sources.size());
             double score = first;
             for (Source other : others) {
-                double its = other.score(member);
-                if (Double.isNaN(its)) {
+                double otherScore = other.score(member);
+                if (Double.isNaN(otherScore)) {
                     return;
                 }
-                score = options.aggregate.applyAsDouble(score, its);
+                score = options.aggregate.applyAsDouble(score, otherScore);
             }
             found.member(member, score);
             count[0]++;

@@ -67,7 +67,7 @@ final class AclCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"SUBSCRIBE a", "PSUBSCRIBE a", "SSUBSCRIBE a"})
-    void only_a_subscriber_who_lost_a_channel_is_closed(String subscribe) {
+    void setuser_disconnects_a_subscriber_only_if_it_loses_a_subscribed_channel(String subscribe) {
         makeAnn("+@all &a &b");
         ann.send(subscribe);
 
@@ -78,7 +78,7 @@ final class AclCommandsTest {
     }
 
     @Test
-    void rights_that_are_lost_hold_for_what_is_queued_as_well() {
+    void exec_rejects_a_queued_command_whose_permission_was_revoked() {
         makeAnn("+@all ~*");
         ann.send("MULTI");
         ann.send("SET a 1");
@@ -107,7 +107,7 @@ final class AclCommandsTest {
     }
 
     @Test
-    void users_are_kept_in_their_file() {
+    void acl_load_and_acl_save_use_the_acl_file() {
         FileInMemory file = new FileInMemory("user ann on nopass +@all\n");
         node.core.clientState().access().useFile(file);
         assertThat(admin.send("ACL LOAD")).isEqualTo("+OK");
@@ -155,7 +155,7 @@ final class AclCommandsTest {
     }
 
     @Test
-    void a_blocked_command_is_checked_again_when_its_key_is_ready() {
+    void a_blocked_command_gets_noperm_if_its_key_permission_was_revoked() {
         makeAnn("+@all ~*");
         ann.send("BLPOP a 0");
         admin.send("ACL SETUSER ann resetkeys");
@@ -166,14 +166,14 @@ final class AclCommandsTest {
     }
 
     @Test
-    void denying_blocking_commands_leaves_wait_allowed() {
+    void denying_the_blocking_category_still_allows_the_wait_command() {
         makeAnn("+@all -@blocking");
 
         assertThat(ann.send("WAIT 0 0")).isEqualTo(":0");
     }
 
     @Test
-    void the_configuration_gets_a_line_for_each_user_that_requirepass_does_not_make() {
+    void config_lines_include_the_default_user_only_if_it_differs_from_requirepass() {
         admin.send("CONFIG SET requirepass secret");
         admin.send("ACL SETUSER bob +get");
         assertThat(node.core.clientState().access().linesForConfig())
@@ -233,7 +233,7 @@ final class AclCommandsTest {
     }
 
     @Test
-    void a_shard_channel_is_a_channel_and_no_key() {
+    void spublish_checks_channel_permissions_instead_of_key_permissions() {
         makeAnn("resetkeys resetchannels &news* +@all");
 
         assertThat(ann.send("SPUBLISH news 1")).isEqualTo(":0");
@@ -250,7 +250,7 @@ final class AclCommandsTest {
                 "XREADGROUP COUNT 1 GROUP g streams STREAMS secret >",
                 "XREADGROUP COUNT 1 GROUP streams store STREAMS secret >"
             })
-    void no_order_of_options_opens_a_closed_key(String request) {
+    void no_option_order_bypasses_key_permissions(String request) {
         admin.send("ACL SETUSER ann on nopass +@all ~app:* ~store ~STORE ~STREAMS");
         admin.send("SET secret 1");
         ann.send("AUTH ann any");

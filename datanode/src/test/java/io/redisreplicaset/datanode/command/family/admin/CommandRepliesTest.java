@@ -13,7 +13,7 @@ final class CommandRepliesTest {
     private final ClientUnderTest client = node.client();
 
     @Test
-    void describes_a_command_in_both_protocols() {
+    void command_info_and_docs_reply_in_resp2_and_resp3() {
         assertThat(client.send("COMMAND INFO get"))
                 .isEqualTo(
                         "[[\"get\", :2, [+readonly, +fast], :1, :1, :1, [+@read, +@string, +@fast], [], [[\"flags\", [+RO, +access],"
@@ -32,7 +32,7 @@ final class CommandRepliesTest {
     }
 
     @Test
-    void the_keys_after_an_option_have_the_same_flags_as_in_redis() {
+    void getkeysandflags_for_migrate_keys_matches_redis() {
         assertThat(client.send("COMMAND GETKEYSANDFLAGS MIGRATE host 1  0 0 KEYS a b"))
                 .isEqualTo("[[\"a\", [+RW, +access, +delete]], [\"b\", [+RW, +access, +delete]]]");
     }
@@ -45,18 +45,18 @@ final class CommandRepliesTest {
             client|kill ; +@admin, +@slow, +@dangerous, +@connection
             sort        ; +@write, +@set, +@sortedset, +@list, +@slow, +@dangerous
             """)
-    void categories_follow_from_flags_and_group_unless_the_command_says_others(String command, String categories) {
+    void command_info_reports_the_acl_categories_of_a_command(String command, String categories) {
         assertThat(client.send("COMMAND INFO " + command)).contains("[" + categories + "]");
     }
 
     @Test
-    void options_decide_what_becomes_of_a_key() {
+    void the_get_option_of_set_changes_its_key_flags() {
         assertThat(client.send("COMMAND GETKEYSANDFLAGS SET a b")).isEqualTo("[[\"a\", [+OW, +update]]]");
         assertThat(client.send("COMMAND GETKEYSANDFLAGS SET a b GET")).isEqualTo("[[\"a\", [+RW, +access, +update]]]");
     }
 
     @Test
-    void comparing_a_value_requires_read_permission() {
+    void set_ifeq_and_delifeq_require_read_permission() {
         client.send("ACL SETUSER writer on nopass +@all %W~*");
         client.send("AUTH writer any");
 
@@ -66,13 +66,13 @@ final class CommandRepliesTest {
     }
 
     @Test
-    void a_command_is_documented_once_however_often_it_is_named() {
+    void command_docs_ignores_duplicate_names() {
         assertThat(client.send("COMMAND DOCS set SET set")).isEqualTo(client.send("COMMAND DOCS set"));
     }
 
     @ParameterizedTest
     @CsvSource({"geosearch", "geosearchstore"})
-    void a_polygon_search_is_documented_and_needs_no_centre(String command) {
+    void command_docs_lists_bypolygon_and_marks_the_search_origin_optional(String command) {
         assertThat(client.send("COMMAND DOCS " + command))
                 .contains("\"token\", \"BYPOLYGON\"", "\"from\", \"type\", \"oneof\", \"flags\", [+optional]");
     }

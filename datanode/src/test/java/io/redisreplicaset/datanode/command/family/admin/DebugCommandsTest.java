@@ -15,7 +15,7 @@ final class DebugCommandsTest {
     private final ClientUnderTest client = node.client();
 
     @Test
-    void replies_with_the_error_that_is_wanted() {
+    void debug_error_replies_with_the_given_error() {
         assertThat(client.send("DEBUG", "ERROR", "WHATEVER it is")).isEqualTo("-WHATEVER it is");
     }
 
@@ -41,7 +41,7 @@ final class DebugCommandsTest {
     }
 
     @Test
-    void pause_cron_suspends_periodic_tasks() {
+    void debug_pause_cron_suspends_periodic_tasks() {
         client.send("DEBUG PAUSE-CRON 1");
         node.advanceTime(200);
         assertThat(node.dependencies.recordedCalls).doesNotContain("tick");
@@ -53,7 +53,7 @@ final class DebugCommandsTest {
     }
 
     @Test
-    void writes_all_settings_into_the_configuration() {
+    void config_rewrite_force_all_writes_every_setting() {
         node.dependencies.fileLines = List.of("# mine", "hz 10");
 
         assertThat(client.send("DEBUG CONFIG-REWRITE-FORCE-ALL")).isEqualTo("+OK");

@@ -23,7 +23,7 @@ final class LatencyCommandsTest {
     }
 
     @Test
-    void keeps_the_longest_wait_of_each_second() {
+    void records_the_highest_latency_of_each_second() {
         client.send("CONFIG SET latency-monitor-threshold 10");
         took("command", 9);
         took("command", 20);
@@ -44,7 +44,7 @@ final class LatencyCommandsTest {
     }
 
     @Test
-    void monitors_nothing_unless_it_is_asked_to() {
+    void the_latency_monitor_is_off_by_default() {
         took("command", 10_000);
 
         assertThat(client.send("LATENCY LATEST")).isEqualTo("[]");
@@ -52,7 +52,7 @@ final class LatencyCommandsTest {
     }
 
     @Test
-    void keeps_a_bounded_number_of_spikes() {
+    void keeps_at_most_160_samples_per_event() {
         client.send("CONFIG SET latency-monitor-threshold 1");
         for (int i = 0; i < 200; i++) {
             took("command", 5);
@@ -64,7 +64,7 @@ final class LatencyCommandsTest {
     }
 
     @Test
-    void draws_spikes_with_their_age_below() {
+    void latency_graph_draws_samples_with_their_ages() {
         client.send("CONFIG SET latency-monitor-threshold 1");
         for (int millis : new int[] {10, 110, 60, 12}) {
             took("command", millis);

@@ -13,7 +13,7 @@ final class MemoryCommandsTest {
     private final ClientUnderTest client = node.client();
 
     @Test
-    void what_is_used_is_overhead_or_data() {
+    void used_memory_is_the_sum_of_overhead_and_dataset() {
         client.send("DEBUG POPULATE 1000");
         client.send("SET a 1 EX 100");
 
@@ -28,7 +28,7 @@ final class MemoryCommandsTest {
     }
 
     @Test
-    void stats_have_a_part_for_each_database_that_holds_keys() {
+    void memory_stats_lists_only_databases_with_keys() {
         client.send("HELLO 3");
         client.send("SET a 1");
 
@@ -52,7 +52,7 @@ final class MemoryCommandsTest {
     }
 
     @Test
-    void a_small_consumer_group_is_gone_with_its_command() {
+    void destroying_a_small_consumer_group_does_not_use_lazy_free() {
         client.send("XADD s 1-1 a b");
         client.send("XGROUP CREATE s group $");
         client.send("XGROUP DESTROY s group");
@@ -62,7 +62,7 @@ final class MemoryCommandsTest {
     }
 
     @Test
-    void the_doctor_needs_some_data_and_then_finds_the_peak() {
+    void memory_doctor_reports_too_little_data_and_later_a_high_peak() {
         assertThat(client.send("MEMORY DOCTOR")).contains("too little data");
 
         client.send("DEBUG POPULATE 200 big 100000");

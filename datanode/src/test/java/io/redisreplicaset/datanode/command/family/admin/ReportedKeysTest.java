@@ -31,7 +31,7 @@ final class ReportedKeysTest {
     private final Random random = new Random(1);
 
     @Test
-    void a_command_touches_no_key_that_its_spec_does_not_find() {
+    void commands_access_only_keys_declared_by_their_key_specs() {
         Map<String, String> unreported = new TreeMap<>();
         Set<String> touchedNothing = new HashSet<>();
         for (CommandSpec spec : commandsWithKeys()) {
@@ -50,7 +50,9 @@ final class ReportedKeysTest {
         }
 
         assertThat(unreported).isEmpty();
-        assertThat(touchedNothing).as("no good request was drawn for").isEmpty();
+        assertThat(touchedNothing)
+                .as("commands for which no valid request was generated")
+                .isEmpty();
     }
 
     /// Excludes scripts, because each command that a script calls is checked separately.

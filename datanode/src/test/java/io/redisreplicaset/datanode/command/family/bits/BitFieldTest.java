@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class BitFieldTest {
     @Test
-    void a_number_is_read_where_it_was_written_and_changes_no_other_bit() {
+    void a_written_field_reads_back_and_leaves_other_bits_unchanged() {
         Random random = new Random(1);
         for (int i = 0; i < 2000; i++) {
             boolean isSigned = random.nextBoolean();
@@ -32,7 +32,7 @@ final class BitFieldTest {
     }
 
     @Test
-    void sums_that_do_not_fit_do_what_the_overflow_says() {
+    void increments_follow_the_wrap_sat_and_fail_overflow_modes() {
         for (int bits = 1; bits <= 5; bits++) {
             checkAll(new BitField(false, bits), 0, (1 << bits) - 1);
             checkAll(new BitField(true, bits), -(1 << (bits - 1)), (1 << (bits - 1)) - 1);
@@ -55,7 +55,7 @@ final class BitFieldTest {
     }
 
     @Test
-    void the_widest_numbers_overflow_too() {
+    void overflow_is_handled_for_i64_and_u63() {
         BitField signed = new BitField(true, 64);
         assertThat(signed.sum(Long.MAX_VALUE, 1, Overflow.WRAP)).isEqualTo(Long.MIN_VALUE);
         assertThat(signed.sum(Long.MAX_VALUE, 1, Overflow.SAT)).isEqualTo(Long.MAX_VALUE);
@@ -69,7 +69,7 @@ final class BitFieldTest {
     }
 
     @Test
-    void a_number_below_zero_is_far_too_large_where_there_is_no_sign() {
+    void a_negative_value_overflows_an_unsigned_field_upwards() {
         BitField field = new BitField(false, 8);
         assertThat(field.sum(-1, 0, Overflow.WRAP)).isEqualTo(255);
         assertThat(field.sum(-1, 0, Overflow.SAT)).isEqualTo(255);

@@ -20,7 +20,7 @@ final class ClientCommandsTest {
     }
 
     @Test
-    void shows_a_client_on_one_line() {
+    void client_list_shows_all_fields_of_a_client_on_one_line() {
         node.clock.advanceMillis(5_000);
         other.send("CLIENT SETNAME me");
         node.clock.advanceMillis(2_000);
@@ -33,14 +33,14 @@ final class ClientCommandsTest {
     }
 
     @Test
-    void shows_oneself_under_info() {
+    void client_info_describes_the_calling_client() {
         client.send("HELLO 3");
 
         assertThat(client.send("CLIENT INFO")).startsWith("=\"txt:id=1 ").contains(" resp=3 ", " cmd=client|info ");
     }
 
     @Test
-    void shows_what_a_client_is_busy_with() {
+    void client_list_flags_reflect_the_client_state() {
         other.send("SELECT 3");
         other.send("MULTI");
         other.send("PING");
@@ -78,7 +78,7 @@ final class ClientCommandsTest {
     }
 
     @Test
-    void lists_all_in_the_order_in_which_they_came_or_those_of_a_type() {
+    void client_list_orders_by_id_and_filters_by_type_or_id() {
         node.client().client().kind(Client.Kind.REPLICA);
         other.send("SUBSCRIBE c");
 
@@ -90,7 +90,7 @@ final class ClientCommandsTest {
     }
 
     @Test
-    void keeps_the_name_of_a_library() {
+    void client_setinfo_validates_and_stores_the_library_name_and_version() {
         assertThat(other.send("CLIENT SETINFO LIB-NAME jedis")).isEqualTo("+OK");
         assertThat(other.send("CLIENT SETINFO lib-ver 8.0.2")).isEqualTo("+OK");
         assertThat(line(other)).contains(" lib-name=jedis lib-ver=8.0.2");
@@ -135,7 +135,7 @@ final class ClientCommandsTest {
     }
 
     @Test
-    void kills_replicas_and_the_upstream_apart_from_others() {
+    void client_kill_type_selects_the_master_or_replicas() {
         ClientUnderTest replica = node.client();
         replica.client().kind(Client.Kind.REPLICA);
         other.client().kind(Client.Kind.UPSTREAM);
@@ -147,7 +147,7 @@ final class ClientCommandsTest {
     }
 
     @Test
-    void returns_the_id_of_each_client() {
+    void client_id_returns_a_distinct_id_per_client() {
         assertThat(client.send("CLIENT ID")).isEqualTo(":1");
         assertThat(other.send("CLIENT ID")).isEqualTo(":2");
     }
@@ -192,7 +192,7 @@ final class ClientCommandsTest {
     }
 
     @Test
-    void a_pause_waits_for_the_end_of_a_pause_of_all_commands() {
+    void client_pause_blocks_until_an_active_pause_all_ends() {
         client.send("CLIENT PAUSE 200 ALL");
 
         assertThat(client.send("CLIENT PAUSE 20 WRITE")).isEmpty();

@@ -14,7 +14,7 @@ final class GeoCellTest {
     private static final GeoPoint CATANIA = new GeoPoint(15.087269, 37.502669);
 
     @Test
-    void scores_and_geohashes_are_those_of_the_documentation() {
+    void scores_and_geohashes_match_the_redis_documentation() {
         GeoCell palermo = GeoCell.of(PALERMO, GeoCell.MAX_STEPS);
         GeoCell catania = GeoCell.of(CATANIA, GeoCell.MAX_STEPS);
 
@@ -26,7 +26,7 @@ final class GeoCellTest {
     }
 
     @Test
-    void a_score_leads_back_to_its_cell() {
+    void a_score_decodes_to_the_cell_that_contains_the_point() {
         Random random = new Random(3);
         for (int i = 0; i < 1000; i++) {
             GeoPoint point = new GeoPoint(random.nextDouble(-180, 180), random.nextDouble(-85, 85));
@@ -39,7 +39,7 @@ final class GeoCellTest {
     }
 
     @Test
-    void the_scores_of_a_cell_are_those_of_the_smaller_cells_in_it() {
+    void the_score_range_of_a_cell_covers_only_points_inside_it() {
         GeoCell large = GeoCell.of(PALERMO, 5);
 
         assertThat(GeoCell.of(PALERMO, GeoCell.MAX_STEPS).score()).isBetween(large.score(), large.endScore() - 1);
@@ -49,7 +49,7 @@ final class GeoCellTest {
     }
 
     @Test
-    void behind_the_edge_of_the_map_is_its_other_edge() {
+    void neighbour_cells_wrap_around_the_map_edges() {
         GeoCell corner = new GeoCell(7, 0, 3);
 
         assertThat(corner.neighbour(1, -1)).isEqualTo(new GeoCell(0, 7, 3));
@@ -57,7 +57,7 @@ final class GeoCellTest {
     }
 
     @Test
-    void the_cells_of_a_shape_hold_every_point_in_it() {
+    void search_cells_cover_every_point_of_the_shape() {
         Random random = new Random(9);
         for (int i = 0; i < 300; i++) {
             GeoPoint centre = new GeoPoint(random.nextDouble(-120, 120), random.nextDouble(-55, 55));

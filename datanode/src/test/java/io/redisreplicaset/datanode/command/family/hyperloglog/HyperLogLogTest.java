@@ -27,7 +27,7 @@ final class HyperLogLogTest {
     }
 
     @Test
-    void a_new_one_is_a_header_and_one_run_of_zeros() {
+    void an_empty_hyperloglog_is_a_header_and_one_run_of_zeros() {
         assertThat(Arrays.copyOf(counted.bytes(), counted.length()))
                 .containsExactly('H', 'Y', 'L', 'L', 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0x7f, 0xff);
         assertThat(counted.hasEstimate()).isTrue();
@@ -35,35 +35,35 @@ final class HyperLogLogTest {
     }
 
     @Test
-    void both_encodings_hold_what_an_array_holds() {
+    void sparse_and_dense_registers_match_a_reference_array() {
         for (int seed = 0; seed < 20; seed++) {
             Random random = new Random(seed);
             HyperLogLog sparse = empty();
             HyperLogLog dense = empty();
             dense.makeDense();
-            byte[] wanted = new byte[HyperLogLog.REGISTERS];
+            byte[] expected = new byte[HyperLogLog.REGISTERS];
             // A small range updates adjacent registers repeatedly, which splits and merges sparse runs.
             int range = seed % 2 == 0 ? 40 : HyperLogLog.REGISTERS;
             for (int i = 0; i < 500; i++) {
                 int register =
                         seed % 3 == 0 ? HyperLogLog.REGISTERS - 1 - random.nextInt(range) : random.nextInt(range);
                 int value = 1 + random.nextInt(3 + seed);
-                boolean isRaised = value > wanted[register];
-                wanted[register] = (byte) Math.max(wanted[register], value);
+                boolean isRaised = value > expected[register];
+                expected[register] = (byte) Math.max(expected[register], value);
 
                 assertThat(sparse.raise(register, value, MAX_SPARSE_BYTES)).isEqualTo(isRaised);
                 assertThat(dense.raise(register, value, MAX_SPARSE_BYTES)).isEqualTo(isRaised);
             }
 
             assertThat(sparse.isDense()).as("seed %d", seed).isFalse();
-            assertThat(registers(sparse)).as("seed %d", seed).isEqualTo(wanted);
-            assertThat(registers(dense)).as("seed %d", seed).isEqualTo(wanted);
+            assertThat(registers(sparse)).as("seed %d", seed).isEqualTo(expected);
+            assertThat(registers(dense)).as("seed %d", seed).isEqualTo(expected);
             assertThat(sparse.recomputeEstimate()).isEqualTo(dense.recomputeEstimate());
         }
     }
 
     @Test
-    void becomes_dense_when_it_would_be_longer_than_allowed() {
+    void converts_to_dense_above_the_sparse_size_limit() {
         assertThat(counted.raise(100, 1, 20)).isTrue();
         assertThat(counted.isDense()).isTrue();
         assertThat(counted.length()).isEqualTo(HyperLogLog.DENSE_BYTES);
@@ -71,7 +71,7 @@ final class HyperLogLogTest {
     }
 
     @Test
-    void becomes_dense_for_a_value_that_a_run_cannot_have() {
+    void converts_to_dense_when_a_register_exceeds_32() {
         assertThat(counted.raise(7, 32, MAX_SPARSE_BYTES)).isTrue();
         assertThat(counted.isDense()).isFalse();
         assertThat(counted.raise(7, 33, MAX_SPARSE_BYTES)).isTrue();
@@ -80,7 +80,7 @@ final class HyperLogLogTest {
     }
 
     @Test
-    void estimates_what_it_has_seen() {
+    void estimates_cardinality_within_three_percent() {
         for (int i = 0; i < 50_000; i++) {
             byte[] element = DecimalText.bytes(i);
             counted.add(element, 0, element.length, MAX_SPARSE_BYTES);
@@ -95,7 +95,7 @@ final class HyperLogLogTest {
     }
 
     @Test
-    void what_has_changed_lies_in_the_bytes_that_it_names() {
+    void the_reported_dirty_range_covers_every_changed_byte() {
         Random random = new Random(4);
         for (int i = 0; i < 2000; i++) {
             byte[] before = counted.bytes().clone();
@@ -117,7 +117,7 @@ final class HyperLogLogTest {
     }
 
     @Test
-    void refuses_runs_that_do_not_add_up() {
+    void rejects_a_sparse_encoding_with_too_few_registers() {
         counted.fill(counted.length() - 2);
         assertThatThrownBy(() -> counted.raise(5, 1, MAX_SPARSE_BYTES)).isInstanceOf(ErrorReply.class);
         assertThatThrownBy(() -> registers(counted)).isInstanceOf(ErrorReply.class);
@@ -125,7 +125,7 @@ final class HyperLogLogTest {
     }
 
     @Test
-    void survives_any_bytes() {
+    void corrupt_input_fails_only_with_invalidobj() {
         Random random = new Random(5);
         for (int i = 0; i < 2000; i++) {
             HyperLogLog damaged = empty();

@@ -82,7 +82,7 @@ final class DamagedPayloadsTest {
                         + "XADD k 5-1 a 5;XGROUP CREATE k g 0;XGROUP CREATE k h $;"
                         + "XREADGROUP GROUP g c COUNT 2 STREAMS k >;XREADGROUP GROUP g d COUNT 1 STREAMS k >;XDEL k 3-1"
             })
-    void survives_damage_to_what_it_has_dumped(String commands) {
+    void restore_handles_corrupted_dump_payloads_without_crashing(String commands) {
         for (String command : commands.split(";", -1)) {
             assertThat(client.send(command)).doesNotStartWith("-");
         }
@@ -106,7 +106,7 @@ final class DamagedPayloadsTest {
                 "0910020266310200763102663202007632ff",
                 "0302016103312e350162fe"
             })
-    void survives_damage_to_what_other_servers_dump(String valueInHex) {
+    void restore_handles_corrupted_payloads_of_other_servers_without_crashing(String valueInHex) {
         attackWith(HexFormat.of().parseHex(valueInHex));
     }
 
@@ -139,7 +139,7 @@ final class DamagedPayloadsTest {
     /// If the deleted entry had the lower id, XTRIM MINID 2 would wrongly trim entry 5-1.
     @ParameterizedTest
     @CsvSource({"number of entries, ff020901, ff030901", "id of a deleted entry, 03010801, 03010001"})
-    void refuses_a_stream_that_contradicts_itself(String what, String right, String wrong) {
+    void restore_rejects_a_stream_with_inconsistent_metadata(String what, String right, String wrong) {
         client.send("CONFIG SET rdbcompression no");
         client.sendPipeline("XADD k 1-1 a x", "XADD k 5-1 a x", "XADD k 9-1 a x", "XDEL k 9-1");
         String sound = HexFormat.of().formatHex(dump());
@@ -151,7 +151,7 @@ final class DamagedPayloadsTest {
     }
 
     @Test
-    void takes_a_stream_that_was_set_back_before_a_deleted_entry() {
+    void a_stream_with_xsetid_below_a_deleted_entry_can_be_dumped_and_restored() {
         client.sendPipeline("XADD k 1-1 a x", "XADD k 9-1 a x", "XDEL k 9-1", "XSETID k 1-1");
         assertThat(client.send("XADD k 2-1 a x")).isEqualTo("\"2-1\"");
 
@@ -159,7 +159,7 @@ final class DamagedPayloadsTest {
     }
 
     @Test
-    void refuses_a_longer_string_than_a_client_may_send() {
+    void restore_rejects_a_string_above_proto_max_bulk_len() {
         client.send("SETRANGE k 1048576 x");
         byte[] value = dump();
         client.send("CONFIG SET proto-max-bulk-len 1mb");

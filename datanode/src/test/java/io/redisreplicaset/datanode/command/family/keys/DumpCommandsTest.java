@@ -49,7 +49,7 @@ final class DumpCommandsTest {
                 "ZADD k 1.5 a -inf b",
                 "XADD k 18-1 field value"
             })
-    void restores_what_it_has_dumped(String command) {
+    void dump_and_restore_preserve_value_and_encoding(String command) {
         client.send(command);
 
         assertThat(restore("copy", dump("k"))).isEqualTo("+OK");
@@ -61,7 +61,7 @@ final class DumpCommandsTest {
     /// A full data node must be able to load its own snapshot. Ascending inserts build the most compact tree.
     @ParameterizedTest
     @ValueSource(strings = {"ZADD k # m#", "HSETEX k EX # FIELDS 1 f# v"})
-    void a_restored_value_is_no_larger_than_one_built_in_order(String command) {
+    void a_restored_value_uses_at_most_two_percent_more_memory_than_the_original(String command) {
         Memory memory = node.core.dataset().keyspace().memory();
         long empty = memory.usedBytes();
         for (int i = 10_000; i < 15_000; i++) {
@@ -77,7 +77,7 @@ final class DumpCommandsTest {
     /// A large value is written and read in chunks.
     @ParameterizedTest
     @ValueSource(strings = {"RPUSH k ", "SADD k ", "HSET k ", "ZADD k "})
-    void restores_long_values(String command) {
+    void restores_large_collections(String command) {
         client.send(command + many(20_000));
 
         assertThat(restore("copy", dump("k"))).isEqualTo("+OK");
@@ -146,7 +146,7 @@ final class DumpCommandsTest {
     }
 
     @Test
-    void refuses_a_few_bytes_that_unpack_to_a_larger_element_than_a_client_may_send() {
+    void restore_rejects_an_element_that_decompresses_beyond_proto_max_bulk_len() {
         // A list with one LZF-compressed element: an x, then 8,000 back-references of 264 bytes each.
         String lengths = "80%08x80%08x".formatted(2 + 3 * 8000, 1 + 264 * 8000);
         String list = "0101c3" + lengths + "0078" + "e0ff00".repeat(8000);

@@ -54,7 +54,7 @@ final class LargeCopyTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_copy_reacts_to_changes_like_its_source(Type type) {
+    void a_copy_and_its_source_stay_equal_under_the_same_commands(Type type) {
         fill(type);
 
         assertThat(client.send("COPY source copy")).isEqualTo(":1");

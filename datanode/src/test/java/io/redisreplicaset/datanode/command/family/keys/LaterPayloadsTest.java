@@ -26,7 +26,8 @@ final class LaterPayloadsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvFileSource(resources = "/rdb/later-payloads.csv")
-    void replicas_receive_the_oldest_format_that_holds_the_value(String name, int type, int version, String hex) {
+    void restore_is_propagated_in_the_oldest_rdb_format_that_supports_the_value(
+            String name, int type, int version, String hex) {
         assertThat(restore("0", hex)).as(name).isEqualTo("+OK");
 
         assertThat(node.takePropagated().getLast())
@@ -35,14 +36,14 @@ final class LaterPayloadsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvFileSource(resources = "/rdb/later-payloads.csv")
-    void a_replica_ends_with_the_same_data(String name, int type, int version, String hex) {
+    void restoring_a_newer_payload_leaves_master_and_replica_identical(String name, int type, int version, String hex) {
         assertThat(restore("5000", hex)).as(name).isEqualTo("+OK");
 
         assertThat(node.replica().digest()).isEqualTo(node.digest());
     }
 
     @Test
-    void an_unknown_version_needs_the_relaxed_check() {
+    void restoring_an_unknown_rdb_version_requires_rdb_version_check_relaxed() {
         String ofVersion99 = "00017663000040da5fa3f7cd91";
         assertThat(restore("0", ofVersion99)).contains("version or checksum are wrong");
 

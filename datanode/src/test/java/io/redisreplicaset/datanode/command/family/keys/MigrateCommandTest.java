@@ -36,7 +36,7 @@ final class MigrateCommandTest {
     }
 
     @Test
-    void a_key_is_deleted_here_when_the_other_server_has_it() {
+    void the_key_is_deleted_only_after_the_target_acknowledges_it() {
         client.send("SET k v");
         node.takePropagated();
 
@@ -62,7 +62,7 @@ final class MigrateCommandTest {
     }
 
     @Test
-    void a_copy_stays() {
+    void the_copy_option_keeps_the_source_key() {
         client.send("SET k v");
         client.send("MIGRATE host 6379 k 0 0 COPY");
         other.send("APPEND k w");
@@ -73,7 +73,7 @@ final class MigrateCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"APPEND k w", "DEL k", "FLUSHALL", "PERSIST k", "RENAME k l", "SWAPDB 0 1"})
-    void a_key_that_changes_meanwhile_is_left_as_it_is(String change) {
+    void a_key_modified_during_the_transfer_is_kept_and_migrate_fails(String change) {
         client.send("SET k v EX 100");
         client.send("MIGRATE host 6379 k 0 0");
         other.send(change);
@@ -98,7 +98,7 @@ final class MigrateCommandTest {
                 "XAUTOCLAIM k g d 0 0",
                 "XSETID k 9-9"
             })
-    void what_transactions_may_overlook_is_a_change_all_the_same(String change) {
+    void stream_changes_that_watch_ignores_still_fail_the_migration(String change) {
         for (int way = 0; way < 3; way++) {
             client.sendPipeline(
                     "DEL k",
@@ -123,7 +123,7 @@ final class MigrateCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"XACK k g 7-7", "XINFO STREAM k", "XACK l g 1-1", "XREAD STREAMS k 0"})
-    void a_command_that_changes_nothing_of_a_key_lets_it_move(String command) {
+    void a_command_that_does_not_modify_the_key_does_not_fail_the_migration(String command) {
         for (String key : new String[] {"k", "l"}) {
             client.sendPipeline(
                     "XADD " + key + " 1-1 a b",
@@ -146,7 +146,7 @@ final class MigrateCommandTest {
     }
 
     @Test
-    void only_keys_that_were_taken_are_deleted() {
+    void only_keys_accepted_by_the_target_are_deleted() {
         client.send("MSET a 1 b 2 c 3 d 4");
         node.takePropagated();
         client.send("MIGRATE", "host", "6379", "", "0", "0", "KEYS", "a", "none", "b", "c", "d");
@@ -204,7 +204,7 @@ final class MigrateCommandTest {
     }
 
     @Test
-    void nothing_is_deleted_while_clients_are_paused_or_where_the_node_has_become_a_replica() {
+    void keys_are_not_deleted_during_a_client_pause_or_after_demotion() {
         client.send("MSET a 1 b 2");
         client.send("MIGRATE host 6379 a 0 0");
         other.send("CLIENT PAUSE 1000 WRITE");
@@ -221,7 +221,7 @@ final class MigrateCommandTest {
     }
 
     @Test
-    void a_client_that_goes_away_leaves_nothing_behind() {
+    void a_client_disconnect_ends_the_transfer_frees_its_memory_and_keeps_the_key() {
         client.send("SET k v");
         long taken = node.core.clientState().clients().queryBufferBudget().takenBytes();
         client.send("MIGRATE host 6379 k 0 0");
@@ -239,7 +239,7 @@ final class MigrateCommandTest {
     }
 
     @Test
-    void what_waited_is_let_go_with_the_answer_and_the_next_move_is_a_new_one() {
+    void a_finished_migrate_frees_its_memory_and_allows_another() {
         client.send("MSET a 1 b 2");
         long taken = node.core.clientState().clients().queryBufferBudget().takenBytes();
         client.send("MIGRATE host 6379 a 0 0");
@@ -252,7 +252,7 @@ final class MigrateCommandTest {
     }
 
     @Test
-    void can_wait_neither_in_a_transaction_nor_in_a_script() {
+    void migrate_is_rejected_in_transactions_and_scripts() {
         client.send("SET k v");
         client.send("MULTI");
         client.send("MIGRATE host 6379 k 0 0");
@@ -278,7 +278,7 @@ final class MigrateCommandTest {
         "MIGRATE host here k 0 0, -IOERR error or timeout connecting to the client",
         "MIGRATE host 65536 k 0 0, -IOERR error or timeout connecting to the client",
     })
-    void refuses_what_it_does_not_understand(String request, String answer) {
+    void invalid_arguments_start_no_transfer(String request, String answer) {
         client.send("SET k v");
 
         assertThat(client.send(request)).isEqualTo(answer);

@@ -50,7 +50,7 @@ final class ScanCommandsTest {
     }
 
     @Test
-    void scan_meets_every_key() {
+    void scan_returns_every_key() {
         add(1000, "k");
 
         assertThat(scan("", 200)).hasSize(1000);
@@ -59,7 +59,7 @@ final class ScanCommandsTest {
     }
 
     @Test
-    void scan_shows_what_matches_and_still_ends() {
+    void scan_filters_by_match_and_type_and_terminates() {
         add(300, "a");
         add(300, "b");
 
@@ -81,7 +81,7 @@ final class ScanCommandsTest {
     }
 
     @Test
-    void scan_meets_every_key_of_a_table_that_is_almost_empty() {
+    void scan_returns_every_key_of_a_sparse_table() {
         add(5_000, "k");
         for (int i = 0; i < 4_100; i++) {
             client.send("DEL k" + i);
@@ -102,7 +102,7 @@ final class ScanCommandsTest {
     }
 
     @Test
-    void randomkey_draws_from_all_keys() {
+    void randomkey_can_return_every_key() {
         add(20, "k");
         Set<String> drawn = new HashSet<>();
         for (int i = 0; i < 2000; i++) {
@@ -113,7 +113,7 @@ final class ScanCommandsTest {
     }
 
     @Test
-    void randomkey_of_a_master_deletes_what_has_expired_until_it_finds_one_that_lives() {
+    void randomkey_on_a_master_deletes_expired_keys_instead_of_returning_them() {
         for (int i = 0; i < 500; i++) {
             client.send("SET goes" + i + " v PX 100");
         }

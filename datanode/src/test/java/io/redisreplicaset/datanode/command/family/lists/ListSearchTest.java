@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ListSearchTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 256, 257, 600, 5000, -256, -257, -600, -5000})
-    void lrem_removes_the_first_or_the_last_ones_and_no_others(int count) {
+    void lrem_removes_count_matches_from_the_head_or_tail(int count) {
         ClientUnderTest client = new EngineUnderTest("list-max-listpack-size 7").client();
         Random random = new Random(1);
         List<String> model = new ArrayList<>();

@@ -16,7 +16,7 @@ final class ElementScanTest {
 
     @ParameterizedTest
     @CsvSource({"HSET k %s 1, HSCAN", "SADD k %s, SSCAN", "ZADD k 1 %s, ZSCAN"})
-    void a_count_that_asks_for_megabytes_gets_a_part_and_then_the_rest(String addition, String scan) {
+    void a_scan_with_a_huge_count_splits_a_large_result_over_two_calls(String addition, String scan) {
         for (int i = 0; i < ELEMENTS; i++) {
             client.send(addition.replace("%s", "@" + i + LONG));
         }

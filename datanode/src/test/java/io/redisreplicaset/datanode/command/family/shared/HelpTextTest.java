@@ -25,7 +25,7 @@ final class HelpTextTest {
 
     @ParameterizedTest
     @MethodSource("commandsWithHelp")
-    void names_every_subcommand(CommandSpec command) {
+    void help_lists_every_subcommand(CommandSpec command) {
         ClientUnderTest client = new EngineUnderTest().client();
         List<String> help = List.of(client.send(command.name() + " help").split(", \\+"));
 

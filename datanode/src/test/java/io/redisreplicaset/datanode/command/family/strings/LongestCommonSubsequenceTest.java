@@ -40,7 +40,7 @@ final class LongestCommonSubsequenceTest {
     }
 
     @Test
-    void is_the_longest_one_and_in_both_strings() {
+    void the_result_is_a_common_subsequence_of_maximum_length() {
         Random random = new Random(7);
         for (int i = 0; i < 1000; i++) {
             byte[] first = drawn(random, 30);
