@@ -66,10 +66,10 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .labels
-                  message: "every key and value has the syntax of a label, and no key belongs to the operator"
+                  message: must be valid labels whose keys are not reserved for the operator
                   rule: "!has(self.labels) || self.labels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
                 - fieldPath: .annotations
-                  message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                  message: must have valid annotation keys that are not reserved for the operator
                   rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
               setName:
                 description: "The RedisReplicaSet or RedisShardedSet to back up, in the same namespace."
@@ -155,13 +155,13 @@ spec:
                       rule: '!has(self.kmsKeyId) || (has(self.serverSideEncryption) && self.serverSideEncryption.startsWith(''aws:kms''))'
                 type: object
                 x-kubernetes-validations:
-                - message: has either s3 or claimName
+                - message: must have either s3 or claimName
                   rule: has(self.s3) != has(self.claimName)
             required:
             - setName
             type: object
             x-kubernetes-validations:
-            - message: "a backup cannot be changed: make another one"
+            - message: "a backup cannot be changed: create a new one"
               rule: self == oldSelf
           status:
             description: The progress and location of the backup.
@@ -332,14 +332,14 @@ spec:
                       rule: '!has(self.kmsKeyId) || (has(self.serverSideEncryption) && self.serverSideEncryption.startsWith(''aws:kms''))'
                 type: object
                 x-kubernetes-validations:
-                - message: has either s3 or claimName
+                - message: must have either s3 or claimName
                   rule: has(self.s3) != has(self.claimName)
             type: object
         required:
         - spec
         type: object
         x-kubernetes-validations:
-        - message: metadata.name has at most 63 characters
+        - message: metadata.name must have at most 63 characters
           rule: size(self.metadata.name) <= 63
     served: true
     storage: true

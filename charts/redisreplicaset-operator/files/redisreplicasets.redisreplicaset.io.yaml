@@ -727,7 +727,7 @@ spec:
                       type: object
                       x-kubernetes-validations:
                       - fieldPath: .name
-                        message: belongs to the operator
+                        message: is reserved for the operator
                         rule: "!(self.name in ['default', 'replicaset'])"
                     maxItems: 32
                     type: array
@@ -758,10 +758,10 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - fieldPath: .labels
-                      message: "every key and value has the syntax of a label, and no key belongs to the operator"
+                      message: must be valid labels whose keys are not reserved for the operator
                       rule: "!has(self.labels) || self.labels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
                     - fieldPath: .annotations
-                      message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                      message: must have valid annotation keys that are not reserved for the operator
                       rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
                   keep:
                     description: "The number of completed scheduled backups to keep; older ones are deleted from the store. On-demand backups are never deleted. Default: 7."
@@ -853,7 +853,7 @@ spec:
                           rule: '!has(self.kmsKeyId) || (has(self.serverSideEncryption) && self.serverSideEncryption.startsWith(''aws:kms''))'
                     type: object
                     x-kubernetes-validations:
-                    - message: has either s3 or claimName
+                    - message: must have either s3 or claimName
                       rule: has(self.s3) != has(self.claimName)
                   timeoutSeconds:
                     description: "The timeout of one backup attempt. Default: 3600."
@@ -964,11 +964,11 @@ spec:
                               rule: '!has(self.kmsKeyId) || (has(self.serverSideEncryption) && self.serverSideEncryption.startsWith(''aws:kms''))'
                         type: object
                         x-kubernetes-validations:
-                        - message: has either s3 or claimName
+                        - message: must have either s3 or claimName
                           rule: has(self.s3) != has(self.claimName)
                     type: object
                     x-kubernetes-validations:
-                    - message: "has either name alone, or store and path"
+                    - message: "must have either name alone, or store and path"
                       rule: "has(self.name) ? !has(self.store) && !has(self.path) && !has(self.sha256) : has(self.store) && has(self.path)"
                 required:
                 - fromBackup
@@ -1063,10 +1063,10 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .labels
-                  message: "every key and value has the syntax of a label, and no key belongs to the operator"
+                  message: must be valid labels whose keys are not reserved for the operator
                   rule: "!has(self.labels) || self.labels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
                 - fieldPath: .annotations
-                  message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                  message: must have valid annotation keys that are not reserved for the operator
                   rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
               networkPolicy:
                 default:
@@ -1103,13 +1103,13 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .clientNamespaces
-                  message: every entry is the name of a namespace
+                  message: every entry must be the name of a namespace
                   rule: "!has(self.clientNamespaces) || self.clientNamespaces.all(n, n.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'))"
                 - fieldPath: .clientCidrs
-                  message: every entry is a range such as 10.0.0.0/8 or fd00::/8
+                  message: every entry must be a CIDR range such as 10.0.0.0/8 or fd00::/8
                   rule: "!has(self.clientCidrs) || self.clientCidrs.all(n, n.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[12]?[0-9])|[0-9a-f]{0,4}(:[0-9a-f]{0,4}){2,7}/(12[0-8]|1[01][0-9]|[1-9]?[0-9]))$'))"
                 - fieldPath: .clientPodLabels
-                  message: every key and value has the syntax of a label
+                  message: must be valid labels
                   rule: "!has(self.clientPodLabels) || self.clientPodLabels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.clientPodLabels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
               nodeFailure:
                 default:
@@ -1212,13 +1212,13 @@ spec:
                   message: autoGrow needs persistence.enabled
                   rule: '!has(self.autoGrow) || self.enabled'
                 - fieldPath: .autoGrow.maxSize
-                  message: maxSize is at least size
+                  message: maxSize must be at least size
                   rule: '!has(self.autoGrow) || !has(self.size) || quantity(string(self.autoGrow.maxSize)).compareTo(quantity(string(self.size))) >= 0'
                 - fieldPath: .volumeSnapshotClassName
-                  message: "needs persistence.enabled, and is a DNS name in lower case"
+                  message: "needs persistence.enabled, and must be a lowercase DNS name"
                   rule: "!has(self.volumeSnapshotClassName) || (self.enabled && self.volumeSnapshotClassName.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$'))"
                 - fieldPath: .fromVolumeSnapshot
-                  message: "needs persistence.enabled, and is a DNS name in lower case"
+                  message: "needs persistence.enabled, and must be a lowercase DNS name"
                   rule: "!has(self.fromVolumeSnapshot) || (self.enabled && self.fromVolumeSnapshot.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$'))"
               podAnnotations:
                 additionalProperties:
@@ -1607,58 +1607,58 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .priorityClassName
-                  message: is a DNS name in lower case
+                  message: must be a lowercase DNS name
                   rule: "!has(self.priorityClassName) || self.priorityClassName.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')"
                 - fieldPath: .runtimeClassName
-                  message: is a DNS name in lower case
+                  message: must be a lowercase DNS name
                   rule: "!has(self.runtimeClassName) || self.runtimeClassName.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')"
                 - fieldPath: .schedulerName
-                  message: is a DNS name in lower case
+                  message: must be a lowercase DNS name
                   rule: "!has(self.schedulerName) || self.schedulerName.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')"
                 - fieldPath: .imagePullSecrets
-                  message: every entry is the name of a Secret
+                  message: every entry must be the name of a Secret
                   rule: "!has(self.imagePullSecrets) || self.imagePullSecrets.all(n, n.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$'))"
                 - fieldPath: .containers
-                  message: "none is called node or has one of the ports 6378, 6379, 9121 and 26379"
+                  message: "a container must not be named node or use port 6378, 6379, 9121 or 26379"
                   rule: "!has(self.containers) || self.containers.all(c, c.name != 'node' && (!has(c.ports) || c.ports.all(p, !(p.containerPort in [6378, 6379, 9121, 26379]))))"
                 - fieldPath: .containers
-                  message: "none mounts the volumes internal, profile, tls or tmp, or writes to data"
+                  message: "must not mount the volumes internal, profile, tls or tmp, or mount data writable"
                   rule: "!has(self.containers) || self.containers.all(c, !has(c.volumeMounts) || c.volumeMounts.all(m, !(m.name in ['internal', 'profile', 'tls', 'tmp']) && (m.name != 'data' || (has(m.readOnly) && m.readOnly))))"
                 - fieldPath: .initContainers
-                  message: "none is called node or has one of the ports 6378, 6379, 9121 and 26379"
+                  message: "a container must not be named node or use port 6378, 6379, 9121 or 26379"
                   rule: "!has(self.initContainers) || self.initContainers.all(c, c.name != 'node' && (!has(c.ports) || c.ports.all(p, !(p.containerPort in [6378, 6379, 9121, 26379]))))"
                 - fieldPath: .initContainers
-                  message: "none mounts the volumes internal, profile, tls or tmp, or writes to data"
+                  message: "must not mount the volumes internal, profile, tls or tmp, or mount data writable"
                   rule: "!has(self.initContainers) || self.initContainers.all(c, !has(c.volumeMounts) || c.volumeMounts.all(m, !(m.name in ['internal', 'profile', 'tls', 'tmp']) && (m.name != 'data' || (has(m.readOnly) && m.readOnly))))"
                 - fieldPath: .volumes
-                  message: "data, password, internal, profile, tls and tmp belong to the operator"
+                  message: "the names data, password, internal, profile, tls and tmp are reserved for the operator"
                   rule: "!has(self.volumes) || self.volumes.all(v, !(v.name in ['data', 'password', 'internal', 'profile', 'tls', 'tmp']))"
                 - fieldPath: .env
-                  message: JDK_JAVA_OPTIONS and names that start with RRS_NODE_ belong to the operator
+                  message: JDK_JAVA_OPTIONS and names that start with RRS_NODE_ are reserved for the operator
                   rule: "!has(self.env) || self.env.all(v, !v.name.matches('^(RRS_NODE_|JDK_JAVA_OPTIONS$)'))"
                 - fieldPath: .volumeMounts
-                  message: "each names one of podTemplate.volumes, and a path apart from /data, /tmp and /etc/rrs*"
+                  message: "each must name one of podTemplate.volumes, and a path outside /data, /tmp and /etc/rrs*"
                   rule: "!has(self.volumeMounts) || self.volumeMounts.all(m, has(self.volumes) && self.volumes.exists(v, v.name == m.name) && !m.mountPath.matches('^/*((data|tmp)(/|$)|etc/*$|etc/+rrs|$)'))"
                 - fieldPath: .containers
-                  message: none has a hostPort
+                  message: hostPort is not allowed
                   rule: "!has(self.containers) || self.containers.all(c, !has(c.ports) || c.ports.all(p, !has(p.hostPort) || p.hostPort == 0))"
                 - fieldPath: .containers
-                  message: "none is privileged, may gain privileges, may run as root, or adds a capability other than NET_BIND_SERVICE"
+                  message: "must not be privileged, allow privilege escalation, run as root, or add a capability other than NET_BIND_SERVICE"
                   rule: "!has(self.containers) || self.containers.all(c, !c.?securityContext.?privileged.orValue(false) && !c.?securityContext.?allowPrivilegeEscalation.orValue(false) && c.?securityContext.?runAsNonRoot.orValue(true) && c.?securityContext.?runAsUser.orValue(1) != 0 && (!has(c.securityContext) || !has(c.securityContext.capabilities) || !has(c.securityContext.capabilities.add) || c.securityContext.capabilities.add.all(a, a == 'NET_BIND_SERVICE')))"
                 - fieldPath: .containers
-                  message: "none has an Unconfined seccomp or AppArmor profile, an SELinux type, or a procMount other than Default"
+                  message: "must not have an Unconfined seccomp or AppArmor profile, an SELinux type, or a procMount other than Default"
                   rule: "!has(self.containers) || self.containers.all(c, c.?securityContext.?seccompProfile.?type.orValue('') != 'Unconfined' && c.?securityContext.?appArmorProfile.?type.orValue('') != 'Unconfined' && c.?securityContext.?seLinuxOptions.?type.orValue('') == '' && c.?securityContext.?procMount.orValue('Default') == 'Default')"
                 - fieldPath: .initContainers
-                  message: none has a hostPort
+                  message: hostPort is not allowed
                   rule: "!has(self.initContainers) || self.initContainers.all(c, !has(c.ports) || c.ports.all(p, !has(p.hostPort) || p.hostPort == 0))"
                 - fieldPath: .initContainers
-                  message: "none is privileged, may gain privileges, may run as root, or adds a capability other than NET_BIND_SERVICE"
+                  message: "must not be privileged, allow privilege escalation, run as root, or add a capability other than NET_BIND_SERVICE"
                   rule: "!has(self.initContainers) || self.initContainers.all(c, !c.?securityContext.?privileged.orValue(false) && !c.?securityContext.?allowPrivilegeEscalation.orValue(false) && c.?securityContext.?runAsNonRoot.orValue(true) && c.?securityContext.?runAsUser.orValue(1) != 0 && (!has(c.securityContext) || !has(c.securityContext.capabilities) || !has(c.securityContext.capabilities.add) || c.securityContext.capabilities.add.all(a, a == 'NET_BIND_SERVICE')))"
                 - fieldPath: .initContainers
-                  message: "none has an Unconfined seccomp or AppArmor profile, an SELinux type, or a procMount other than Default"
+                  message: "must not have an Unconfined seccomp or AppArmor profile, an SELinux type, or a procMount other than Default"
                   rule: "!has(self.initContainers) || self.initContainers.all(c, c.?securityContext.?seccompProfile.?type.orValue('') != 'Unconfined' && c.?securityContext.?appArmorProfile.?type.orValue('') != 'Unconfined' && c.?securityContext.?seLinuxOptions.?type.orValue('') == '' && c.?securityContext.?procMount.orValue('Default') == 'Default')"
                 - fieldPath: .volumes
-                  message: none is a hostPath
+                  message: hostPath volumes are not allowed
                   rule: "!has(self.volumes) || self.volumes.all(v, !has(v.hostPath))"
               pvcMetadata:
                 description: "Labels and annotations of the PVCs, existing ones too. They override inheritedMetadata."
@@ -1680,10 +1680,10 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .labels
-                  message: "every key and value has the syntax of a label, and no key belongs to the operator"
+                  message: must be valid labels whose keys are not reserved for the operator
                   rule: "!has(self.labels) || self.labels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
                 - fieldPath: .annotations
-                  message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                  message: must have valid annotation keys that are not reserved for the operator
                   rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
               replicas:
                 default: 3
@@ -1750,10 +1750,10 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - fieldPath: .labels
-                      message: "every key and value has the syntax of a label, and no key belongs to the operator"
+                      message: must be valid labels whose keys are not reserved for the operator
                       rule: "!has(self.labels) || self.labels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
                     - fieldPath: .annotations
-                      message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                      message: must have valid annotation keys that are not reserved for the operator
                       rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
                   annotations:
                     additionalProperties:
@@ -1818,10 +1818,10 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - fieldPath: .labels
-                      message: "every key and value has the syntax of a label, and no key belongs to the operator"
+                      message: must be valid labels whose keys are not reserved for the operator
                       rule: "!has(self.labels) || self.labels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
                     - fieldPath: .annotations
-                      message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                      message: must have valid annotation keys that are not reserved for the operator
                       rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
                   masterAliases:
                     description: Additional names for the master's Service. Each is a ClusterIP Service that selects the master. <set> remains.
@@ -1864,10 +1864,10 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - fieldPath: .labels
-                      message: "every key and value has the syntax of a label, and no key belongs to the operator"
+                      message: must be valid labels whose keys are not reserved for the operator
                       rule: "!has(self.labels) || self.labels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
                     - fieldPath: .annotations
-                      message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                      message: must have valid annotation keys that are not reserved for the operator
                       rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
                   sentinelAnnouncesMasterPort:
                     description: "Whether the Sentinel port names the master by port 6378, whose connections survive a switchover, instead of 6379. Default: true for a new set; an existing set keeps its setting."
@@ -1888,22 +1888,22 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .annotations
-                  message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                  message: must have valid annotation keys that are not reserved for the operator
                   rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
                 - fieldPath: .ipFamilies
-                  message: "two families differ, and need a dual-stack ipFamilyPolicy"
+                  message: "two families must differ, and need a dual-stack ipFamilyPolicy"
                   rule: "!has(self.ipFamilies) || size(self.ipFamilies) < 2 || (self.ipFamilies[0] != self.ipFamilies[1] && has(self.ipFamilyPolicy) && self.ipFamilyPolicy != 'SingleStack')"
                 - fieldPath: .loadBalancerSourceRanges
-                  message: "needs type LoadBalancer, and every entry is a range such as 10.0.0.0/8"
+                  message: "needs type LoadBalancer, and every entry must be a CIDR range such as 10.0.0.0/8"
                   rule: "!has(self.loadBalancerSourceRanges) || ('LoadBalancer' in [(has(self.master) && has(self.master.type) ? self.master.type : self.type), (has(self.replicas) && has(self.replicas.type) ? self.replicas.type : self.type), (!has(self.allNodes) ? 'ClusterIP' : has(self.allNodes.type) ? self.allNodes.type : self.type)] && self.loadBalancerSourceRanges.all(n, n.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[12]?[0-9])|[0-9a-f]{0,4}(:[0-9a-f]{0,4}){2,7}/(12[0-8]|1[01][0-9]|[1-9]?[0-9]))$')))"
                 - fieldPath: .nodePort
                   message: needs type NodePort or LoadBalancer
                   rule: "!has(self.nodePort) || (has(self.master) && has(self.master.type) ? self.master.type : self.type) != 'ClusterIP'"
                 - fieldPath: .announcedHost
-                  message: "needs type NodePort or LoadBalancer, and is a DNS name in lower case or an IP address"
+                  message: "needs type NodePort or LoadBalancer, and must be a lowercase DNS name or an IP address"
                   rule: "!has(self.announcedHost) || (((has(self.master) && has(self.master.type) ? self.master.type : self.type) != 'ClusterIP' || (!has(self.allNodes) ? 'ClusterIP' : has(self.allNodes.type) ? self.allNodes.type : self.type) != 'ClusterIP') && self.announcedHost.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$|^[0-9a-f]{0,4}(:[0-9a-f]{0,4}){2,7}$'))"
                 - fieldPath: .masterAliases
-                  message: "each is a DNS label that starts with a letter, and does not end in -ro, -all, -nodes or -sentinel"
+                  message: "each must be a DNS label that starts with a letter and does not end in -ro, -all, -nodes or -sentinel"
                   rule: "!has(self.masterAliases) || self.masterAliases.all(n, n.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$') && !n.matches('^.*-(ro|all|nodes|sentinel)$'))"
               shard:
                 description: Set by the operator on the shards of a RedisShardedSet. Cannot be changed.
@@ -2030,19 +2030,19 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .secretName
-                  message: is the name of a Secret
+                  message: must be the name of a Secret
                   rule: "!has(self.secretName) || self.secretName.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')"
                 - fieldPath: .caSecretName
-                  message: is the name of a Secret
+                  message: must be the name of a Secret
                   rule: "!has(self.caSecretName) || self.caSecretName.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')"
                 - fieldPath: .clientAuth
                   message: "needs secretName or caSecretName: the operator's CA signs no certificates of clients"
                   rule: self.clientAuth == 'None' || has(self.secretName) || has(self.caSecretName)
                 - fieldPath: .dnsNames
-                  message: every entry is a DNS name in lower case
+                  message: every entry must be a lowercase DNS name
                   rule: "!has(self.dnsNames) || self.dnsNames.all(n, n.matches('^([*][.])?[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$'))"
                 - fieldPath: .dnsNames
-                  message: "is for the operator's certificate, and not for that of secretName"
+                  message: "cannot be combined with secretName: it applies only to the operator's certificate"
                   rule: '!has(self.dnsNames) || size(self.dnsNames) == 0 || !has(self.secretName)'
               tolerations:
                 description: "Tolerations of the data nodes, as in a pod."
@@ -2100,7 +2100,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .maxFanOut
-                  message: only a Tree has a maxFanOut
+                  message: maxFanOut needs type Tree
                   rule: '!has(self.maxFanOut) || self.type == ''Tree'''
               topologySpreadConstraints:
                 description: "How the pods are spread, as in a pod. A constraint without a labelSelector selects the pods of this set. One for kubernetes.io/hostname replaces the default spread over Kubernetes nodes, and one for topology.kubernetes.io/zone replaces topology.zoneSpread. A change is a rolling update."
@@ -2213,13 +2213,13 @@ spec:
               message: QuorumFsync needs persistence.enabled
               rule: self.durability != 'QuorumFsync' || (has(self.persistence) && self.persistence.enabled)
             - fieldPath: .nodeSelector
-              message: every key and value has the syntax of a label
+              message: must be valid labels
               rule: "!has(self.nodeSelector) || self.nodeSelector.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.nodeSelector[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
             - fieldPath: .podLabels
-              message: "every key and value has the syntax of a label, and no key belongs to the operator"
+              message: must be valid labels whose keys are not reserved for the operator
               rule: "!has(self.podLabels) || self.podLabels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.podLabels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
             - fieldPath: .podAnnotations
-              message: "every key has the syntax of an annotation's, and none belongs to the operator"
+              message: must have valid annotation keys that are not reserved for the operator
               rule: "!has(self.podAnnotations) || self.podAnnotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
             - fieldPath: .hibernated
               message: hibernation needs persistence.enabled
@@ -2228,370 +2228,370 @@ spec:
               message: "hibernation needs the default of shutdown-on-sigterm, which saves"
               rule: "!self.hibernated || !dyn(self).?config[?'shutdown-on-sigterm'].hasValue()"
             - fieldPath: .bootstrap
-              message: only a new set is restored
+              message: only a new set can be restored
               rule: '!has(self.bootstrap) || has(oldSelf.bootstrap)'
             - fieldPath: .bootstrap
-              message: "a set begins with a backup or with a VolumeSnapshot, not with both"
+              message: "a set can be restored from a backup or from a VolumeSnapshot, but not both"
               rule: '!has(self.bootstrap) || !has(self.persistence.fromVolumeSnapshot)'
             - fieldPath: .podDisruptionBudget.maxUnavailable
-              message: "is 1, or leaves a majority of the replicas"
+              message: "must be 1, or leave a majority of the replicas available"
               rule: self.podDisruptionBudget.maxUnavailable == 1 || 2 * self.podDisruptionBudget.maxUnavailable < self.replicas
             - fieldPath: .topologySpreadConstraints
               message: "each needs a topologyKey, a maxSkew of 1 or more, and whenUnsatisfiable DoNotSchedule or ScheduleAnyway"
               rule: "!has(self.topologySpreadConstraints) || self.topologySpreadConstraints.all(c, has(c.topologyKey) && c.topologyKey != '' && has(c.maxSkew) && c.maxSkew >= 1 && has(c.whenUnsatisfiable) && c.whenUnsatisfiable in ['DoNotSchedule', 'ScheduleAnyway'])"
             - fieldPath: ".config['aclfile']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'aclfile'].hasValue()"
             - fieldPath: ".config['admin-bind']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'admin-bind'].hasValue()"
             - fieldPath: ".config['admin-port']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'admin-port'].hasValue()"
             - fieldPath: ".config['appenddirname']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'appenddirname'].hasValue()"
             - fieldPath: ".config['appendfilename']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'appendfilename'].hasValue()"
             - fieldPath: ".config['bind']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'bind'].hasValue()"
             - fieldPath: ".config['bind-source-addr']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'bind-source-addr'].hasValue()"
             - fieldPath: ".config['cluster-allow-pubsubshard-when-down']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-allow-pubsubshard-when-down'].hasValue()"
             - fieldPath: ".config['cluster-allow-reads-when-down']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-allow-reads-when-down'].hasValue()"
             - fieldPath: ".config['cluster-allow-replica-migration']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-allow-replica-migration'].hasValue()"
             - fieldPath: ".config['cluster-announce-bus-port']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-announce-bus-port'].hasValue()"
             - fieldPath: ".config['cluster-announce-client-ipv4']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-announce-client-ipv4'].hasValue()"
             - fieldPath: ".config['cluster-announce-client-ipv6']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-announce-client-ipv6'].hasValue()"
             - fieldPath: ".config['cluster-announce-client-port']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-announce-client-port'].hasValue()"
             - fieldPath: ".config['cluster-announce-client-tls-port']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-announce-client-tls-port'].hasValue()"
             - fieldPath: ".config['cluster-announce-hostname']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-announce-hostname'].hasValue()"
             - fieldPath: ".config['cluster-announce-human-nodename']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-announce-human-nodename'].hasValue()"
             - fieldPath: ".config['cluster-announce-ip']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-announce-ip'].hasValue()"
             - fieldPath: ".config['cluster-announce-port']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-announce-port'].hasValue()"
             - fieldPath: ".config['cluster-announce-tls-port']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-announce-tls-port'].hasValue()"
             - fieldPath: ".config['cluster-blacklist-ttl']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-blacklist-ttl'].hasValue()"
             - fieldPath: ".config['cluster-compatibility-sample-ratio']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-compatibility-sample-ratio'].hasValue()"
             - fieldPath: ".config['cluster-config-file']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-config-file'].hasValue()"
             - fieldPath: ".config['cluster-config-save-behavior']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-config-save-behavior'].hasValue()"
             - fieldPath: ".config['cluster-databases']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-databases'].hasValue()"
             - fieldPath: ".config['cluster-enabled']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-enabled'].hasValue()"
             - fieldPath: ".config['cluster-link-sendbuf-limit']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-link-sendbuf-limit'].hasValue()"
             - fieldPath: ".config['cluster-manual-failover-timeout']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-manual-failover-timeout'].hasValue()"
             - fieldPath: ".config['cluster-message-gossip-perc']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-message-gossip-perc'].hasValue()"
             - fieldPath: ".config['cluster-migration-barrier']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-migration-barrier'].hasValue()"
             - fieldPath: ".config['cluster-node-timeout']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-node-timeout'].hasValue()"
             - fieldPath: ".config['cluster-ping-interval']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-ping-interval'].hasValue()"
             - fieldPath: ".config['cluster-port']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-port'].hasValue()"
             - fieldPath: ".config['cluster-preferred-endpoint-type']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-preferred-endpoint-type'].hasValue()"
             - fieldPath: ".config['cluster-replica-no-failover']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-replica-no-failover'].hasValue()"
             - fieldPath: ".config['cluster-replica-validity-factor']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-replica-validity-factor'].hasValue()"
             - fieldPath: ".config['cluster-require-full-coverage']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-require-full-coverage'].hasValue()"
             - fieldPath: ".config['cluster-slave-no-failover']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-slave-no-failover'].hasValue()"
             - fieldPath: ".config['cluster-slave-validity-factor']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-slave-validity-factor'].hasValue()"
             - fieldPath: ".config['cluster-slot-migration-handoff-max-lag-bytes']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-slot-migration-handoff-max-lag-bytes'].hasValue()"
             - fieldPath: ".config['cluster-slot-migration-log-max-len']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-slot-migration-log-max-len'].hasValue()"
             - fieldPath: ".config['cluster-slot-migration-max-archived-tasks']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-slot-migration-max-archived-tasks'].hasValue()"
             - fieldPath: ".config['cluster-slot-migration-sync-buffer-drain-timeout']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-slot-migration-sync-buffer-drain-timeout'].hasValue()"
             - fieldPath: ".config['cluster-slot-migration-write-pause-timeout']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-slot-migration-write-pause-timeout'].hasValue()"
             - fieldPath: ".config['cluster-slot-stats-enabled']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'cluster-slot-stats-enabled'].hasValue()"
             - fieldPath: ".config['daemonize']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'daemonize'].hasValue()"
             - fieldPath: ".config['dbfilename']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'dbfilename'].hasValue()"
             - fieldPath: ".config['dir']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'dir'].hasValue()"
             - fieldPath: ".config['enable-protected-configs']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'enable-protected-configs'].hasValue()"
             - fieldPath: ".config['exit-when-stdin-closes']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'exit-when-stdin-closes'].hasValue()"
             - fieldPath: ".config['include']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'include'].hasValue()"
             - fieldPath: ".config['loadmodule']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'loadmodule'].hasValue()"
             - fieldPath: ".config['logfile']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'logfile'].hasValue()"
             - fieldPath: ".config['masterauth']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'masterauth'].hasValue()"
             - fieldPath: ".config['masteruser']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'masteruser'].hasValue()"
             - fieldPath: ".config['pidfile']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'pidfile'].hasValue()"
             - fieldPath: ".config['port']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'port'].hasValue()"
             - fieldPath: ".config['primaryauth']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'primaryauth'].hasValue()"
             - fieldPath: ".config['primaryuser']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'primaryuser'].hasValue()"
             - fieldPath: ".config['protected-mode']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'protected-mode'].hasValue()"
             - fieldPath: ".config['rename-command']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'rename-command'].hasValue()"
             - fieldPath: ".config['replica-announce-ip']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'replica-announce-ip'].hasValue()"
             - fieldPath: ".config['replica-announce-port']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'replica-announce-port'].hasValue()"
             - fieldPath: ".config['replica-read-only']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'replica-read-only'].hasValue()"
             - fieldPath: ".config['replicaof']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'replicaof'].hasValue()"
             - fieldPath: ".config['replicaset-busy-timeout']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'replicaset-busy-timeout'].hasValue()"
             - fieldPath: ".config['replicaset-detection-timeout']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'replicaset-detection-timeout'].hasValue()"
             - fieldPath: ".config['replicaset-durability']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'replicaset-durability'].hasValue()"
             - fieldPath: ".config['replicaset-id']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'replicaset-id'].hasValue()"
             - fieldPath: ".config['replicaset-isolation']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'replicaset-isolation'].hasValue()"
             - fieldPath: ".config['replicaset-isolation-timeout']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'replicaset-isolation-timeout'].hasValue()"
             - fieldPath: ".config['replicaset-master-port']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'replicaset-master-port'].hasValue()"
             - fieldPath: ".config['replicaset-name']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'replicaset-name'].hasValue()"
             - fieldPath: ".config['replicaset-password-file']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'replicaset-password-file'].hasValue()"
             - fieldPath: ".config['replicaset-profile-copy']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'replicaset-profile-copy'].hasValue()"
             - fieldPath: ".config['replicaset-profile-file']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'replicaset-profile-file'].hasValue()"
             - fieldPath: ".config['replicaset-proxy-persistent']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'replicaset-proxy-persistent'].hasValue()"
             - fieldPath: ".config['replicaset-quorum-timeout']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'replicaset-quorum-timeout'].hasValue()"
             - fieldPath: ".config['replicaset-sentinel-announce-master-port']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'replicaset-sentinel-announce-master-port'].hasValue()"
             - fieldPath: ".config['replicaset-sentinel-port']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'replicaset-sentinel-port'].hasValue()"
             - fieldPath: ".config['replicaset-shard']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'replicaset-shard'].hasValue()"
             - fieldPath: ".config['replicaset-tls']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'replicaset-tls'].hasValue()"
             - fieldPath: ".config['requirepass']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'requirepass'].hasValue()"
             - fieldPath: ".config['sentinel']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'sentinel'].hasValue()"
             - fieldPath: ".config['slave-announce-ip']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'slave-announce-ip'].hasValue()"
             - fieldPath: ".config['slave-announce-port']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'slave-announce-port'].hasValue()"
             - fieldPath: ".config['slave-read-only']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'slave-read-only'].hasValue()"
             - fieldPath: ".config['slaveof']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'slaveof'].hasValue()"
             - fieldPath: ".config['supervised']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'supervised'].hasValue()"
             - fieldPath: ".config['syslog-enabled']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'syslog-enabled'].hasValue()"
             - fieldPath: ".config['syslog-facility']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'syslog-facility'].hasValue()"
             - fieldPath: ".config['syslog-ident']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'syslog-ident'].hasValue()"
             - fieldPath: ".config['tls-auth-clients']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-auth-clients'].hasValue()"
             - fieldPath: ".config['tls-auth-clients-user']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-auth-clients-user'].hasValue()"
             - fieldPath: ".config['tls-auto-reload-interval']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-auto-reload-interval'].hasValue()"
             - fieldPath: ".config['tls-ca-cert-dir']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-ca-cert-dir'].hasValue()"
             - fieldPath: ".config['tls-ca-cert-file']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-ca-cert-file'].hasValue()"
             - fieldPath: ".config['tls-cert-file']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-cert-file'].hasValue()"
             - fieldPath: ".config['tls-ciphers']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-ciphers'].hasValue()"
             - fieldPath: ".config['tls-ciphersuites']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-ciphersuites'].hasValue()"
             - fieldPath: ".config['tls-client-cert-file']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-client-cert-file'].hasValue()"
             - fieldPath: ".config['tls-client-key-file']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-client-key-file'].hasValue()"
             - fieldPath: ".config['tls-client-key-file-pass']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-client-key-file-pass'].hasValue()"
             - fieldPath: ".config['tls-cluster']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-cluster'].hasValue()"
             - fieldPath: ".config['tls-dh-params-file']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-dh-params-file'].hasValue()"
             - fieldPath: ".config['tls-key-file']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-key-file'].hasValue()"
             - fieldPath: ".config['tls-key-file-pass']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-key-file-pass'].hasValue()"
             - fieldPath: ".config['tls-port']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-port'].hasValue()"
             - fieldPath: ".config['tls-prefer-server-ciphers']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-prefer-server-ciphers'].hasValue()"
             - fieldPath: ".config['tls-protocols']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-protocols'].hasValue()"
             - fieldPath: ".config['tls-replication']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-replication'].hasValue()"
             - fieldPath: ".config['tls-session-cache-size']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-session-cache-size'].hasValue()"
             - fieldPath: ".config['tls-session-cache-timeout']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-session-cache-timeout'].hasValue()"
             - fieldPath: ".config['tls-session-caching']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'tls-session-caching'].hasValue()"
             - fieldPath: ".config['unixsocket']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'unixsocket'].hasValue()"
             - fieldPath: ".config['unixsocketgroup']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'unixsocketgroup'].hasValue()"
             - fieldPath: ".config['unixsocketperm']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'unixsocketperm'].hasValue()"
             - fieldPath: ".config['user']"
-              message: belongs to the operator
+              message: is reserved for the operator
               rule: "!dyn(self).?config[?'user'].hasValue()"
           status:
             default:
@@ -3195,9 +3195,9 @@ spec:
         - spec
         type: object
         x-kubernetes-validations:
-        - message: metadata.name is a DNS label of at most 50 characters that starts with a letter
+        - message: metadata.name must be a DNS label of at most 50 characters that starts with a letter
           rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]{0,48}[a-z0-9])?$')"
-        - message: "metadata.name does not end in -ro, -nodes or -sentinel: these are the names of Services"
+        - message: "metadata.name must not end in -ro, -nodes or -sentinel: these are the names of Services"
           rule: "!['-ro', '-nodes', '-sentinel'].exists(e, self.metadata.name.endsWith(e)) || (self.metadata.name.endsWith('-sentinel') && has(self.status))"
         - fieldPath: .spec.persistence.enabled
           message: persistence cannot be switched on or off once the set has started
@@ -3206,7 +3206,7 @@ spec:
           message: the Secret of the password cannot be changed once the set has started
           rule: "oldSelf.?status.?epoch.orValue(0) == 0 || (has(self.spec.auth) && has(self.spec.auth.secretRef) ? has(oldSelf.spec.auth) && has(oldSelf.spec.auth.secretRef) && self.spec.auth.secretRef == oldSelf.spec.auth.secretRef : !has(oldSelf.spec.auth) || !has(oldSelf.spec.auth.secretRef))"
         - fieldPath: .spec.replicas
-          message: "a hibernated set needs its voters to wake up: scale it down afterwards"
+          message: "a hibernated set cannot be scaled down: resume it first"
           rule: oldSelf.?status.?epoch.orValue(0) == 0 || !oldSelf.spec.hibernated || self.spec.replicas >= oldSelf.spec.replicas
     served: true
     storage: true

@@ -1,6 +1,6 @@
 # Specs that must be refused, each with the field that the refusal has to name. `SpecRules` and a real API server are
 # asked about each.
-- {case: backups to nowhere, field: spec.backup.store, spec: {backup: {store: {}}}}
+- {case: an empty backup store, field: spec.backup.store, spec: {backup: {store: {}}}}
 - {case: backups to two stores, field: spec.backup.store, spec: {backup: {store: {claimName: c, s3: {bucket: b, secretName: k}}}}}
 - {case: no backup is kept, field: spec.backup.keep, spec: {backup: {keep: 0, store: {claimName: c}}}}
 - {case: a schedule with seconds, field: spec.backup.schedule, spec: {backup: {schedule: "0 0 3 * * *", store: {claimName: c}}}}
@@ -12,57 +12,57 @@
 - {case: an unknown encryption, field: spec.backup.store.s3.serverSideEncryption, spec: {backup: {store: {s3: {bucket: b, secretName: k, serverSideEncryption: rot13}}}}}
 - {case: a KMS key without KMS, field: spec.backup.store.s3.kmsKeyId, spec: {backup: {store: {s3: {bucket: b, secretName: k, serverSideEncryption: AES256, kmsKeyId: k}}}}}
 - {case: a Job label of the operator, field: spec.backup.jobMetadata.labels, spec: {backup: {store: {claimName: c}, jobMetadata: {labels: {redisreplicaset.io/set: x}}}}}
-- {case: two beginnings, field: spec.bootstrap, spec: {bootstrap: {fromBackup: {name: b}}, persistence: {enabled: true, size: 1Gi, fromVolumeSnapshot: s}}}
-- {case: a restore of nothing, field: spec.bootstrap.fromBackup, spec: {bootstrap: {fromBackup: {}}}}
-- {case: a restore of two things, field: spec.bootstrap.fromBackup, spec: {bootstrap: {fromBackup: {name: b, path: a.rdb}}}}
+- {case: both a backup and a VolumeSnapshot, field: spec.bootstrap, spec: {bootstrap: {fromBackup: {name: b}}, persistence: {enabled: true, size: 1Gi, fromVolumeSnapshot: s}}}
+- {case: an empty fromBackup, field: spec.bootstrap.fromBackup, spec: {bootstrap: {fromBackup: {}}}}
+- {case: fromBackup with both name and path, field: spec.bootstrap.fromBackup, spec: {bootstrap: {fromBackup: {name: b, path: a.rdb}}}}
 - {case: a path out of its volume, field: spec.bootstrap.fromBackup.path, spec: {bootstrap: {fromBackup: {store: {claimName: c}, path: a/../../b}}}}
 - {case: no node, field: spec.replicas, spec: {replicas: 0}}
 - {case: too many nodes, field: spec.replicas, spec: {replicas: 10}}
 - {case: replicas in quotes, field: spec.replicas, spec: {replicas: "3"}}
-- {case: half a node, field: spec.replicas, spec: {replicas: 2.5}}
+- {case: fractional replicas, field: spec.replicas, spec: {replicas: 2.5}}
 - {case: Quorum with two nodes, field: spec.durability, spec: {replicas: 2, durability: Quorum}}
 - {case: a durability of another release, field: spec.durability, spec: {durability: Everywhere}}
 - {case: QuorumFsync without volumes, field: spec.durability, spec: {durability: QuorumFsync}}
 - {case: QuorumFsync with two nodes, field: spec.durability, spec: {replicas: 2, durability: QuorumFsync, persistence: {enabled: true, size: 1Gi}}}
-- {case: a word in another spelling, field: spec.durability, spec: {durability: quorum}}
-- {case: a topology that is none, field: spec.topology.type, spec: {topology: {type: Ring}}}
+- {case: an enum value in lower case, field: spec.durability, spec: {durability: quorum}}
+- {case: an invalid topology, field: spec.topology.type, spec: {topology: {type: Ring}}}
 - {case: a topology that is no map, field: spec.topology, spec: {topology: Star}}
 - {case: an empty image, field: spec.image, spec: {image: ""}}
-- {case: a pull policy that is none, field: spec.imagePullPolicy, spec: {imagePullPolicy: Sometimes}}
+- {case: an invalid pull policy, field: spec.imagePullPolicy, spec: {imagePullPolicy: Sometimes}}
 - {case: detection too quick, field: spec.failover.detectionTimeoutMillis, spec: {failover: {detectionTimeoutMillis: 199}}}
 - {case: detection too slow, field: spec.failover.detectionTimeoutMillis, spec: {failover: {detectionTimeoutMillis: 60001}}}
 - {case: isolation too quick, field: spec.failover.isolationTimeoutMillis, spec: {failover: {isolationTimeoutMillis: 0}}}
 - {case: a busy timeout too short, field: spec.failover.busyTimeoutMillis, spec: {failover: {busyTimeoutMillis: 999}}}
 - {case: a busy timeout too long, field: spec.failover.busyTimeoutMillis, spec: {failover: {busyTimeoutMillis: 3600001}}}
-- {case: an isolation that is none, field: spec.failover.isolation, spec: {failover: {isolation: Maybe}}}
-- {case: a switch in quotes, field: spec.failover.enabled, spec: {failover: {enabled: "no"}}}
+- {case: an invalid isolation, field: spec.failover.isolation, spec: {failover: {isolation: Maybe}}}
+- {case: a quoted boolean, field: spec.failover.enabled, spec: {failover: {enabled: "no"}}}
 - {case: persistence without a size, field: spec.persistence.size, spec: {persistence: {enabled: true}}}
-- {case: a size of nothing, field: spec.persistence.size, spec: {persistence: {enabled: true, size: 0Gi}}}
-- {case: a size below nothing, field: spec.persistence.size, spec: {persistence: {enabled: true, size: -1Gi}}}
+- {case: a size of zero, field: spec.persistence.size, spec: {persistence: {enabled: true, size: 0Gi}}}
+- {case: a negative size, field: spec.persistence.size, spec: {persistence: {enabled: true, size: -1Gi}}}
 - {case: a size that is no quantity, field: spec.persistence.size, spec: {persistence: {enabled: true, size: big}}}
-- {case: a reclaim policy that is none, field: spec.persistence.reclaimPolicy, spec: {persistence: {reclaimPolicy: Recycle}}}
+- {case: an invalid reclaim policy, field: spec.persistence.reclaimPolicy, spec: {persistence: {reclaimPolicy: Recycle}}}
 - {case: an empty storage class, field: spec.persistence.storageClassName, spec: {persistence: {storageClassName: ""}}}
-- {case: the port, field: "spec.config[port]", spec: {config: {maxmemory: 1gb, port: "7000"}}}
+- {case: port in config, field: "spec.config[port]", spec: {config: {maxmemory: 1gb, port: "7000"}}}
 - {case: a bind address, field: "spec.config[bind]", spec: {config: {bind: 0.0.0.0}}}
-- {case: the folder, field: "spec.config[dir]", spec: {config: {dir: /tmp}}}
-- {case: the master, field: "spec.config[replicaof]", spec: {config: {replicaof: other 6379}}}
-- {case: the master by its old name, field: "spec.config[slaveof]", spec: {config: {slaveof: other 6379}}}
-- {case: the password, field: "spec.config[requirepass]", spec: {config: {requirepass: secret}}}
-- {case: the password of the links, field: "spec.config[masterauth]", spec: {config: {masterauth: secret}}}
-- {case: the user of the links, field: "spec.config[masteruser]", spec: {config: {masteruser: someone}}}
-- {case: the password of the links by Valkey's name, field: "spec.config[primaryauth]", spec: {config: {primaryauth: secret}}}
-- {case: the snapshot's name, field: "spec.config[dbfilename]", spec: {config: {dbfilename: a.rdb}}}
-- {case: going into the background, field: "spec.config[daemonize]", spec: {config: {daemonize: "yes"}}}
-- {case: the log's name, field: "spec.config[logfile]", spec: {config: {logfile: a.log}}}
-- {case: the pid's file, field: "spec.config[pidfile]", spec: {config: {pidfile: a.pid}}}
-- {case: another file of directives, field: "spec.config[include]", spec: {config: {include: /etc/other.conf}}}
-- {case: a socket, field: "spec.config[unixsocket]", spec: {config: {unixsocket: /tmp/s}}}
+- {case: dir in config, field: "spec.config[dir]", spec: {config: {dir: /tmp}}}
+- {case: replicaof in config, field: "spec.config[replicaof]", spec: {config: {replicaof: other 6379}}}
+- {case: slaveof in config, field: "spec.config[slaveof]", spec: {config: {slaveof: other 6379}}}
+- {case: requirepass in config, field: "spec.config[requirepass]", spec: {config: {requirepass: secret}}}
+- {case: masterauth in config, field: "spec.config[masterauth]", spec: {config: {masterauth: secret}}}
+- {case: masteruser in config, field: "spec.config[masteruser]", spec: {config: {masteruser: someone}}}
+- {case: primaryauth in config, field: "spec.config[primaryauth]", spec: {config: {primaryauth: secret}}}
+- {case: dbfilename in config, field: "spec.config[dbfilename]", spec: {config: {dbfilename: a.rdb}}}
+- {case: daemonize in config, field: "spec.config[daemonize]", spec: {config: {daemonize: "yes"}}}
+- {case: logfile in config, field: "spec.config[logfile]", spec: {config: {logfile: a.log}}}
+- {case: pidfile in config, field: "spec.config[pidfile]", spec: {config: {pidfile: a.pid}}}
+- {case: include in config, field: "spec.config[include]", spec: {config: {include: /etc/other.conf}}}
+- {case: unixsocket in config, field: "spec.config[unixsocket]", spec: {config: {unixsocket: /tmp/s}}}
 - {case: the admin port, field: "spec.config[admin-port]", spec: {config: {admin-port: "1"}}}
-- {case: a directive of the set's, field: spec.config, spec: {config: {replicaset-id: other}}}
+- {case: replicaset-id in config, field: spec.config, spec: {config: {replicaset-id: other}}}
 - {case: replicas that take writes, field: "spec.config[replica-read-only]", spec: {config: {replica-read-only: "no"}}}
-- {case: encryption by hand, field: spec.config, spec: {config: {tls-port: "6380"}}}
-- {case: a second line, field: spec.config, spec: {config: {maxmemory: "1gb\nrequirepass x"}}}
-- {case: a second directive, field: spec.config, spec: {config: {maxmemory: "--requirepass"}}}
+- {case: tls-port in config, field: spec.config, spec: {config: {tls-port: "6380"}}}
+- {case: a config value with a newline, field: spec.config, spec: {config: {maxmemory: "1gb\nrequirepass x"}}}
+- {case: a config value that starts with --, field: spec.config, spec: {config: {maxmemory: "--requirepass"}}}
 - {case: a list as a value, field: spec.config.save, spec: {config: {save: [60, 1]}}}
 - {case: a map as a value, field: spec.config.save, spec: {config: {save: {"60": 1}}}}
 - {case: the port as a number, field: "spec.config[port]", spec: {config: {port: 7000}}}
@@ -77,54 +77,54 @@
 - {case: a user twice, field: "spec.auth.users[1]", spec: {auth: {users: [{name: "a", rules: "+get", secretRef: {name: s}}, {name: "a", rules: "+get", secretRef: {name: s}}]}}}
 - {case: a grace below zero, field: spec.auth.rotationGraceSeconds, spec: {auth: {rotationGraceSeconds: -1}}}
 - {case: a Secret without a name, field: spec.auth.secretRef.name, spec: {auth: {secretRef: {key: password}}}}
-- {case: an amount that is none, field: spec.resources.limits, spec: {resources: {limits: {memory: lots}}}}
-- {case: a node label that is none, field: spec.nodeSelector, spec: {nodeSelector: {"a b": c}}}
-- {case: a pod label that is none, field: spec.podLabels, spec: {podLabels: {team: "two words"}}}
+- {case: an invalid amount, field: spec.resources.limits, spec: {resources: {limits: {memory: lots}}}}
+- {case: an invalid node label, field: spec.nodeSelector, spec: {nodeSelector: {"a b": c}}}
+- {case: an invalid pod label, field: spec.podLabels, spec: {podLabels: {team: "two words"}}}
 - {case: a pod label of Kubernetes', field: spec.podLabels, spec: {podLabels: {app.kubernetes.io/name: mine}}}
-- {case: a pod label of ours, field: spec.podLabels, spec: {podLabels: {redisreplicaset.io/role: master}}}
-- {case: a pod annotation of ours, field: spec.podAnnotations, spec: {podAnnotations: {redisreplicaset.io/x: y}}}
-- {case: no grace, field: spec.terminationGracePeriodSeconds, spec: {terminationGracePeriodSeconds: 0}}
-- {case: a fan-out of nothing, field: spec.topology.maxFanOut, spec: {topology: {type: Tree, maxFanOut: 0}}}
+- {case: a reserved pod label, field: spec.podLabels, spec: {podLabels: {redisreplicaset.io/role: master}}}
+- {case: a reserved pod annotation, field: spec.podAnnotations, spec: {podAnnotations: {redisreplicaset.io/x: y}}}
+- {case: a grace period of zero, field: spec.terminationGracePeriodSeconds, spec: {terminationGracePeriodSeconds: 0}}
+- {case: a fan-out of zero, field: spec.topology.maxFanOut, spec: {topology: {type: Tree, maxFanOut: 0}}}
 - {case: a fan-out too wide, field: spec.topology.maxFanOut, spec: {topology: {type: Tree, maxFanOut: 9}}}
 - {case: a fan-out for a star, field: spec.topology.maxFanOut, spec: {topology: {maxFanOut: 2}}}
-- {case: a spread that is none, field: spec.topology.zoneSpread, spec: {topology: {zoneSpread: Always}}}
-- {case: an update mode that is none, field: spec.update.master, spec: {update: {master: Manual}}}
+- {case: an invalid spread, field: spec.topology.zoneSpread, spec: {topology: {zoneSpread: Always}}}
+- {case: an invalid update mode, field: spec.update.master, spec: {update: {master: Manual}}}
 - {case: no stabilization, field: spec.update.stabilizationSeconds, spec: {update: {stabilizationSeconds: 0}}}
 - {case: stabilization too long, field: spec.update.stabilizationSeconds, spec: {update: {stabilizationSeconds: 3601}}}
-- {case: a lag below nothing, field: spec.update.maxLagBytes, spec: {update: {maxLagBytes: -1}}}
+- {case: a negative lag, field: spec.update.maxLagBytes, spec: {update: {maxLagBytes: -1}}}
 - {case: a lag with a unit, field: spec.update.maxLagBytes, spec: {update: {maxLagBytes: 1Mi}}}
-- {case: a Service type that leads to no pod, field: spec.services.type, spec: {services: {type: ExternalName}}}
-- {case: a distribution that is none, field: spec.services.trafficDistribution, spec: {services: {trafficDistribution: Far}}}
-- {case: a Service annotation of ours, field: spec.services.annotations, spec: {services: {annotations: {redisreplicaset.io/applied: x}}}}
-- {case: a label of ours on one Service, field: spec.services.master.labels, spec: {services: {master: {labels: {redisreplicaset.io/set: x}}}}}
-- {case: an annotation of ours on one Service, field: spec.services.allNodes.annotations, spec: {services: {allNodes: {annotations: {redisreplicaset.io/applied: x}}}}}
+- {case: an ExternalName Service, field: spec.services.type, spec: {services: {type: ExternalName}}}
+- {case: an invalid distribution, field: spec.services.trafficDistribution, spec: {services: {trafficDistribution: Far}}}
+- {case: a reserved Service annotation, field: spec.services.annotations, spec: {services: {annotations: {redisreplicaset.io/applied: x}}}}
+- {case: a reserved label on one Service, field: spec.services.master.labels, spec: {services: {master: {labels: {redisreplicaset.io/set: x}}}}}
+- {case: a reserved annotation on one Service, field: spec.services.allNodes.annotations, spec: {services: {allNodes: {annotations: {redisreplicaset.io/applied: x}}}}}
 - {case: a node port for an internal master, field: spec.services.nodePort, spec: {services: {type: NodePort, nodePort: 30379, master: {type: ClusterIP}}}}
 - {case: an announced host with only the replicas exposed, field: spec.services.announcedHost, spec: {services: {announcedHost: a.example, replicas: {type: NodePort}}}}
 - {case: source ranges that every Service overrides, field: spec.services.loadBalancerSourceRanges, spec: {services: {type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.0/8], master: {type: ClusterIP}, replicas: {type: NodePort}}}}
 - {case: an alias that is no Service name, field: spec.services.masterAliases, spec: {services: {masterAliases: [1.redis]}}}
 - {case: an alias that is the name of another Service, field: spec.services.masterAliases, spec: {services: {masterAliases: [cache-ro]}}}
 - {case: five aliases, field: spec.services.masterAliases, spec: {services: {masterAliases: [a, b, c, d, e]}}}
-- {case: an inherited label of ours, field: spec.inheritedMetadata.labels, spec: {inheritedMetadata: {labels: {app.kubernetes.io/managed-by: me}}}}
-- {case: an inherited label that is none, field: spec.inheritedMetadata.labels, spec: {inheritedMetadata: {labels: {team: two words}}}}
-- {case: a PVC annotation of ours, field: spec.pvcMetadata.annotations, spec: {pvcMetadata: {annotations: {redisreplicaset.io/set-id: x}}}}
+- {case: a reserved inherited label, field: spec.inheritedMetadata.labels, spec: {inheritedMetadata: {labels: {app.kubernetes.io/managed-by: me}}}}
+- {case: an invalid inherited label, field: spec.inheritedMetadata.labels, spec: {inheritedMetadata: {labels: {team: two words}}}}
+- {case: a reserved PVC annotation, field: spec.pvcMetadata.annotations, spec: {pvcMetadata: {annotations: {redisreplicaset.io/set-id: x}}}}
 - {case: nopass among the rules of the default user, field: spec.auth.defaultUser.rules, spec: {auth: {defaultUser: {rules: "+get nopass"}}}}
-- {case: a namespace that is none, field: spec.networkPolicy.clientNamespaces, spec: {networkPolicy: {clientNamespaces: [a.b]}}}
-- {case: a client label that is none, field: spec.networkPolicy.clientPodLabels, spec: {networkPolicy: {clientPodLabels: {app: two words}}}}
+- {case: an invalid namespace, field: spec.networkPolicy.clientNamespaces, spec: {networkPolicy: {clientNamespaces: [a.b]}}}
+- {case: an invalid client label, field: spec.networkPolicy.clientPodLabels, spec: {networkPolicy: {clientPodLabels: {app: two words}}}}
 - {case: a range without a length, field: spec.networkPolicy.clientCidrs, spec: {networkPolicy: {clientCidrs: [10.0.0.0]}}}
-- {case: a range beyond the addresses, field: spec.networkPolicy.clientCidrs, spec: {networkPolicy: {clientCidrs: [10.0.256.0/24]}}}
+- {case: a CIDR range with an invalid address, field: spec.networkPolicy.clientCidrs, spec: {networkPolicy: {clientCidrs: [10.0.256.0/24]}}}
 - {case: a budget that blocks every drain, field: spec.podDisruptionBudget.maxUnavailable, spec: {podDisruptionBudget: {maxUnavailable: 0}}}
-- {case: a budget that gives the majority away, field: spec.podDisruptionBudget.maxUnavailable, spec: {podDisruptionBudget: {maxUnavailable: 2}}}
+- {case: a disruption budget that leaves no majority, field: spec.podDisruptionBudget.maxUnavailable, spec: {podDisruptionBudget: {maxUnavailable: 2}}}
 - {case: a priority class in capitals, field: spec.podTemplate.priorityClassName, spec: {podTemplate: {priorityClassName: High}}}
 - {case: an empty runtime class, field: spec.podTemplate.runtimeClassName, spec: {podTemplate: {runtimeClassName: ""}}}
 - {case: a scheduler of two words, field: spec.podTemplate.schedulerName, spec: {podTemplate: {schedulerName: my own}}}
-- {case: a pull Secret that is none, field: spec.podTemplate.imagePullSecrets, spec: {podTemplate: {imagePullSecrets: [a_b]}}}
-- {case: a sidecar of the name of the node, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: node, image: a}]}}}
+- {case: an invalid pull Secret, field: spec.podTemplate.imagePullSecrets, spec: {podTemplate: {imagePullSecrets: [a_b]}}}
+- {case: a sidecar named node, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: node, image: a}]}}}
 - {case: a sidecar without a name, field: "spec.podTemplate.containers[0].name", spec: {podTemplate: {containers: [{image: a}]}}}
 - {case: a sidecar twice, field: "spec.podTemplate.containers[1]", spec: {podTemplate: {containers: [{name: a, image: a}, {name: a, image: b}]}}}
 - {case: a sidecar on a port of the node, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: a, image: a, ports: [{containerPort: 9121}]}]}}}
 - {case: a sidecar with the password of the nodes, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: a, image: a, volumeMounts: [{name: internal, mountPath: /a, readOnly: true}]}]}}}
 - {case: an init container that writes to the data, field: "spec.podTemplate.initContainers", spec: {podTemplate: {initContainers: [{name: a, image: a, volumeMounts: [{name: data, mountPath: /a}]}]}}}
-- {case: an init container of the name of the node, field: "spec.podTemplate.initContainers", spec: {podTemplate: {initContainers: [{name: node, image: a}]}}}
+- {case: an init container named node, field: "spec.podTemplate.initContainers", spec: {podTemplate: {initContainers: [{name: node, image: a}]}}}
 - {case: a privileged sidecar, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: a, image: a, securityContext: {privileged: true}}]}}}
 - {case: a privileged init container, field: "spec.podTemplate.initContainers", spec: {podTemplate: {initContainers: [{name: a, image: a, securityContext: {privileged: true}}]}}}
 - {case: a sidecar that may gain privileges, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: a, image: a, securityContext: {allowPrivilegeEscalation: true}}]}}}
@@ -136,22 +136,22 @@
 - {case: a sidecar with an SELinux type, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: a, image: a, securityContext: {seLinuxOptions: {type: spc_t}}}]}}}
 - {case: a sidecar that sees all of proc, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: a, image: a, securityContext: {procMount: Unmasked}}]}}}
 - {case: a sidecar on a port of the host, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: a, image: a, ports: [{containerPort: 80, hostPort: 80}]}]}}}
-- {case: a folder of the host, field: "spec.podTemplate.volumes", spec: {podTemplate: {volumes: [{name: a, hostPath: {path: /}}]}}}
-- {case: a volume of ours, field: "spec.podTemplate.volumes", spec: {podTemplate: {volumes: [{name: data, emptyDir: {}}]}}}
-- {case: the division of memory by hand, field: "spec.podTemplate.env", spec: {podTemplate: {env: [{name: JDK_JAVA_OPTIONS, value: -Xmx1g}]}}}
+- {case: a hostPath volume, field: "spec.podTemplate.volumes", spec: {podTemplate: {volumes: [{name: a, hostPath: {path: /}}]}}}
+- {case: a reserved volume, field: "spec.podTemplate.volumes", spec: {podTemplate: {volumes: [{name: data, emptyDir: {}}]}}}
+- {case: JDK_JAVA_OPTIONS in env, field: "spec.podTemplate.env", spec: {podTemplate: {env: [{name: JDK_JAVA_OPTIONS, value: -Xmx1g}]}}}
 - {case: a mount of no volume, field: "spec.podTemplate.volumeMounts", spec: {podTemplate: {volumeMounts: [{name: a, mountPath: /a}]}}}
 - {case: a mount inside of the data, field: "spec.podTemplate.volumeMounts", spec: {podTemplate: {volumes: [{name: a, emptyDir: {}}], volumeMounts: [{name: a, mountPath: /data/appendonlydir}]}}}
-- {case: an IP family that is none, field: spec.services.ipFamilies, spec: {services: {ipFamilies: [IPv5]}}}
+- {case: an invalid IP family, field: spec.services.ipFamilies, spec: {services: {ipFamilies: [IPv5]}}}
 - {case: an IP family twice, field: spec.services.ipFamilies, spec: {services: {ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv6, IPv6]}}}
 - {case: two IP families on a single stack, field: spec.services.ipFamilies, spec: {services: {ipFamilies: [IPv4, IPv6]}}}
 - {case: source ranges without a load balancer, field: spec.services.loadBalancerSourceRanges, spec: {services: {loadBalancerSourceRanges: [10.0.0.0/8]}}}
 - {case: a source range too long, field: spec.services.loadBalancerSourceRanges, spec: {services: {type: LoadBalancer, loadBalancerSourceRanges: ["fd00::/129"]}}}
-- {case: a node port inside of the cluster, field: spec.services.nodePort, spec: {services: {nodePort: 30379}}}
-- {case: a node port beyond the ports, field: spec.services.nodePort, spec: {services: {type: NodePort, nodePort: 65536}}}
-- {case: an announced host that nobody could reach, field: spec.services.announcedHost, spec: {services: {announcedHost: a.example}}}
+- {case: a node port on a ClusterIP Service, field: spec.services.nodePort, spec: {services: {nodePort: 30379}}}
+- {case: a node port above 65535, field: spec.services.nodePort, spec: {services: {type: NodePort, nodePort: 65536}}}
+- {case: an announced host on a ClusterIP Service, field: spec.services.announcedHost, spec: {services: {announcedHost: a.example}}}
 - {case: an announced host with its port, field: spec.services.announcedHost, spec: {services: {type: NodePort, announcedHost: "a.example:1"}}}
 - {case: a snapshot without volumes, field: spec.persistence.fromVolumeSnapshot, spec: {persistence: {fromVolumeSnapshot: a}}}
-- {case: a snapshot class that is none, field: spec.persistence.volumeSnapshotClassName, spec: {persistence: {enabled: true, size: 1Gi, volumeSnapshotClassName: A}}}
+- {case: an invalid snapshot class, field: spec.persistence.volumeSnapshotClassName, spec: {persistence: {enabled: true, size: 1Gi, volumeSnapshotClassName: A}}}
 - {case: growth without volumes, field: spec.persistence.autoGrow, spec: {persistence: {autoGrow: {maxSize: 1Gi}}}}
 - {case: growth without a limit, field: spec.persistence.autoGrow.maxSize, spec: {persistence: {enabled: true, size: 2Gi, autoGrow: {}}}}
 - {case: growth to less than the size, field: spec.persistence.autoGrow.maxSize, spec: {persistence: {enabled: true, size: 2Gi, autoGrow: {maxSize: 1Gi}}}}
@@ -163,15 +163,15 @@
 - {case: a name that is another set's Service, field: metadata.name, name: cache-ro, spec: {}}
 - {case: a name that is another set's Sentinel, field: metadata.name, name: cache-sentinel, spec: {}}
 - {case: a name that is another set's nodes, field: metadata.name, name: cache-nodes, spec: {}}
-- {case: a TLS Secret that none can be, field: spec.tls.secretName, spec: {tls: {secretName: My_Secret}}}
+- {case: an invalid TLS Secret name, field: spec.tls.secretName, spec: {tls: {secretName: My_Secret}}}
 - {case: a CA Secret without a name, field: spec.tls.caSecretName, spec: {tls: {caSecretName: ""}}}
-- {case: client certificates of no CA, field: spec.tls.clientAuth, spec: {tls: {clientAuth: Required}}}
+- {case: client certificates without a CA, field: spec.tls.clientAuth, spec: {tls: {clientAuth: Required}}}
 - {case: an unknown way to ask for client certificates, field: spec.tls.clientAuth, spec: {tls: {secretName: a, clientAuth: Always}}}
-- {case: a name for the certificate that is none, field: spec.tls.dnsNames, spec: {tls: {dnsNames: ["a b"]}}}
+- {case: an invalid name for the certificate, field: spec.tls.dnsNames, spec: {tls: {dnsNames: ["a b"]}}}
 - {case: names for a certificate of the user, field: spec.tls.dnsNames, spec: {tls: {secretName: a, dnsNames: [b]}}}
 - {case: a source without a host, field: spec.source.host, spec: {source: {port: 6379}}}
 - {case: a source with its port in the host, field: spec.source.host, spec: {source: {host: "old:6379"}}}
-- {case: a source on no port, field: spec.source.port, spec: {source: {host: old, port: 0}}}
+- {case: a source on port 0, field: spec.source.port, spec: {source: {host: old, port: 0}}}
 - {case: a user of the source without a password, field: spec.source.username, spec: {source: {host: old, username: importer}}}
 - {case: a negative wait for a pod, field: spec.nodeFailure.replacePodAfterSeconds, spec: {nodeFailure: {replacePodAfterSeconds: -1}}}
 - {case: a wait for a volume beyond a week, field: spec.nodeFailure.replaceVolumeAfterSeconds, spec: {nodeFailure: {replaceVolumeAfterSeconds: 604801}}}

@@ -10,7 +10,7 @@
       store:
         s3: {bucket: b, serviceAccountName: backups, stsEndpoint: "https://sts", virtualHosted: true, proxy: "http://proxy:3128",
              serverSideEncryption: "aws:kms", kmsKeyId: "arn:aws:kms:eu-central-1:123456789012:alias/backups"}
-- case: an hour that there is not, which the condition BackedUp tells of
+- case: an impossible hour, which only the BackedUp condition reports
   spec: {backup: {schedule: "0 25 * * *", store: {claimName: backups}}}
 - case: a restore by a path
   spec: {bootstrap: {fromBackup: {store: {claimName: backups}, path: shop/cache/a.rdb}}}

@@ -166,7 +166,7 @@ final class ArchitectureTest {
     private static final JavaClasses OURS_WITH_TESTS = new ClassFileImporter().importPackages(ROOT);
 
     @Test
-    void packages_import_only_what_the_table_allows() {
+    void packages_import_only_their_allowed_dependencies() {
         Map<String, Set<String>> forbidden = new TreeMap<>();
         for (JavaClass from : OURS) {
             String home = topPackage(from.getPackageName());
@@ -244,13 +244,13 @@ final class ArchitectureTest {
 
     /// The modules share a documented protocol and no code, because the operator must manage nodes of other releases.
     @Test
-    void the_operator_knows_no_class_of_the_data_node() {
+    void the_operator_imports_no_data_node_class() {
         noClasses().should().dependOnClassesThat().resideInAPackage(NODE + "..").check(OURS);
     }
 
     /// Operator tests may use only the data node's config parser and, in the simulation, its protocol state machine.
     @Test
-    void of_the_tests_only_the_simulation_knows_the_nodes_machine_and_nothing_else_of_it() {
+    void tests_import_only_data_node_config_and_the_simulation_only_data_node_state_machines() {
         noClasses()
                 .that()
                 .resideOutsideOfPackage(ROOT + ".sim..")
@@ -269,7 +269,7 @@ final class ArchitectureTest {
 
     /// Ensures that the operator process never loads the AWS SDK.
     @Test
-    void only_transfers_know_the_library_of_s3() {
+    void only_the_transfer_package_imports_the_s3_library() {
         noClasses()
                 .that()
                 .resideOutsideOfPackage(ROOT + ".transfer")
@@ -280,7 +280,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void no_class_has_a_name_that_says_nothing() {
+    void no_class_name_ends_in_utils_helper_manager_or_impl() {
         noClasses()
                 .should()
                 .haveSimpleNameEndingWith("Utils")

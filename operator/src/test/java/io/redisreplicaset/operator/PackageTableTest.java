@@ -63,7 +63,7 @@ final class PackageTableTest {
     }
 
     @Test
-    void the_map_of_each_package_names_all_its_files_and_no_others() throws IOException {
+    void each_package_info_lists_exactly_the_files_of_its_package() throws IOException {
         assertThat(packages()).isNotEmpty();
         for (Path directory : packages()) {
             assertThat(filesNamedBy(directory.resolve(MAP)))

@@ -73,7 +73,7 @@ public record AuthSpec(
     @ValidationRule(
             value = "!(self.name in ['default', 'replicaset'])",
             fieldPath = ".name",
-            message = "belongs to the operator")
+            message = "is reserved for the operator")
     public record User(
             @JsonPropertyDescription("The name that the user logs in with.")
             @Required

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
         value = "has(self.name) ? !has(self.store) && !has(self.path) && !has(self.sha256)"
                 + " : has(self.store) && has(self.path)",
-        message = "has either name alone, or store and path")
+        message = "must have either name alone, or store and path")
 public record BackupChoice(
         @JsonPropertyDescription(
                 "A RedisReplicaSetBackup in the same namespace. The set waits until that backup " + "has completed.")

@@ -55,10 +55,10 @@ final class BackupRules {
         }
         choice(spec.bootstrap().fromBackup());
         if (spec.persistence().fromVolumeSnapshot() != null) {
-            rules.problem("spec.bootstrap", "nothing, since the set is restored from a VolumeSnapshot", "a backup");
+            rules.problem("spec.bootstrap", "no value, since the set is restored from a VolumeSnapshot", "a backup");
         }
         if (old != null && old.unreadable().isEmpty() && old.bootstrap() == null) {
-            rules.problem("spec.bootstrap", "nothing, since only a new set is restored", "a backup");
+            rules.problem("spec.bootstrap", "no value, since only a new set is restored", "a backup");
         }
     }
 
@@ -70,7 +70,7 @@ final class BackupRules {
         if (spec.bootstrap() != null) {
             choice(spec.bootstrap().fromBackup());
             if (spec.adopt() != null) {
-                rules.problem("spec.bootstrap", "nothing, since the set adopts " + spec.adopt(), "a backup");
+                rules.problem("spec.bootstrap", "no value, since the set adopts " + spec.adopt(), "a backup");
             }
         }
     }
@@ -149,7 +149,7 @@ final class BackupRules {
         if (s3.kmsKeyId() != null && (algorithm == null || !algorithm.startsWith(KMS))) {
             rules.problem(
                     field + ".kmsKeyId",
-                    "nothing without serverSideEncryption aws:kms or aws:kms:dsse",
+                    "no value without serverSideEncryption aws:kms or aws:kms:dsse",
                     "'" + s3.kmsKeyId() + "'");
         }
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// The spec of a backup: which set to back up, and to which store.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-@ValidationRule(value = "self == oldSelf", message = "a backup cannot be changed: make another one")
+@ValidationRule(value = "self == oldSelf", message = "a backup cannot be changed: create a new one")
 public record BackupSpec(
         @JsonPropertyDescription("The RedisReplicaSet or RedisShardedSet to back up, in the same namespace.")
         @Required

@@ -133,7 +133,7 @@ public record BackupStatus(
                 phase, message, attempts + 1, begin, ofSetUid, null, to, null, null, null, conditions, fromNodes);
     }
 
-    public BackupStatus withFile(String itsPath, long itsBytes, String itsSha256) {
+    public BackupStatus withFile(String filePath, long fileBytes, String fileSha256) {
         return new BackupStatus(
                 phase,
                 message,
@@ -142,9 +142,9 @@ public record BackupStatus(
                 setUid,
                 node,
                 store,
-                itsPath,
-                itsBytes,
-                itsSha256,
+                filePath,
+                fileBytes,
+                fileSha256,
                 conditions,
                 shardNodes);
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// The storage location of backups: an S3 bucket or a PVC. The CEL rules mirror [BackupRules].
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-@ValidationRule(value = "has(self.s3) != has(self.claimName)", message = "has either s3 or claimName")
+@ValidationRule(value = "has(self.s3) != has(self.claimName)", message = "must have either s3 or claimName")
 public record BackupStore(
         @JsonPropertyDescription("A bucket in S3 or an S3-compatible object store.") @Nullable
         S3Spec s3,

@@ -15,8 +15,8 @@ public enum FailoverKind {
     @JsonProperty("Switchover")
     SWITCHOVER("switchover"),
 
-    /// Re-elects the current master in a new epoch (election term). This either changes which nodes may vote, or
-    /// moves the master past a newer epoch in which some node has already voted.
+    /// Re-elects the current master in a new epoch. This either changes which nodes may vote, or moves the master past
+    /// a newer epoch in which some node has already voted.
     @JsonProperty("Voters")
     VOTERS("change of voters");
 

@@ -12,7 +12,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// `status.failover`: the election in progress. Every update checks the resourceVersion, so that two operators cannot
-/// reserve the same epoch (election term).
+/// reserve the same epoch.
 ///
 /// `kind` or `stage` is null if a newer release wrote a value that this one does not know. The election then exists,
 /// but its progress is unknown.

@@ -14,16 +14,16 @@ import java.util.Map;
         value = "!has(self.clientNamespaces) || self.clientNamespaces.all(n, n.matches('" + NameSyntax.NAMESPACE_REGEX
                 + "'))",
         fieldPath = ".clientNamespaces",
-        message = "every entry is the name of a namespace")
+        message = "every entry must be the name of a namespace")
 @ValidationRule(
         value = "!has(self.clientCidrs) || self.clientCidrs.all(n, n.matches('" + NameSyntax.CIDR_REGEX + "'))",
         fieldPath = ".clientCidrs",
-        message = "every entry is a range such as 10.0.0.0/8 or fd00::/8")
+        message = "every entry must be a CIDR range such as 10.0.0.0/8 or fd00::/8")
 @ValidationRule(
         value = "!has(self.clientPodLabels) || self.clientPodLabels.all(k, " + LabelSyntax.KEY_CEL
                 + " && self.clientPodLabels[k].matches('" + LabelSyntax.VALUE_REGEX + "'))",
         fieldPath = ".clientPodLabels",
-        message = "every key and value has the syntax of a label")
+        message = "must be valid labels")
 public record IngressSpec(
         @JsonPropertyDescription("Whether a NetworkPolicy admits only the set's nodes, the operator and the clients"
                 + " named here. The health and metrics port stays open.")

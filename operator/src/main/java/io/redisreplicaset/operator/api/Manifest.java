@@ -22,7 +22,7 @@ public sealed interface Manifest extends AnyManifest {
         return read(yaml, _ -> {});
     }
 
-    /// Like [#read(String)], and passes each other object of the file to `leftOut`, as `Kind/name`.
+    /// Like [#read(String)]. Objects of other kinds are ignored, and reported to `leftOut` as `Kind/name`.
     static Manifest read(String yaml, Consumer<String> leftOut) {
         return AnyManifest.read(yaml, leftOut) instanceof Manifest manifest
                 ? manifest

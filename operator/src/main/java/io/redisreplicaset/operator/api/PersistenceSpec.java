@@ -26,17 +26,17 @@ import org.jspecify.annotations.Nullable;
         value = "!has(self.autoGrow) || !has(self.size)"
                 + " || quantity(string(self.autoGrow.maxSize)).compareTo(quantity(string(self.size))) >= 0",
         fieldPath = ".autoGrow.maxSize",
-        message = "maxSize is at least size")
+        message = "maxSize must be at least size")
 @ValidationRule(
         value = "!has(self.volumeSnapshotClassName) || (self.enabled && self.volumeSnapshotClassName.matches('"
                 + NameSyntax.OBJECT_REGEX + "'))",
         fieldPath = ".volumeSnapshotClassName",
-        message = "needs persistence.enabled, and is a DNS name in lower case")
+        message = "needs persistence.enabled, and must be a lowercase DNS name")
 @ValidationRule(
         value = "!has(self.fromVolumeSnapshot) || (self.enabled && self.fromVolumeSnapshot.matches('"
                 + NameSyntax.OBJECT_REGEX + "'))",
         fieldPath = ".fromVolumeSnapshot",
-        message = "needs persistence.enabled, and is a DNS name in lower case")
+        message = "needs persistence.enabled, and must be a lowercase DNS name")
 public record PersistenceSpec(
         @JsonPropertyDescription("Whether each node keeps its data on its own PVC. When false the data lives in an"
                 + " emptyDir and" + " is deleted with the pod. Cannot be changed once the set has started.")

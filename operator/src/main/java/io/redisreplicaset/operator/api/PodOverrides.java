@@ -17,48 +17,48 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
         value = "!has(self.priorityClassName) || self.priorityClassName.matches('" + NameSyntax.OBJECT_REGEX + "')",
         fieldPath = ".priorityClassName",
-        message = "is a DNS name in lower case")
+        message = "must be a lowercase DNS name")
 @ValidationRule(
         value = "!has(self.runtimeClassName) || self.runtimeClassName.matches('" + NameSyntax.OBJECT_REGEX + "')",
         fieldPath = ".runtimeClassName",
-        message = "is a DNS name in lower case")
+        message = "must be a lowercase DNS name")
 @ValidationRule(
         value = "!has(self.schedulerName) || self.schedulerName.matches('" + NameSyntax.OBJECT_REGEX + "')",
         fieldPath = ".schedulerName",
-        message = "is a DNS name in lower case")
+        message = "must be a lowercase DNS name")
 @ValidationRule(
         value = "!has(self.imagePullSecrets) || self.imagePullSecrets.all(n, n.matches('" + NameSyntax.OBJECT_REGEX
                 + "'))",
         fieldPath = ".imagePullSecrets",
-        message = "every entry is the name of a Secret")
+        message = "every entry must be the name of a Secret")
 @ValidationRule(
         value = "!has(self.containers) || self.containers.all(c, " + PodRules.CONTAINER_CEL + ")",
         fieldPath = ".containers",
-        message = "none is called node or has one of the ports 6378, 6379, 9121 and 26379")
+        message = "a container must not be named node or use port 6378, 6379, 9121 or 26379")
 @ValidationRule(
         value = "!has(self.containers) || self.containers.all(c, " + PodRules.MOUNTS_CEL + ")",
         fieldPath = ".containers",
-        message = "none mounts the volumes internal, profile, tls or tmp, or writes to data")
+        message = "must not mount the volumes internal, profile, tls or tmp, or mount data writable")
 @ValidationRule(
         value = "!has(self.initContainers) || self.initContainers.all(c, " + PodRules.CONTAINER_CEL + ")",
         fieldPath = ".initContainers",
-        message = "none is called node or has one of the ports 6378, 6379, 9121 and 26379")
+        message = "a container must not be named node or use port 6378, 6379, 9121 or 26379")
 @ValidationRule(
         value = "!has(self.initContainers) || self.initContainers.all(c, " + PodRules.MOUNTS_CEL + ")",
         fieldPath = ".initContainers",
-        message = "none mounts the volumes internal, profile, tls or tmp, or writes to data")
+        message = "must not mount the volumes internal, profile, tls or tmp, or mount data writable")
 @ValidationRule(
         value = "!has(self.volumes) || self.volumes.all(v, !(v.name in " + PodRules.VOLUMES + "))",
         fieldPath = ".volumes",
-        message = "data, password, internal, profile, tls and tmp belong to the operator")
+        message = "the names data, password, internal, profile, tls and tmp are reserved for the operator")
 @ValidationRule(
         value = "!has(self.env) || self.env.all(v, !v.name.matches('" + PodRules.VARIABLE_REGEX + "'))",
         fieldPath = ".env",
-        message = "JDK_JAVA_OPTIONS and names that start with RRS_NODE_ belong to the operator")
+        message = "JDK_JAVA_OPTIONS and names that start with RRS_NODE_ are reserved for the operator")
 @ValidationRule(
         value = "!has(self.volumeMounts) || self.volumeMounts.all(m, " + PodRules.NODE_MOUNT_CEL + ")",
         fieldPath = ".volumeMounts",
-        message = "each names one of podTemplate.volumes, and a path apart from /data, /tmp and /etc/rrs*")
+        message = "each must name one of podTemplate.volumes, and a path outside /data, /tmp and /etc/rrs*")
 @ValidationRule(
         value = "!has(self.containers) || self.containers.all(c, " + PodPrivileges.PORTS_CEL + ")",
         fieldPath = ".containers",
@@ -86,7 +86,7 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
         value = "!has(self.volumes) || self.volumes.all(v, !has(v.hostPath))",
         fieldPath = ".volumes",
-        message = "none is a hostPath")
+        message = "hostPath volumes are not allowed")
 public record PodOverrides(
         @JsonPropertyDescription("PriorityClass of the pods.") @Size(max = Bounds.OBJECT_NAME_CHARS) @Nullable
         String priorityClassName,

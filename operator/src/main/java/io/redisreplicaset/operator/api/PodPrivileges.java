@@ -21,7 +21,7 @@ final class PodPrivileges {
     /// CEL: true if container `c` has no hostPort.
     static final String PORTS_CEL = "!has(c.ports) || c.ports.all(p, !has(p.hostPort) || p.hostPort == 0)";
 
-    static final String PORTS_MESSAGE = "none has a hostPort";
+    static final String PORTS_MESSAGE = "hostPort is not allowed";
 
     /// CEL: true if container `c` asks for no privileges, root user or forbidden capability.
     static final String RIGHTS_CEL = "!c.?securityContext.?privileged.orValue(false)"
@@ -33,7 +33,8 @@ final class PodPrivileges {
             + " || c.securityContext.capabilities.add.all(a, a == '" + CAPABILITY + "'))";
 
     static final String RIGHTS_MESSAGE =
-            "none is privileged, may gain privileges, may run as root, or adds a capability other than " + CAPABILITY;
+            "must not be privileged, allow privilege escalation, run as root, or add a capability other than "
+                    + CAPABILITY;
 
     /// CEL: true if container `c` does not weaken seccomp, AppArmor, SELinux or procMount.
     static final String CONFINED_CEL = "c.?securityContext.?seccompProfile.?type.orValue('') != '" + UNCONFINED + "'"
@@ -42,7 +43,7 @@ final class PodPrivileges {
             + " && c.?securityContext.?procMount.orValue('Default') == 'Default'";
 
     static final String CONFINED_MESSAGE =
-            "none has an Unconfined seccomp or AppArmor profile, an SELinux type, or a procMount other than Default";
+            "must not have an Unconfined seccomp or AppArmor profile, an SELinux type, or a procMount other than Default";
 
     private final SpecRules rules;
     private final String entry;

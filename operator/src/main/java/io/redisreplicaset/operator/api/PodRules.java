@@ -99,8 +99,8 @@ final class PodRules {
         }
     }
 
-    private <T> List<String> names(String field, List<T> entries, Function<T, @Nullable String> name, int most) {
-        bound(field, entries, most);
+    private <T> List<String> names(String field, List<T> entries, Function<T, @Nullable String> name, int max) {
+        bound(field, entries, max);
         List<String> names = entries.stream()
                 .map(entry -> Objects.toString(name.apply(entry), ""))
                 .toList();
@@ -114,9 +114,9 @@ final class PodRules {
         return names;
     }
 
-    private void bound(String field, List<?> entries, int most) {
-        if (entries.size() > most) {
-            rules.problem(FIELD + field, "at most " + most + " entries", String.valueOf(entries.size()));
+    private void bound(String field, List<?> entries, int max) {
+        if (entries.size() > max) {
+            rules.problem(FIELD + field, "at most " + max + " entries", String.valueOf(entries.size()));
         }
     }
 

@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @ValidationRule(
         value = "self.metadata.name.matches('" + SetName.REGEX + "')",
-        message = "metadata.name is a DNS label of at most 50 characters that starts with a letter")
+        message = "metadata.name must be a DNS label of at most 50 characters that starts with a letter")
 @ValidationRule(
         value = SetName.RESERVED_CEL,
-        message = "metadata.name does not end in -ro, -nodes or -sentinel: these are the names of Services")
+        message = "metadata.name must not end in -ro, -nodes or -sentinel: these are the names of Services")
 @ValidationRule(
         value = RedisReplicaSet.NEVER_STARTED_CEL
                 + " || self.spec.persistence.enabled == oldSelf.spec.persistence.enabled",
@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
         value = RedisReplicaSet.NEVER_STARTED_CEL
                 + " || !oldSelf.spec.hibernated || self.spec.replicas >= oldSelf.spec.replicas",
         fieldPath = ".spec.replicas",
-        message = "a hibernated set needs its voters to wake up: scale it down afterwards")
+        message = "a hibernated set cannot be scaled down: resume it first")
 @AdditionalPrinterColumn(name = "REPLICAS", jsonPath = ".spec.replicas", type = AdditionalPrinterColumn.Type.INTEGER)
 @AdditionalPrinterColumn(
         name = "READY",

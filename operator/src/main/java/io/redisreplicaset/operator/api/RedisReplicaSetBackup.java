@@ -24,7 +24,7 @@ import java.time.Instant;
 @Plural("redisreplicasetbackups")
 @ShortNames("rrsbackup")
 @JsonIgnoreProperties(ignoreUnknown = true)
-@ValidationRule(value = "size(self.metadata.name) <= 63", message = "metadata.name has at most 63 characters")
+@ValidationRule(value = "size(self.metadata.name) <= 63", message = "metadata.name must have at most 63 characters")
 @AdditionalPrinterColumn(name = "SET", jsonPath = ".spec.setName", type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(name = "PHASE", jsonPath = ".status.phase", type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(name = "NODE", jsonPath = ".status.node", type = AdditionalPrinterColumn.Type.STRING)

@@ -35,16 +35,16 @@ import org.jspecify.annotations.Nullable;
         value = "!has(self.nodeSelector) || self.nodeSelector.all(k, " + LabelSyntax.KEY_CEL
                 + " && self.nodeSelector[k].matches('" + LabelSyntax.VALUE_REGEX + "'))",
         fieldPath = ".nodeSelector",
-        message = "every key and value has the syntax of a label")
+        message = "must be valid labels")
 @ValidationRule(
         value = "!has(self.podLabels) || self.podLabels.all(k, " + LabelSyntax.USER_KEY_CEL
                 + " && self.podLabels[k].matches('" + LabelSyntax.VALUE_REGEX + "'))",
         fieldPath = ".podLabels",
-        message = "every key and value has the syntax of a label, and no key belongs to the operator")
+        message = "must be valid labels whose keys are not reserved for the operator")
 @ValidationRule(
         value = "!has(self.podAnnotations) || self.podAnnotations.all(k, " + LabelSyntax.USER_KEY_CEL + ")",
         fieldPath = ".podAnnotations",
-        message = "every key has the syntax of an annotation's, and none belongs to the operator")
+        message = "must have valid annotation keys that are not reserved for the operator")
 @ValidationRule(
         value = "!self.hibernated || self.persistence.enabled",
         fieldPath = ".hibernated",
@@ -56,16 +56,16 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
         value = "!has(self.bootstrap) || has(oldSelf.bootstrap)",
         fieldPath = ".bootstrap",
-        message = "only a new set is restored")
+        message = "only a new set can be restored")
 @ValidationRule(
         value = "!has(self.bootstrap) || !has(self.persistence.fromVolumeSnapshot)",
         fieldPath = ".bootstrap",
-        message = "a set begins with a backup or with a VolumeSnapshot, not with both")
+        message = "a set can be restored from a backup or from a VolumeSnapshot, but not both")
 @ValidationRule(
         value = "self.podDisruptionBudget.maxUnavailable == 1"
                 + " || 2 * self.podDisruptionBudget.maxUnavailable < self.replicas",
         fieldPath = ".podDisruptionBudget.maxUnavailable",
-        message = "is 1, or leaves a majority of the replicas")
+        message = "must be 1, or leave a majority of the replicas available")
 @ValidationRule(
         value = "!has(self.topologySpreadConstraints) || self.topologySpreadConstraints.all(c,"
                 + " has(c.topologyKey) && c.topologyKey != '' && has(c.maxSkew) && c.maxSkew >= 1"

@@ -28,15 +28,15 @@ import org.jspecify.annotations.Nullable;
         value = "self.metadata.name.matches('" + SetName.REGEX + "') && size(self.metadata.name) <= "
                 + Bounds.SHARDED_SET_NAME_CHARS + " && !self.metadata.name.matches('"
                 + ShardedSetRules.RESERVED_NAME_REGEX + "')",
-        message = "metadata.name is " + ShardedSetRules.VALID_NAME)
+        message = "metadata.name must be " + ShardedSetRules.VALID_NAME)
 @ValidationRule(
         value = "!has(self.spec.adopt) || self.spec.adopt != self.metadata.name",
         fieldPath = ".spec.adopt",
-        message = "differs from metadata.name, because each of the two has a Service of its name")
+        message = "must differ from metadata.name, because each set has a Service with its name")
 @ValidationRule(
         value = "!has(self.spec.source) || !(has(self.spec.adopt) || has(self.spec.bootstrap))",
         fieldPath = ".spec.source",
-        message = "only an empty set imports a cluster")
+        message = "only an empty set can import a cluster")
 @ValidationRule(
         value = "oldSelf.?status.?shardCount.orValue(0) == 0"
                 + " || (has(self.spec.adopt) ? has(oldSelf.spec.adopt) && self.spec.adopt == oldSelf.spec.adopt"
@@ -59,21 +59,21 @@ import org.jspecify.annotations.Nullable;
         value = RedisShardedSet.NEVER_STARTED_CEL + " || !oldSelf.spec.template.hibernated"
                 + " || self.spec.template.replicas >= oldSelf.spec.template.replicas",
         fieldPath = ".spec.template.replicas",
-        message = "a hibernated set needs its voters to wake up: scale it down afterwards")
+        message = "a hibernated set cannot be scaled down: resume it first")
 @ValidationRule(
         value = RedisShardedSet.NEVER_STARTED_CEL + " || has(self.spec.template.tls) == has(oldSelf.spec.template.tls)"
                 + " || self.spec.template.?tls.?allowPlain.orValue(false)"
                 + " || oldSelf.spec.template.?tls.?allowPlain.orValue(false)",
         fieldPath = ".spec.template.tls",
-        message = "is added or removed only with allowPlain: true, because the shards change one at a time")
+        message = "can be added or removed only with allowPlain: true, because the shards change one at a time")
 @ValidationRule(
         value = "!has(self.spec.bootstrap) || has(oldSelf.spec.bootstrap)",
         fieldPath = ".spec.bootstrap",
-        message = "only a new set is restored")
+        message = "only a new set can be restored")
 @ValidationRule(
         value = "!has(self.spec.bootstrap) || !has(self.spec.adopt)",
         fieldPath = ".spec.bootstrap",
-        message = "a set begins with a backup or with an adopted set, not with both")
+        message = "a set can restore a backup or adopt a replica set, but not both")
 @ValidationRule(
         value = "!(" + RedisShardedSet.NEVER_STARTED_CEL + ") || !has(oldSelf.spec.bootstrap)"
                 + " || (has(self.spec.bootstrap)"
@@ -82,7 +82,7 @@ import org.jspecify.annotations.Nullable;
                 + " && (!has(oldSelf.spec.bootstrap.fromBackup.path) || (has(self.spec.bootstrap.fromBackup.path)"
                 + " && self.spec.bootstrap.fromBackup.path == oldSelf.spec.bootstrap.fromBackup.path)))",
         fieldPath = ".spec.bootstrap",
-        message = "keeps its name or path until all shards are restored: for another backup, delete the set and"
+        message = "must keep its name or path until all shards are restored: for another backup, delete the set and"
                 + " its PVCs")
 @AdditionalPrinterColumn(name = "SHARDS", jsonPath = ".spec.shards", type = AdditionalPrinterColumn.Type.INTEGER)
 @AdditionalPrinterColumn(name = "READY", jsonPath = ".status.readyShards", type = AdditionalPrinterColumn.Type.INTEGER)

@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
         value = LabelSyntax.USER_LABELS_CEL,
         fieldPath = ".labels",
-        message = "every key and value has the syntax of a label, and no key belongs to the operator")
+        message = "must be valid labels whose keys are not reserved for the operator")
 @ValidationRule(
         value = LabelSyntax.USER_ANNOTATIONS_CEL,
         fieldPath = ".annotations",
-        message = "every key has the syntax of an annotation's, and none belongs to the operator")
+        message = "must have valid annotation keys that are not reserved for the operator")
 public record ServiceTemplate(
         @JsonPropertyDescription("Type of this Service. Default: services.type.") @Nullable
         ServiceType type,

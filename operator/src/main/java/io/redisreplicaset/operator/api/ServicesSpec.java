@@ -16,18 +16,18 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
         value = LabelSyntax.USER_ANNOTATIONS_CEL,
         fieldPath = ".annotations",
-        message = "every key has the syntax of an annotation's, and none belongs to the operator")
+        message = "must have valid annotation keys that are not reserved for the operator")
 @ValidationRule(
         value = "!has(self.ipFamilies) || size(self.ipFamilies) < 2 || (self.ipFamilies[0] != self.ipFamilies[1]"
                 + " && has(self.ipFamilyPolicy) && self.ipFamilyPolicy != 'SingleStack')",
         fieldPath = ".ipFamilies",
-        message = "two families differ, and need a dual-stack ipFamilyPolicy")
+        message = "two families must differ, and need a dual-stack ipFamilyPolicy")
 @ValidationRule(
         value = "!has(self.loadBalancerSourceRanges) || ('LoadBalancer' in [" + ServicesSpec.MASTER_TYPE_CEL + ", "
                 + ServicesSpec.REPLICAS_TYPE_CEL + ", " + ServicesSpec.ALL_NODES_TYPE_CEL + "]"
                 + " && self.loadBalancerSourceRanges.all(n, n.matches('" + NameSyntax.CIDR_REGEX + "')))",
         fieldPath = ".loadBalancerSourceRanges",
-        message = "needs type LoadBalancer, and every entry is a range such as 10.0.0.0/8")
+        message = "needs type LoadBalancer, and every entry must be a CIDR range such as 10.0.0.0/8")
 @ValidationRule(
         value = "!has(self.nodePort) || " + ServicesSpec.MASTER_TYPE_CEL + " != 'ClusterIP'",
         fieldPath = ".nodePort",
@@ -37,12 +37,13 @@ import org.jspecify.annotations.Nullable;
                 + ServicesSpec.ALL_NODES_TYPE_CEL + " != 'ClusterIP') && self.announcedHost.matches('"
                 + NameSyntax.ADDRESS_REGEX + "'))",
         fieldPath = ".announcedHost",
-        message = "needs type NodePort or LoadBalancer, and is a DNS name in lower case or an IP address")
+        message = "needs type NodePort or LoadBalancer, and must be a lowercase DNS name or an IP address")
 @ValidationRule(
         value = "!has(self.masterAliases) || self.masterAliases.all(n, n.matches('" + ServicesSpec.ALIAS_REGEX
                 + "') && !n.matches('" + ServicesSpec.RESERVED_ALIAS_REGEX + "'))",
         fieldPath = ".masterAliases",
-        message = "each is a DNS label that starts with a letter, and does not end in -ro, -all, -nodes or -sentinel")
+        message =
+                "each must be a DNS label that starts with a letter and does not end in -ro, -all, -nodes or -sentinel")
 public record ServicesSpec(
         @JsonPropertyDescription("Type of each client Service that sets none of its own.") @Default("ClusterIP")
         ServiceType type,

@@ -91,7 +91,7 @@ public final class ShardedSetRules {
                     Objects.toString(spec.adopt(), "nothing")));
         }
         if (spec.bootstrap() != null && old.bootstrap() == null) {
-            problems.add(new Problem("spec.bootstrap", "nothing, since only a new set is restored", "a backup"));
+            problems.add(new Problem("spec.bootstrap", "no value, since only a new set is restored", "a backup"));
         }
         TlsSpec now = spec.template().tls();
         TlsSpec before = old.template().tls();

@@ -30,7 +30,8 @@ public final class SpecRules {
         boolean isEdited = shard != null && old != null && old.shard() == null;
         boolean isRenamedCopy = shard != null && !hasStarted && !(shard.of() + "-s" + shard.index()).equals(name);
         if ((isEdited || isRenamedCopy) && !belongsToShardedSet(set)) {
-            all.add(new Problem("spec.shard", "nothing (name this set in spec.adopt of a RedisShardedSet)", "a shard"));
+            all.add(new Problem(
+                    "spec.shard", "no value (name this set in spec.adopt of a RedisShardedSet)", "a shard"));
         }
         return List.copyOf(all);
     }
@@ -53,7 +54,7 @@ public final class SpecRules {
         rules.shard(spec.shard());
         new BackupRules(rules).check(spec, old);
         new MetadataRules(rules).check(spec);
-        new UpkeepRules(rules).check(spec);
+        new OperationalRules(rules).check(spec);
         new PlacementRules(rules).check(spec);
         new SourceRules(rules).check(spec.source());
         if (old != null && old.unreadable().isEmpty()) {
@@ -114,7 +115,10 @@ public final class SpecRules {
                     spec.durability().word() + " with " + spec.replicas());
         }
         if (spec.durability() == Durability.QUORUM_FSYNC && !spec.persistence().enabled()) {
-            problem("spec.durability", "Async or Quorum, or persistence.enabled", "QuorumFsync without volumes");
+            problem(
+                    "spec.durability",
+                    "Async or Quorum unless persistence.enabled is true",
+                    "QuorumFsync without volumes");
         }
         if (!spec.durability().waitsForQuorum()
                 && "yes".equalsIgnoreCase(spec.config().get(ConfigKeys.LINEARIZABLE_READS))) {

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
         value = "!has(self.secretName) || self.secretName.matches('" + NameSyntax.OBJECT_REGEX + "')",
         fieldPath = ".secretName",
-        message = "is the name of a Secret")
+        message = "must be the name of a Secret")
 @ValidationRule(
         value = "!has(self.caSecretName) || self.caSecretName.matches('" + NameSyntax.OBJECT_REGEX + "')",
         fieldPath = ".caSecretName",
-        message = "is the name of a Secret")
+        message = "must be the name of a Secret")
 @ValidationRule(
         value = "self.clientAuth == 'None' || has(self.secretName) || has(self.caSecretName)",
         fieldPath = ".clientAuth",
@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
         value = "!has(self.dnsNames) || self.dnsNames.all(n, n.matches('" + NameSyntax.HOST_REGEX + "'))",
         fieldPath = ".dnsNames",
-        message = "every entry is a DNS name in lower case")
+        message = "every entry must be a lowercase DNS name")
 @ValidationRule(
         value = "!has(self.dnsNames) || size(self.dnsNames) == 0 || !has(self.secretName)",
         fieldPath = ".dnsNames",
-        message = "is for the operator's certificate, and not for that of secretName")
+        message = "cannot be combined with secretName: it applies only to the operator's certificate")
 public record TlsSpec(
         @JsonPropertyDescription("A Secret of the same namespace with tls.crt, tls.key and ca.crt, as cert-manager"
                 + " writes it. Default: the operator generates a CA and a certificate, and renews both.")

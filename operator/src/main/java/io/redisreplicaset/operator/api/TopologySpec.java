@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
         value = "!has(self.maxFanOut) || self.type == 'Tree'",
         fieldPath = ".maxFanOut",
-        message = "only a Tree has a maxFanOut")
+        message = "maxFanOut needs type Tree")
 public record TopologySpec(
         @JsonPropertyDescription("Star: every replica follows the master. Chain: each replica follows the one before"
                 + " it, so the master feeds a single replica. Tree: each node feeds up to maxFanOut"

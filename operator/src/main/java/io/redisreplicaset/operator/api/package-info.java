@@ -38,7 +38,7 @@
 /// | [IngressSpec], [DisruptionBudgetSpec] | `spec.networkPolicy`, `spec.podDisruptionBudget` |
 /// | [PodOverrides], [AutoGrowSpec] | `spec.podTemplate`, `spec.persistence.autoGrow` |
 /// | [NodeFailureSpec], `PlacementRules` | `spec.nodeFailure`; validation of it and of spread constraints |
-/// | `UpkeepRules`, `NameSyntax` | validation of the operational fields above; Kubernetes object name syntax |
+/// | `OperationalRules`, `NameSyntax` | validation of the operational fields above; Kubernetes object name syntax |
 /// | `PodRules`, `PodPrivileges` | `spec.podTemplate` checks: operator-owned fields; host privileges |
 /// | [IpFamily], [IpFamilyPolicy] | the IP families of the Services |
 /// | [ReclaimPolicy], [ImagePullPolicy] | PVC retention; the image pull policy |

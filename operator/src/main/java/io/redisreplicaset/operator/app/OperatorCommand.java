@@ -133,7 +133,7 @@ final class OperatorCommand implements Callable<Integer> {
         if (number < 0 || number > MAX_PORT) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "Invalid value for " + option + ": wanted 0 to " + MAX_PORT + ", got " + number);
+                    "Invalid value for " + option + ": expected 0 to " + MAX_PORT + ", got " + number);
         }
     }
 }

@@ -50,7 +50,7 @@ final class OperatorProcess implements AutoCloseable {
     private final DeferredController shardedController;
     private final DeferredController backupController;
     private final ApiServerWait apiServer;
-    private final LeaderElectionConfig leadership;
+    private final LeaderElector leadership;
     private final Operator operator;
     private final HealthServer health;
     private volatile @Nullable PageServer page;
@@ -73,7 +73,7 @@ final class OperatorProcess implements AutoCloseable {
         String namespace = Optional.ofNullable(settings.leaseNamespace())
                 .or(() -> Optional.ofNullable(client.getNamespace()))
                 .orElse("default");
-        leadership = new LeaderElectionConfig(client, settings.lease(), namespace, pod, new MonotonicClock());
+        leadership = new LeaderElector(client, settings.lease(), namespace, pod, new MonotonicClock());
         BooleanSupplier leads = settings.leaderElection() ? leadership::leads : () -> true;
         var env = new OperatorEnvironment(client, events, metrics, new MonotonicClock(), InstantSource.system());
         reconciler = new SetReconciler(env, settings.dataNodeImage(), settings.operatorImage(), coordinator, leads);
@@ -132,7 +132,7 @@ final class OperatorProcess implements AutoCloseable {
         }
     }
 
-    private final class Candidacy implements LeaderElectionConfig.Candidate {
+    private final class Candidacy implements LeaderElector.Candidate {
         @Override
         public Takeover takeover() {
             return reconciler.takeover();

@@ -36,7 +36,7 @@ final class OperatorSdkConfig {
 
     private OperatorSdkConfig() {}
 
-    /// Applies the Operator SDK's global settings. [LeaderElectionConfig] replaces the SDK's leader election, which
+    /// Applies the Operator SDK's global settings. [LeaderElector] replaces the SDK's leader election, which
     /// would stop a standby operator from watching the replica sets.
     static void configure(ConfigurationServiceOverrider configuration, KubernetesClient client) {
         configuration

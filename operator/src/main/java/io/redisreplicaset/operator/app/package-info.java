@@ -11,7 +11,7 @@
 /// | [RrsMain] | the root command and its list of subcommands |
 /// | [OperatorCommand] | `rrs operator`: options and their environment variables |
 /// | [OperatorProcess] | wires up, starts and shuts down the operator |
-/// | [LeaderElectionConfig], `LeaseRule` | leader election; when a standby may take the lease |
+/// | [LeaderElector], `LeaseRule` | leader election; when a standby may take the lease |
 /// | [HealthServer] | `/livez`, `/readyz`, `/metrics` |
 /// | `OperatorSettings` | startup options |
 /// | `ClusterClient`, `OperatorSdkConfig` | configure the Kubernetes client and the Java Operator SDK |

@@ -50,7 +50,7 @@ public record BackupHealth(SetCondition condition, Optional<Instant> lastGood, O
         if (isUnreadable) {
             verdict = new Verdict(
                     "InvalidSchedule",
-                    "spec.backup.schedule: wanted a cron expression (minute, hour, day, month, " + "weekday), got '"
+                    "spec.backup.schedule: expected a cron expression (minute, hour, day, month, " + "weekday), got '"
                             + policy.schedule() + "'. " + last);
         } else if (failed.isPresent()) {
             verdict = new Verdict(

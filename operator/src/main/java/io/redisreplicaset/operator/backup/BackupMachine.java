@@ -106,7 +106,7 @@ public record BackupMachine(
                 .or(() -> Optional.ofNullable(backup.getSpec().store()))
                 .or(() -> Optional.ofNullable(own.get().backupPolicy()).map(BackupPolicy::store));
         if (store.isEmpty()) {
-            return fail("spec.store: wanted a store, here or in spec.backup of the set, got none");
+            return fail("spec.store: expected a store, here or in spec.backup of the set, got none");
         }
         return switch (own.get()) {
             case RedisReplicaSet single -> beginSingle(single, store.get());
@@ -117,7 +117,7 @@ public record BackupMachine(
     private BackupStep beginSingle(RedisReplicaSet own, BackupStore store) {
         ShardSpec shard = own.getSpec().shard();
         if (shard != null) {
-            return fail("spec.setName: wanted the sharded set " + shard.of() + ", got one of its shards");
+            return fail("spec.setName: expected the sharded set " + shard.of() + ", got one of its shards");
         }
         RedisReplicaSetStatus ofSet = own.getStatus();
         Optional<String> node = source(ofSet);

@@ -67,7 +67,7 @@ public sealed interface RestorePlan {
                 backups.apply(name).map(RedisReplicaSetBackup::getStatus).orElse(null);
         if (backup == null) {
             return new Waiting(
-                    "spec.bootstrap.fromBackup.name: wanted a RedisReplicaSetBackup, got none called " + name);
+                    "spec.bootstrap.fromBackup.name: expected a RedisReplicaSetBackup, got none called " + name);
         }
         BackupPhase phase = Objects.requireNonNullElse(backup.phase(), BackupPhase.PENDING);
         return phase == BackupPhase.COMPLETED

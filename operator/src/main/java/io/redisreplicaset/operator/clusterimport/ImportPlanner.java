@@ -80,7 +80,7 @@ public final class ImportPlanner {
             return plan;
         }
         if (!current.get().equals(name)) {
-            String why = "replace-data: wanted " + current.get() + " (status.source.dataName), got '" + name + "'";
+            String why = "replace-data: expected " + current.get() + " (status.source.dataName), got '" + name + "'";
             return plan.withdrawing(DesiredSource.REPLACE_DATA, Optional.of(Action.emit(Reason.SOURCE_REFUSED, why)));
         }
         return plan.ordering(orders(
@@ -104,7 +104,7 @@ public final class ImportPlanner {
         }
         if (!how.equals(DesiredSource.SAFE) && !how.equals(DesiredSource.UNFENCED)) {
             String force = DesiredSource.FORCE + view.dataName().orElse("<status.source.dataName>");
-            return refuse(following(), "wanted safe, unfenced or " + force + ", got '" + how + "'");
+            return refuse(following(), "expected safe, unfenced or " + force + ", got '" + how + "'");
         }
         if (!stored.cutover().isEmpty()) {
             // A weaker mode may finish what a stronger one began. The reverse must start over.

@@ -7,7 +7,7 @@ import java.util.List;
 /// A `REPLICASET` control command that the operator sends to a data node.
 ///
 /// @param name the subcommand, such as `PROMOTE`
-/// @param epoch the election term that the command belongs to, or 0 if it has none
+/// @param epoch the epoch that the command belongs to, or 0 if it has none
 record NodeCommand(String name, long epoch, List<String> words) {
     static final NodeCommand STATUS = new NodeCommand("STATUS", 0, List.of("REPLICASET", "STATUS"));
 

@@ -92,7 +92,7 @@ final class NodeLink implements AutoCloseable {
         return refusal;
     }
 
-    /// Returns the time and the epoch (election term) of the last reply in which this node reported being master.
+    /// Returns the time and the epoch of the last reply in which this node reported being master.
     Optional<MasterSign> masterSign() {
         return status.masterSign();
     }

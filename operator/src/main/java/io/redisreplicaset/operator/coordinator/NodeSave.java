@@ -60,7 +60,7 @@ public final class NodeSave {
         while (true) {
             RespReply reply = node.call(REPLY, List.of("INFO", "persistence"));
             if (!(reply instanceof RespReply.Bulk(String info))) {
-                throw new IOException("INFO: wanted a bulk string, got " + reply);
+                throw new IOException("INFO: expected a bulk string, got " + reply);
             }
             if (info.contains("rdb_bgsave_in_progress:0")) {
                 return info;

@@ -32,12 +32,12 @@ final class ViewBuilder {
     /// @param incarnation the id of the node's current process
     /// @param seenSince when that process was first observed
     /// @param readySince when it last became ready
-    /// @param mastership the last election term in which the node was master, possibly before a restart
+    /// @param mastership the last epoch in which the node was master, possibly before a restart
     private record Memory(
             String incarnation, Instant seenSince, Optional<Instant> readySince, Optional<Mastership> mastership) {}
 
-    /// Remembers which process was master in an epoch (election term). If the node later runs a different process,
-    /// the master has restarted.
+    /// Remembers which process was master in an epoch. If the node later runs a different process, the master has
+    /// restarted.
     ///
     /// @param incarnation the id of the first process that reported being master in that epoch
     private record Mastership(long epoch, String incarnation) {}
@@ -115,8 +115,8 @@ final class ViewBuilder {
                 latest(before.flatMap(Memory::mastership), node.incarnation(), status));
     }
 
-    /// Returns which process of the node was last seen as master. This changes only with a higher epoch (election
-    /// term). Otherwise a status cached before a restart could make the new process look like the master.
+    /// Returns which process of the node was last seen as master. This changes only with a higher epoch. Otherwise a
+    /// status cached before a restart could make the new process look like the master.
     private static Optional<Mastership> latest(
             Optional<Mastership> before, String incarnation, Observation<NodeStatus> status) {
         long known = before.map(Mastership::epoch).orElse(0L);

@@ -31,7 +31,7 @@ public final class GracePeriod {
         return neededSeconds <= spec.terminationGracePeriodSeconds()
                 ? Optional.empty()
                 : Optional.of(
-                        "spec.terminationGracePeriodSeconds: wanted " + neededSeconds + " to switch over and save "
+                        "spec.terminationGracePeriodSeconds: expected " + neededSeconds + " to switch over and save "
                                 + dataMib + " MiB at " + SAVED_MIB_A_SECOND + " MiB/s, got "
                                 + spec.terminationGracePeriodSeconds());
     }

@@ -35,8 +35,8 @@ public final class MasterEndpointSlice {
     /// Set to `true` to exclude the slice from Velero backups: a restored slice would point to the original master.
     public static final String NO_BACKUP_LABEL = "velero.io/exclude-from-backup";
 
-    /// The annotation that holds the latest epoch (election term) at the time the EndpointSlice was written. It
-    /// stops an operator with outdated state from routing clients back to an old master.
+    /// The annotation that holds the latest epoch at the time the EndpointSlice was written. It stops an operator with
+    /// outdated state from routing clients back to an old master.
     static final String EPOCH = RedisReplicaSet.GROUP + "/epoch";
 
     private static final String ZONE_LABEL = "topology.kubernetes.io/zone";

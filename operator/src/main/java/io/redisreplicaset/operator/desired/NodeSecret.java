@@ -120,10 +120,10 @@ public final class NodeSecret {
     /// Validates a password. Returns an error if a running node would accept it but then fail to restart with it.
     public static Optional<String> validationError(String password) {
         if (password.indexOf(UNREADABLE) >= 0) {
-            return Optional.of("wanted text in UTF-8, got other bytes");
+            return Optional.of("expected text in UTF-8, got other bytes");
         }
         return password.length() > MAX_CHARS
-                ? Optional.of("wanted at most " + MAX_CHARS + " characters, got " + password.length())
+                ? Optional.of("expected at most " + MAX_CHARS + " characters, got " + password.length())
                 : Optional.empty();
     }
 

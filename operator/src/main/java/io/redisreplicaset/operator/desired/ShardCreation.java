@@ -43,7 +43,7 @@ public record ShardCreation(RedisShardedSet parent, int index) {
             return hasStarted() || !retained.isEmpty()
                     ? Optional.empty()
                     : Optional.of(
-                            Obstacle.other("spec.adopt: wanted a RedisReplicaSet in this namespace, got " + name));
+                            Obstacle.other("spec.adopt: expected a RedisReplicaSet in this namespace, got " + name));
         }
         String owner = parent.getMetadata().getName();
         return retained.stream()

@@ -25,13 +25,12 @@ record AttemptDraft(
         Optional<VoterGroup> votersToBe,
         String reason,
         long detectMillis) {
-    /// The number of epochs (election terms) to skip if the status may be outdated and a node is unreachable. That
-    /// node may have seen higher epochs, which must not be reused. The gap is larger than the number of epochs that
-    /// a master could start on its own.
+    /// The number of epochs to skip if the status may be outdated and a node is unreachable. That node may have seen
+    /// higher epochs, which must not be reused. The gap exceeds what a master could start on its own.
     private static final long SKIPPED_EPOCHS = 1_000;
 
-    /// Starts an election by writing a new epoch (election term), higher than any known one, to the replica set's
-    /// status. Nothing else happens until that write succeeds.
+    /// Starts an election by writing a new epoch, higher than any known one, to the replica set's status. Nothing else
+    /// happens until that write succeeds.
     FailoverStep begin(ClusterView view, CoordinatorState memory, List<Emit> events) {
         SetRecord record = view.record();
         long highest = view.observed().nodes().stream()
@@ -41,9 +40,8 @@ record AttemptDraft(
                 .orElse(0);
         long leftOut = LatestMarker.mayHaveUnknownEpochs(view) ? SKIPPED_EPOCHS : 0;
         long next = Math.max(record.epoch(), highest) + leftOut + 1;
-        // The `allow-data-loss` annotation approves data loss for one epoch (election term). If it already names the
-        // next epoch, it is left over from an earlier replica set. Skip that epoch, so that the old approval does not
-        // apply.
+        // The `allow-data-loss` annotation approves data loss for one epoch. If it already names the next epoch, it is
+        // left over from an earlier replica set. Skip that epoch, so that the old approval does not apply.
         boolean isAllowedTooEarly = view.intent().allowDataLoss().equals(OptionalLong.of(next));
         Attempt attempt = new Attempt(
                 isAllowedTooEarly ? next + 1 : next,

@@ -61,7 +61,7 @@ final class BlockedElection {
         OptionalLong named = view.intent().allowDataLoss();
         return named.isEmpty() || Election.dataLossIsAllowed(view)
                 ? ""
-                : ". allow-data-loss is ignored: wanted " + view.record().epoch() + ", got " + named.getAsLong();
+                : ". allow-data-loss is ignored: expected " + view.record().epoch() + ", got " + named.getAsLong();
     }
 
     private static String approval(ClusterView view) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 /// Ranks the candidates for master. In order of importance, it prefers a node that:
 ///
 /// 1. has replicated data, and is not empty;
-/// 2. has the latest writes, by epoch (election term) and then by offset;
+/// 2. has the latest writes, by epoch and then by offset;
 /// 3. is not stuck in a long command, and then one whose replication has not stalled;
 /// 4. is not going out of service, which would force another change of master;
 /// 5. was requested as the new master;
@@ -63,8 +63,8 @@ final class CandidateOrder implements Comparator<CandidateOrder.Candidate> {
             return status.activity().isOccupied() && status.activity().work() != Activity.Work.COMMAND;
         }
 
-        /// Returns the epoch (election term) in which this node's data set was first created. Nodes with
-        /// different values hold unrelated data. An empty node gets the current election's epoch.
+        /// Returns the epoch in which this node's data set was first created. Nodes with different values hold
+        /// unrelated data. An empty node gets the current election's epoch.
         long rootEpoch(SetRecord record) {
             return status.rootEpoch() > 0
                     ? status.rootEpoch()

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 ///
 /// @param coordinator this operator process's id, which nodes grant their votes to
 /// @param watchingSince when it first observed the replica set
-/// @param master the current master's epoch (election term), and when it was first observed
+/// @param master the current master's epoch, and when it was first observed
 /// @param attempt the running election's stage, and when it was first observed
 /// @param uncommitted the epoch of an unfinished change of the voting nodes, and when it was first observed
 /// @param lostDisks the ids of permanently lost disks; see [LostDisks]
@@ -42,7 +42,7 @@ public record CoordinatorState(
         MissedSwitchovers missed,
         OutageMemory outage,
         Map<String, Instant> lastBusy) {
-    /// The epoch (election term) of a master, and when this operator process first saw that epoch.
+    /// The epoch of a master, and when this operator process first saw that epoch.
     public record SeenMaster(long epoch, Instant since) {}
 
     /// The stage of the running election, and when this operator first saw that stage.

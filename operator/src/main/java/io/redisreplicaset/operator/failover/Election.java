@@ -63,8 +63,8 @@ final class Election {
         this.bootstrapWaitOver = bootstrapWaitOver;
     }
 
-    /// Whether the user has approved data loss with the `allow-data-loss` annotation. The annotation names an epoch
-    /// (election term), and is valid only until a later election chooses a master.
+    /// Whether the user has approved data loss with the `allow-data-loss` annotation. The annotation names an epoch,
+    /// and is valid only until a later election chooses a master.
     static boolean dataLossIsAllowed(ClusterView view) {
         SetRecord record = view.record();
         return view.intent().allowDataLoss().isPresent()
@@ -130,8 +130,8 @@ final class Election {
         return status.canPromise() && !view.busyNodes().cannotPromise(status);
     }
 
-    /// Counts the votes that were actually cast, and returns the result. A vote counts only if it is for this
-    /// `epoch` (election term) and was granted to the operator process `coordinator`.
+    /// Counts the votes that were actually cast, and returns the result. A vote counts only if it is for this `epoch`
+    /// and was granted to the operator process `coordinator`.
     ElectionResult result(long epoch, String coordinator) {
         Optional<Long> later = electorate().stream()
                 .flatMap(node -> node.status().known().stream())

@@ -9,7 +9,7 @@ import java.util.Optional;
 sealed interface ElectionResult {
     /// The election has a winner: `target` becomes master, with `votersToBe` as the voting nodes.
     ///
-    /// @param rootEpoch the epoch (election term) in which the winner's data set was first created, or will be
+    /// @param rootEpoch the epoch in which the winner's data set was first created, or will be
     /// @param votersBefore whether the previous voting nodes still count in later elections
     /// @param dataLoss why data may be lost; empty if it cannot be
     /// @param absentWriters the [LastWriters] that may hold more than `target`, and may still vote

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 /// PVCs, or its status was lost or restored from a backup.
 ///
 /// @param voters the voting nodes; one that has not answered yet is known only by its disk id
-/// @param rootEpoch the epoch (election term) in which this data set was first created
+/// @param rootEpoch the epoch in which this data set was first created
 record LatestMarker(VoterGroup voters, long rootEpoch) {
     static Optional<LatestMarker> unknownTo(ClusterView view) {
         SetRecord record = view.record();

@@ -38,7 +38,7 @@ final class LostDisks {
     }
 
     private static boolean hadNoNode(ClusterView view, Voter voter) {
-        return view.intent().disks() == StorageKind.IN_THE_POD
+        return view.intent().disks() == StorageKind.EMPTY_DIR
                 && voter.isNamed()
                 && view.observed().node(voter.name()).isEmpty();
     }

@@ -315,8 +315,7 @@ final class OpenAttempt {
                 .orElse(ofAttempt);
     }
 
-    /// Aborts the election. Nodes cannot take back their votes, so the next election must use a higher epoch
-    /// (election term).
+    /// Aborts the election. Nodes cannot take back their votes, so the next election must use a higher epoch.
     FailoverStep abort(String why, CoordinatorState next) {
         return save(
                 record.withAttempt(Optional.empty()),

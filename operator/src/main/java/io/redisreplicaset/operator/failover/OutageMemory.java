@@ -16,7 +16,7 @@ import java.util.Optional;
 /// never makes one safe.
 ///
 /// @param masterSign when a master last replied to this operator
-/// @param hibernatedEpoch the master's epoch (election term) when the replica set was last seen hibernated; 0 for never
+/// @param hibernatedEpoch the master's epoch when the replica set was last seen hibernated; 0 for never
 /// @param promoting the last election that chose a winner; that node may become master even after the election is
 ///     aborted
 /// @param masterlessSince since when no master has served; empty while one does

@@ -33,7 +33,7 @@ public final class LocalCommand implements Callable<Integer> {
     private Path file = Path.of("");
 
     @Option(names = "--dir", paramLabel = "DIR", description = "Directory for data and logs. Default: ${DEFAULT-VALUE}")
-    private Path folder = Path.of("local-data");
+    private Path directory = Path.of("local-data");
 
     @Option(
             names = "--port",
@@ -89,7 +89,7 @@ public final class LocalCommand implements Callable<Integer> {
         int replicas = replicaPort == null ? port + 1 : replicaPort;
         int firstNode = nodePort == null ? port + LocalOptions.NODE_OFFSET : nodePort;
         OptionalInt page = pagePort == null ? OptionalInt.empty() : OptionalInt.of(pagePort);
-        return new LocalOptions(file, folder, port, replicas, firstNode, page, program());
+        return new LocalOptions(file, directory, port, replicas, firstNode, page, program());
     }
 
     private Path program() throws LocalRunException {

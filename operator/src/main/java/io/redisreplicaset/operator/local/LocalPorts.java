@@ -83,7 +83,7 @@ final class LocalPorts {
 
     private static void between(String option, int port, int last) throws LocalRunException {
         if (port < 1 || port > last) {
-            throw new LocalRunException(option + ": wanted 1 to " + last + ", got " + port);
+            throw new LocalRunException(option + ": expected 1 to " + last + ", got " + port);
         }
     }
 

@@ -26,7 +26,7 @@ final class NodePartition {
     private static final Duration COMMAND = Duration.ofSeconds(10);
 
     /// Matches an internal connection in CLIENT LIST. CLIENT KILL USER does not work for internal users.
-    private static final Pattern OF_THE_SET = Pattern.compile("(?m)^id=(\\d+) .* user=replicaset\\b");
+    private static final Pattern INTERNAL_CLIENT = Pattern.compile("(?m)^id=(\\d+) .* user=replicaset\\b");
 
     private final int port;
     private final String setId;
@@ -63,8 +63,9 @@ final class NodePartition {
     private void closeConnectionsOfTheSet() throws IOException {
         try (NodeConnection client = NodeConnection.open(LocalSet.HOST, port, List.of(), COMMAND)) {
             String clients = StatusMap.text(call(client, List.of("CLIENT", "LIST")), "CLIENT LIST");
-            for (MatchResult ofTheSet : OF_THE_SET.matcher(clients).results().toList()) {
-                call(client, List.of("CLIENT", "KILL", "ID", ofTheSet.group(1)));
+            for (MatchResult internalClient :
+                    INTERNAL_CLIENT.matcher(clients).results().toList()) {
+                call(client, List.of("CLIENT", "KILL", "ID", internalClient.group(1)));
             }
             call(client, List.of("CLIENT", "KILL", "TYPE", "master"));
         } catch (StatusMap.MissingField strange) {

@@ -92,11 +92,11 @@ final class RespReader {
         }
         String line = line();
         if (kind != '$') {
-            throw new ProtocolException("wanted a snapshot, got " + (char) kind + line);
+            throw new ProtocolException("expected a snapshot, got " + (char) kind + line);
         }
         long length = parseInteger(line, "the length of a snapshot");
         if (length <= 0) {
-            throw new ProtocolException("the length of a snapshot: wanted 1 or more, got " + length);
+            throw new ProtocolException("the length of a snapshot: expected 1 or more, got " + length);
         }
         return length;
     }
@@ -165,7 +165,7 @@ final class RespReader {
             length = parseInteger(line(), what);
         }
         if (length < -1 || length > max) {
-            throw new ProtocolException(what + ": wanted -1 to " + max + ", got " + length);
+            throw new ProtocolException(what + ": expected -1 to " + max + ", got " + length);
         }
         return (int) length;
     }
@@ -202,7 +202,7 @@ final class RespReader {
         } catch (NumberFormatException _) {
             // Overflow and non-numeric text both get the error below.
         }
-        throw new ProtocolException(what + ": wanted a number, got '" + text + "'");
+        throw new ProtocolException(what + ": expected a number, got '" + text + "'");
     }
 
     private String line() throws IOException {

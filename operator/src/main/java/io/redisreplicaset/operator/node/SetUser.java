@@ -23,10 +23,10 @@ public enum SetUser {
 
     /// Returns this user's password. The backup password is a MAC of the replica set's internal password, so it rotates
     /// with that password without revealing it.
-    public String password(String ofTheSet) {
+    public String password(String setPassword) {
         return switch (this) {
-            case OPERATOR -> ofTheSet;
-            case BACKUP -> HexFormat.of().formatHex(NodeLogin.mac(ofTheSet, "replicaset-user-1 " + word));
+            case OPERATOR -> setPassword;
+            case BACKUP -> HexFormat.of().formatHex(NodeLogin.mac(setPassword, "replicaset-user-1 " + word));
         };
     }
 }

@@ -25,7 +25,7 @@ final class LagGauge {
 
     /// Returns the replica's lag in bytes, relative to the master's last offset sampled at or before `at`.
     ///
-    /// @return empty if there is no such sample, or if the two offsets belong to different epochs (master terms)
+    /// @return empty if there is no such sample, or if the two offsets belong to different epochs
     synchronized Optional<Long> bytesBehind(HistoryPosition replica, Instant at) {
         return Optional.ofNullable(master.floorEntry(at))
                 .map(Map.Entry::getValue)

@@ -20,18 +20,18 @@ final class RequestGuard {
     static Optional<String> refusal(String method, String path, Headers headers) {
         String host = header(headers, "Host");
         if (!LOOPBACK.matcher(host).matches()) {
-            return Optional.of("Host: wanted localhost, 127.0.0.1 or [::1], got '" + host + "'");
+            return Optional.of("Host: expected localhost, 127.0.0.1 or [::1], got '" + host + "'");
         }
         String origin = header(headers, "Origin");
         boolean onlyReads = method.equals("GET");
         if (!origin.equals("http://" + host) && !(onlyReads && origin.isEmpty())) {
-            return Optional.of("Origin: wanted http://" + host + ", got '" + origin + "'");
+            return Optional.of("Origin: expected http://" + host + ", got '" + origin + "'");
         }
         String site = header(headers, "Sec-Fetch-Site");
         // Allow a cross-site `GET /`, so that other sites can link to the dashboard.
         boolean isEntrance = onlyReads && path.equals("/");
         if (site.endsWith("-site") && !isEntrance) {
-            return Optional.of("Sec-Fetch-Site: wanted same-origin, got '" + site + "'");
+            return Optional.of("Sec-Fetch-Site: expected same-origin, got '" + site + "'");
         }
         return Optional.empty();
     }

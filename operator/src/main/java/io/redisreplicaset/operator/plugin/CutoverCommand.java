@@ -43,7 +43,7 @@ final class CutoverCommand implements Callable<Integer> {
     @Override
     public Integer call() throws PluginException, InterruptedException {
         if (isForced && isUnfenced) {
-            throw new PluginException("wanted --force or --unfenced, got both");
+            throw new PluginException("expected --force or --unfenced, got both");
         }
         try (NamedSet named = choice.open()) {
             ImportingSet set = ImportingSet.read(named);

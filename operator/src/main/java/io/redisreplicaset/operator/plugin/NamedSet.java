@@ -117,7 +117,7 @@ record NamedSet(KubernetesClient client, String namespace, String name) implemen
         List<String> nodes =
                 set.getStatus().nodes().stream().map(DataNodeStatus::name).toList();
         if (!nodes.contains(node)) {
-            throw new PluginException(what + ": wanted one of " + nodes + ", got " + node);
+            throw new PluginException(what + ": expected one of " + nodes + ", got " + node);
         }
     }
 

@@ -45,7 +45,7 @@ final class RestartCommand implements Callable<Integer> {
     @Override
     public Integer call() throws PluginException, InterruptedException {
         if (timeoutSeconds < 1) {
-            throw new PluginException("--timeout: wanted 1 or more, got " + timeoutSeconds);
+            throw new PluginException("--timeout: expected 1 or more, got " + timeoutSeconds);
         }
         try (NamedSet named = choice.open()) {
             Optional<String> obstacle = obstacle(named.read());

@@ -44,7 +44,7 @@ final class SetOptions {
     /// and the command would act on that one.
     private Config config() throws PluginException {
         if (kubeconfig != null && !Files.isRegularFile(kubeconfig)) {
-            throw new PluginException("--kubeconfig: wanted a file, got " + kubeconfig);
+            throw new PluginException("--kubeconfig: expected a file, got " + kubeconfig);
         }
         Config config = kubeconfig == null
                 ? Config.autoConfigure(context)
@@ -52,7 +52,7 @@ final class SetOptions {
         boolean hasIt = config.getCurrentContext() != null
                 && config.getCurrentContext().getName().equals(context);
         if (context != null && !hasIt) {
-            throw new PluginException("--context: wanted a context from the kubeconfig, got " + context);
+            throw new PluginException("--context: expected a context from the kubeconfig, got " + context);
         }
         return config;
     }

@@ -50,7 +50,7 @@ record NewPods(ReconcileContext cluster, SetStatusWriter status, TlsReconciler t
         dryRunGate.run(
                 new PodDryRunGate.Inputs(revision, uids),
                 () -> PodDryRun.refusal(cluster.env().client(), next, outdated)
-                        .map(why -> field + ": wanted a pod that the API server accepts, got: " + why));
+                        .map(why -> field + ": expected a pod that the API server accepts, got: " + why));
     }
 
     /// Chooses the default resource requests for a new replica set, and stores them in its status before the

@@ -22,8 +22,8 @@ public final class IntentReader {
     /// Requests a switchover to the named data node. Has no effect if that node is already the master.
     public static final String SWITCHOVER_TO = RedisReplicaSet.GROUP + "/switchover-to";
 
-    /// The annotation with which the user accepts data loss, so that the replica set can continue with the
-    /// reachable nodes' data. Its value is the epoch (election number) to which the approval applies.
+    /// The annotation with which the user accepts data loss, so that the replica set can continue with the reachable
+    /// nodes' data. Its value is the epoch to which the approval applies.
     public static final String ALLOW_DATA_LOSS = RedisReplicaSet.GROUP + "/allow-data-loss";
 
     private IntentReader() {}
@@ -48,7 +48,7 @@ public final class IntentReader {
                 annotation(set, SWITCHOVER_TO).filter(nodeNames(set)::contains),
                 allowedEpoch(set),
                 !spec.config().isEmpty(),
-                MaintenanceIntentReader.upkeep(set, revision),
+                MaintenanceIntentReader.read(set, revision),
                 false,
                 spec.shard() != null,
                 followsSource(set),
@@ -65,7 +65,7 @@ public final class IntentReader {
 
     private static StorageKind disks(RedisReplicaSet set) {
         if (!set.getSpec().persistence().enabled()) {
-            return StorageKind.IN_THE_POD;
+            return StorageKind.EMPTY_DIR;
         }
         if (set.restoresVolumeSnapshot()) {
             return StorageKind.RESTORED_VOLUMES;

@@ -24,7 +24,7 @@ public final class MaintenanceIntentReader {
 
     private MaintenanceIntentReader() {}
 
-    static MaintenanceIntent upkeep(RedisReplicaSet set, String revision) {
+    static MaintenanceIntent read(RedisReplicaSet set, String revision) {
         Set<String> fenced = IntentReader.annotation(set, FENCED_NODES).stream()
                 .flatMap(names -> Stream.of(names.split(",", -1)))
                 .map(String::strip)

@@ -171,7 +171,7 @@ public final class StatusReport {
 
     private static String fencing(ClusterView view, String name) {
         if (!view.intent().wants(name)) {
-            return "fenced-nodes: wanted a node of this set, got " + name;
+            return "fenced-nodes: expected a node of this set, got " + name;
         }
         return name + (view.record().isMaster(name) ? " is not fenced until another node takes over" : " is fenced");
     }

@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Computes the status of a sharded set. It holds no counter that changes at rest. Pure.
+/// Computes the status of a sharded set. It holds no counter that changes while the set is idle. Pure.
 ///
 /// @param failures the operator's requests that are failing
 record ShardedStatusReport(

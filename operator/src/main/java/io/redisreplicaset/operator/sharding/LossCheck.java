@@ -116,7 +116,7 @@ final class LossCheck {
         }
         int unnamed = missingData.size() - MAX_NAMED_SHARDS;
         String ignored =
-                text.isEmpty() ? "" : "allow-data-loss is ignored: wanted %d, got '%.20s'; ".formatted(term, text);
+                text.isEmpty() ? "" : "allow-data-loss is ignored: expected %d, got '%.20s'; ".formatted(term, text);
         return Optional.of(
                 ignored + missingData.stream().limit(MAX_NAMED_SHARDS).collect(Collectors.joining(", "))
                         + (unnamed > 0 ? " (and " + unnamed + " more)" : "")

@@ -44,7 +44,7 @@ public record SourcePlanner(DesiredSource desired, SourceReport report, boolean 
     }
 
     private String otherData(String name) {
-        return "wanted " + report.dataName() + ", the name of the data that the set holds now, got '" + name + "'";
+        return "expected " + report.dataName() + ", the name of the data that the set holds now, got '" + name + "'";
     }
 
     private Optional<SourcePlan> stageOrLink() {
@@ -102,7 +102,8 @@ public record SourcePlanner(DesiredSource desired, SourceReport report, boolean 
             return name.equals(report.dataName()) ? Order.of("FORCE", name) : fail(otherData(name));
         }
         if (!how.equals(DesiredSource.SAFE) && !how.equals(DesiredSource.UNFENCED)) {
-            return fail("wanted safe, unfenced or " + DesiredSource.FORCE + report.dataName() + ", got '" + how + "'");
+            return fail(
+                    "expected safe, unfenced or " + DesiredSource.FORCE + report.dataName() + ", got '" + how + "'");
         }
         if (report.stage() == Stage.YIELDED || desired.source().isEmpty()) {
             return fail("the set follows no source, and only " + DesiredSource.FORCE + report.dataName()

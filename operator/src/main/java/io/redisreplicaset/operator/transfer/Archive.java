@@ -77,7 +77,7 @@ record Archive(Store store) {
         String got = HexFormat.of().formatHex(digest.digest());
         if (!got.equals(wanted)) {
             throw new IOException(
-                    path + " is damaged: wanted SHA-256 " + wanted + ", got " + got + " of " + bytes + " bytes");
+                    path + " is damaged: expected SHA-256 " + wanted + ", got " + got + " of " + bytes + " bytes");
         }
         return new TransferResult(bytes, got);
     }

@@ -30,7 +30,7 @@ record BackupManifest(List<Entry> entries) {
         entries = List.copyOf(entries);
         if (entries.stream().map(Entry::shard).distinct().count() != entries.size()
                 || !coverEachSlotOnce(entries.stream().map(Entry::slots).toList())) {
-            throw new IllegalArgumentException("wanted one file per shard, and each slot in exactly one file");
+            throw new IllegalArgumentException("expected one file per shard, and each slot in exactly one file");
         }
     }
 
@@ -52,7 +52,7 @@ record BackupManifest(List<Entry> entries) {
     /// @throws IllegalArgumentException if it is malformed or incomplete
     static BackupManifest parse(String text) {
         if (!text.startsWith(HEADER)) {
-            throw new IllegalArgumentException("wanted the first line '" + HEADER.strip() + "'");
+            throw new IllegalArgumentException("expected the first line '" + HEADER.strip() + "'");
         }
         return new BackupManifest(text.lines()
                 .filter(line -> line.startsWith("shard "))
@@ -63,7 +63,7 @@ record BackupManifest(List<Entry> entries) {
     private static Entry entry(String line) {
         Matcher words = SHARD_LINE.matcher(line);
         if (!words.matches()) {
-            throw new IllegalArgumentException("wanted 'shard index file bytes sha256 slots', got '" + line + "'");
+            throw new IllegalArgumentException("expected 'shard index file bytes sha256 slots', got '" + line + "'");
         }
         TransferResult content = new TransferResult(Long.parseLong(words.group(3)), words.group(4));
         return new Entry(Integer.parseInt(words.group(1)), words.group(2), content, SlotRanges.parse(words.group(5)));

@@ -89,7 +89,7 @@ record BackupSource(
         Seen seen = readStatus(connection);
         while (seen.position().compareTo(wanted) < 0) {
             if (System.nanoTime() - deadline > 0) {
-                throw new IOException(node.host() + " is not in sync: wanted " + wanted + ", got " + seen.position()
+                throw new IOException(node.host() + " is not in sync: expected " + wanted + ", got " + seen.position()
                         + " after " + CATCH_UP.toSeconds() + " s");
             }
             pause.of(pollInterval);

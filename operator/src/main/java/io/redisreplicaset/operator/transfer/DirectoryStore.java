@@ -79,7 +79,7 @@ record DirectoryStore(Path root) implements Store {
     private Path file(String path) throws IOException {
         Path file = root.resolve(path).normalize();
         if (!file.startsWith(root)) {
-            throw new IOException("path: wanted one inside of " + root + ", got " + path);
+            throw new IOException("path: expected a path inside " + root + ", got " + path);
         }
         return file;
     }

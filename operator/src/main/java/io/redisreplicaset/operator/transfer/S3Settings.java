@@ -47,7 +47,7 @@ record S3Settings(
         String value = secretFile(key).orElse("").strip();
         // Validate here, because the HTTP client's error would leak the secret value.
         if (value.chars().anyMatch(letter -> letter < ' ' || letter > '~')) {
-            throw new IOException(key + ": wanted one line of ASCII, got other text");
+            throw new IOException(key + ": expected one line of ASCII, got other text");
         }
         return Optional.of(value).filter(text -> !text.isEmpty());
     }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 /// secret.
 final class StoreOptions {
     @Option(names = "--folder", paramLabel = "FOLDER", description = "The backup directory, for a store on a volume.")
-    private @Nullable Path folder;
+    private @Nullable Path directory;
 
     @Option(names = "--bucket", paramLabel = "NAME", description = "The bucket, for a store in S3.")
     private @Nullable String bucket;
@@ -56,10 +56,10 @@ final class StoreOptions {
     private @Nullable String kmsKeyId;
 
     Archive open() throws IOException {
-        if (folder != null && bucket == null) {
-            return new Archive(new DirectoryStore(folder.toAbsolutePath().normalize()));
+        if (directory != null && bucket == null) {
+            return new Archive(new DirectoryStore(directory.toAbsolutePath().normalize()));
         }
-        if (folder != null || bucket == null || (keys == null && !podIdentity)) {
+        if (directory != null || bucket == null || (keys == null && !podIdentity)) {
             throw new IOException("a store is either --folder, or --bucket with --keys or --pod-identity");
         }
         return new Archive(S3Store.open(new S3Settings(

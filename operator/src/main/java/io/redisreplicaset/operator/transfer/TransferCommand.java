@@ -137,7 +137,7 @@ public final class TransferCommand {
         private List<BackupSource> sources() throws IOException, InvalidTlsSecretException {
             int wanted = BackupNames.isManifest(path) ? nodes.size() : 1;
             if (nodes.size() != wanted || masters.size() != wanted || passwordFiles.size() != wanted) {
-                throw new IOException("--node, --master and --password-file: wanted " + wanted + " of each, got "
+                throw new IOException("--node, --master and --password-file: expected " + wanted + " of each, got "
                         + nodes.size() + ", " + masters.size() + " and " + passwordFiles.size());
             }
             Optional<SSLContext> context = context();
@@ -152,7 +152,7 @@ public final class TransferCommand {
 
         private static Address address(String text) throws IOException {
             if (!text.matches(".+:[0-9]{1,5}")) {
-                throw new IOException("an address: wanted HOST:PORT, got " + text);
+                throw new IOException("an address: expected HOST:PORT, got " + text);
             }
             int colon = text.lastIndexOf(':');
             return new Address(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
@@ -195,7 +195,8 @@ public final class TransferCommand {
                 return "The backup was already restored";
             }
             if (BackupNames.isManifest(path) == (shard == null)) {
-                throw new IOException("--shard: wanted it for a manifest and for no other file, got the path " + path);
+                throw new IOException(
+                        "--shard is required for a manifest and not allowed otherwise, got the path " + path);
             }
             return shard == null
                     ? RestoreToDisk.seed(store.open(), path, Optional.ofNullable(sha256), into)

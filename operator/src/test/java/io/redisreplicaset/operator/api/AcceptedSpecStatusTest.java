@@ -18,7 +18,7 @@ final class AcceptedSpecStatusTest {
     }
 
     @Test
-    void the_stored_spec_replaces_an_invalid_one() {
+    void the_last_accepted_spec_is_used_while_the_current_one_is_invalid() {
         RedisReplicaSet valid = set(4, """
                 {replicas: 5, durability: Quorum, config: {timeout: "300"}, persistence: {enabled: true, size: 1Gi},
                  resources: {limits: {memory: 1Gi}}, tolerations: [{key: a, operator: Exists}], tls: {enabled: true},
@@ -34,7 +34,7 @@ final class AcceptedSpecStatusTest {
     }
 
     @Test
-    void the_text_does_not_depend_on_the_order_of_keys() {
+    void the_serialized_spec_does_not_depend_on_key_order() {
         assertThat(AcceptedSpecStatus.of(set(1, "{podLabels: {a: x, b: x, c: x}}")))
                 .isEqualTo(AcceptedSpecStatus.of(set(1, "{podLabels: {c: x, a: x, b: x}}")));
     }
@@ -46,7 +46,7 @@ final class AcceptedSpecStatusTest {
     }
 
     @Test
-    void a_spec_above_the_limit_is_not_stored() {
+    void a_spec_above_the_size_limit_is_not_stored() {
         String large = "x".repeat(AcceptedSpecStatus.MAX_CHARS);
 
         assertThat(AcceptedSpecStatus.of(set(1, "{podAnnotations: {a: " + large + "}}")))

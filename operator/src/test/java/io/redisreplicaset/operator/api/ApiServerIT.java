@@ -58,7 +58,7 @@ final class ApiServerIT {
     }
 
     @TestFactory
-    Stream<DynamicTest> accepts_and_fills_in_as_the_reader_does() {
+    Stream<DynamicTest> a_valid_spec_is_accepted_and_gets_the_same_defaults_as_in_the_operator() {
         return SpecCases.valid().stream()
                 .map(c -> dynamicTest(c.title(), () -> {
                     Resource<GenericKubernetesResource> resource = resource(c.setName(), c.spec());
@@ -76,7 +76,7 @@ final class ApiServerIT {
     }
 
     @TestFactory
-    Stream<DynamicTest> refuses_and_names_the_field() {
+    Stream<DynamicTest> an_invalid_spec_is_rejected_with_the_field_name() {
         return SpecCases.invalid().stream()
                 .map(c -> dynamicTest(c.title(), () -> {
                     Resource<GenericKubernetesResource> resource = resource(c.setName(), c.spec());
@@ -89,7 +89,7 @@ final class ApiServerIT {
     }
 
     @TestFactory
-    Stream<DynamicTest> judges_the_change() {
+    Stream<DynamicTest> a_spec_update_is_rejected_only_if_it_breaks_a_transition_rule() {
         return SpecCases.changes().stream()
                 .map(c -> dynamicTest(c.title(), () -> {
                     Resource<GenericKubernetesResource> before = resource("cache", c.from());
@@ -117,7 +117,7 @@ final class ApiServerIT {
             {auth: {secretRef: {name: typo}}}                           | {}
             {hibernated: true, persistence: {enabled: true, size: 1Gi}} | {replicas: 1, persistence: {enabled: true, size: 1Gi}}
             """)
-    void a_set_that_never_started_can_be_corrected(String from, String to) {
+    void immutable_fields_can_be_changed_until_the_set_has_started(String from, String to) {
         Resource<GenericKubernetesResource> before = resource("cache", SpecYaml.tree(from));
         before.create();
         try {
@@ -128,7 +128,7 @@ final class ApiServerIT {
     }
 
     @Test
-    void the_crd_of_backups_is_accepted_too() {
+    void the_backup_crd_is_accepted() {
         String text =
                 new CommittedFile(CrdDocument.PATH.replace("redisreplicasets.", "redisreplicasetbackups.")).text();
         CustomResourceDefinition crd =
@@ -139,7 +139,7 @@ final class ApiServerIT {
     }
 
     @Test
-    void scaling_is_held_to_the_rules_too() {
+    void the_scale_subresource_enforces_the_validation_rules() {
         Resource<GenericKubernetesResource> set = resource("cache", SpecYaml.tree("durability: Quorum"));
         set.create();
         try {
@@ -155,7 +155,7 @@ final class ApiServerIT {
     }
 
     @Test
-    void a_whole_status_is_stored_and_comes_back() {
+    void a_fully_populated_status_round_trips() {
         Resource<GenericKubernetesResource> created = resource("cache", SpecYaml.tree("{}"));
         created.create();
         try {

@@ -29,7 +29,7 @@ final class ConfigValuesTest {
             maxmemory                         | 0.0001Ki              | 1
             client-output-buffer-limit        | replica 256Mi 64mb 60 | replica 268435456 64mb 60
             """)
-    void a_value_becomes_the_text_of_redis_conf(String directive, String written, String text) {
+    void yaml_values_are_converted_to_redis_conf_syntax(String directive, String written, String text) {
         assertThat(SpecYaml.spec("config: {" + directive + ": " + written + "}").config())
                 .containsEntry(directive, text);
     }
@@ -46,7 +46,7 @@ final class ConfigValuesTest {
         "proc-title-template,2Gi",
         "proc-title-template,true"
     })
-    void any_other_string_stays_as_written(String directive, String value) {
+    void a_string_that_needs_no_conversion_is_unchanged(String directive, String value) {
         assertThat(SpecYaml.spec("config: {" + directive + ": '" + value + "'}").config())
                 .containsEntry(directive, value);
     }

@@ -20,17 +20,17 @@ final class CrdDriftTest {
     private final Map<String, JsonNode> fields = fields();
 
     @Test
-    void the_committed_crd_is_that_of_the_model() {
+    void the_committed_crd_matches_the_java_model() {
         new CommittedFile(CrdDocument.PATH).mustBe(CrdDocument.text(crd), CrdDriftTest.class);
     }
 
     @Test
-    void the_crd_of_the_chart_is_the_same_byte_for_byte() {
+    void the_crd_in_the_helm_chart_is_identical_to_the_generated_one() {
         new CommittedFile(CrdDocument.CHART_PATH).mustBe(CrdDocument.text(crd), CrdDriftTest.class);
     }
 
     @Test
-    void the_crd_of_backups_is_that_of_the_model_in_both_places() {
+    void both_copies_of_the_backup_crd_match_the_java_model() {
         String text = CrdDocument.text(CrdDocument.generateOfBackups());
         for (String path : List.of(CrdDocument.PATH, CrdDocument.CHART_PATH)) {
             new CommittedFile(path.replace("redisreplicasets.", "redisreplicasetbackups."))
@@ -39,7 +39,7 @@ final class CrdDriftTest {
     }
 
     @Test
-    void the_crd_of_sharded_sets_is_that_of_the_model_in_both_places() {
+    void both_copies_of_the_sharded_set_crd_match_the_java_model() {
         String text = CrdDocument.text(CrdDocument.generateOfShardedSets());
         for (String path : List.of(CrdDocument.PATH, CrdDocument.CHART_PATH)) {
             new CommittedFile(path.replace("redisreplicasets.", "redisshardedsets.")).mustBe(text, CrdDriftTest.class);
@@ -47,7 +47,7 @@ final class CrdDriftTest {
     }
 
     @Test
-    void the_reference_is_that_of_the_model() {
+    void the_crd_reference_page_matches_the_java_model() {
         new CommittedFile("docs/crd-reference.md")
                 .mustBe(
                         CrdReference.of(crd, CrdDocument.generateOfShardedSets(), CrdDocument.generateOfBackups()),
@@ -55,19 +55,19 @@ final class CrdDriftTest {
     }
 
     @Test
-    void the_text_of_the_crd_is_read_back_as_the_crd() throws Exception {
+    void the_crd_round_trips_through_yaml() throws Exception {
         assertThat(CrdDocument.YAML.readTree(CrdDocument.text(crd))).isEqualTo(crd);
     }
 
     @Test
-    void columns_stand_in_the_order_in_which_people_read_them() {
+    void printer_columns_are_in_the_expected_order() {
         assertThat(columns(0)).containsExactly("REPLICAS", "READY", "MASTER", "PHASE", "AGE");
         assertThat(columns(1))
                 .containsExactly("EPOCH", "DURABILITY", "TOPOLOGY", "LAST-FAILOVER", "SOURCE", "SOURCE-LAG");
     }
 
     @Test
-    void scaling_finds_its_three_fields() {
+    void the_scale_subresource_paths_exist_in_the_schema() {
         JsonNode scale = crd.at("/spec/versions/0/subresources/scale");
 
         assertThat(Stream.of("specReplicasPath", "statusReplicasPath", "labelSelectorPath")
@@ -77,7 +77,7 @@ final class CrdDriftTest {
     }
 
     @Test
-    void every_field_is_explained() {
+    void every_field_has_a_description() {
         fields.forEach((path, schema) -> {
             if (!path.endsWith("[]") && !path.endsWith("{}")) {
                 assertThat(schema.path("description").asText()).as(path).endsWith(".");
@@ -96,7 +96,7 @@ final class CrdDriftTest {
     }
 
     @Test
-    void every_integer_says_its_width_and_every_list_its_kind() {
+    void every_integer_has_a_format_and_every_array_a_list_type() {
         fields.forEach((path, schema) -> {
             switch (schema.path("type").asText()) {
                 case "integer" ->
@@ -114,7 +114,7 @@ final class CrdDriftTest {
     }
 
     @Test
-    void the_reader_fills_in_what_the_schema_says() throws Exception {
+    void the_operators_defaults_match_the_schema_defaults() throws Exception {
         ObjectNode filled = CrdDocument.YAML.createObjectNode();
         fillIn(CrdDocument.schema(crd).at("/properties/spec"), filled);
 
@@ -123,7 +123,7 @@ final class CrdDriftTest {
     }
 
     @Test
-    void no_rule_stands_twice() {
+    void no_validation_rule_is_duplicated() {
         fields.forEach((path, schema) -> assertThat(
                         schema.path("x-kubernetes-validations").valueStream().toList())
                 .as(path)

@@ -85,7 +85,7 @@ final class CrdPostProcessor {
                 : "%s.orValue('%s') == '%s'".formatted(field, allowed, allowed);
         rules.addObject()
                 .put("fieldPath", "." + restriction.path())
-                .put("message", "wanted " + restriction.wanted())
+                .put("message", "expected " + restriction.wanted())
                 .put("rule", rule);
     }
 
@@ -130,7 +130,7 @@ final class CrdPostProcessor {
         for (String key : keys) {
             rules.addObject()
                     .put("fieldPath", ".config['" + key + "']")
-                    .put("message", "belongs to the operator")
+                    .put("message", "is reserved for the operator")
                     .put("rule", "!" + ConfigKeys.MAP_CEL + "[?'" + key + "'].hasValue()");
         }
     }

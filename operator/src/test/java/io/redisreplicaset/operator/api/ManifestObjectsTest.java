@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class ManifestObjectsTest {
     @Test
-    void an_alias_is_the_latest_value_of_its_anchor() throws ManifestException {
+    void a_yaml_alias_resolves_to_the_latest_definition_of_its_anchor() throws ManifestException {
         assertThat(json("[&a 1, *a, &a b, *a, {*a : 3}]")).isEqualTo("[1,1,'b','b',{'b':3}]");
         assertThat(json("a: &size {m: [1]}\nb: *size")).isEqualTo("{'a':{'m':[1]},'b':{'m':[1]}}");
     }
@@ -31,13 +31,13 @@ final class ManifestObjectsTest {
     }
 
     @Test
-    void tabs_separate_tokens_and_stay_in_scalars() throws ManifestException {
+    void tabs_are_allowed_between_yaml_tokens_and_preserved_inside_scalars() throws ManifestException {
         assertThat(json("# 😀\na:\t'b\tc'\t# d\ne:\t[\n\t1,\t2]\t\nf: |2\n  \tg:\th\n"))
                 .isEqualTo("{'a':'b\\tc','e':[1,2],'f':'\\tg:\\th\\n'}");
     }
 
     @Test
-    void tabs_do_not_indent_blocks() {
+    void yaml_indented_with_tabs_is_rejected() {
         assertThat(refusal("a:\n\tb: 1")).startsWith("line 2, column 1: ").contains("TAB");
     }
 
@@ -60,19 +60,19 @@ final class ManifestObjectsTest {
     @Test
     void errors_name_their_position() {
         assertThat(refusal("a: &b 1\n---\na: *b"))
-                .isEqualTo("line 3, column 4: wanted YAML, got an error: found undefined alias b");
+                .isEqualTo("line 3, column 4: expected YAML, got an error: found undefined alias b");
         assertThat(refusal("a: &b [*b]"))
-                .isEqualTo("line 1, column 4: wanted a finite value, got &b, which contains itself");
-        assertThat(refusal("<<: 1")).isEqualTo("line 1, column 1: wanted a map or a list of maps after <<, got 1");
-        assertThat(refusal("[a]: 1")).isEqualTo("line 1, column 1: wanted a string as key, got a map or list");
-        assertThat(refusal("a: .inf")).isEqualTo("line 1, column 4: wanted a value that JSON can hold, got .inf");
-        assertThat(refusal("{\"a\": 1, \"a\": 2}")).isEqualTo("line 1, column 10: wanted unique keys, got a twice");
-        assertThat(refusal("a: \"\\UFFFFFFFF\"")).contains("wanted YAML");
+                .isEqualTo("line 1, column 4: expected a finite value, got &b, which contains itself");
+        assertThat(refusal("<<: 1")).isEqualTo("line 1, column 1: expected a map or a list of maps after <<, got 1");
+        assertThat(refusal("[a]: 1")).isEqualTo("line 1, column 1: expected a string as key, got a map or list");
+        assertThat(refusal("a: .inf")).isEqualTo("line 1, column 4: expected a value that JSON can hold, got .inf");
+        assertThat(refusal("{\"a\": 1, \"a\": 2}")).isEqualTo("line 1, column 10: expected unique keys, got a twice");
+        assertThat(refusal("a: \"\\UFFFFFFFF\"")).contains("expected YAML");
     }
 
     @Test
-    void aliases_are_bounded_by_size_and_not_by_number() throws ManifestException {
-        String tooLarge = "the file: wanted aliases that expand to at most 4 MiB, got more";
+    void yaml_alias_expansion_is_limited_by_size_and_not_by_alias_count() throws ManifestException {
+        String tooLarge = "the file: expected aliases that expand to at most 4 MiB, got more";
 
         assertThat(json("- &a []\n" + "- *a\n".repeat(1000))).isEqualTo("[[]" + ",[]".repeat(1000) + "]");
         assertThat(refusal("- &a []\n" + "- &b [*a, *a]\n- &a [*b, *b]\n".repeat(30)))

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class ManifestTest {
     @Test
-    void a_short_file_is_a_whole_set() {
+    void a_minimal_manifest_is_completed_with_defaults() {
         Manifest manifest = Manifest.read("""
                 # A comment
                 apiVersion: redisreplicaset.io/v1alpha1
@@ -29,70 +29,71 @@ final class ManifestTest {
     @Test
     void a_misspelled_field_is_reported_with_the_valid_names() {
         assertThat(refusal("spec: {topology: {kind: Chain}}"))
-                .isEqualTo("spec.topology.kind: wanted one of maxFanOut, type, zoneSpread, got an unknown field");
+                .isEqualTo("spec.topology.kind: expected one of maxFanOut, type, zoneSpread, got an unknown field");
     }
 
     @Test
-    void a_field_beside_the_spec_is_reported() {
+    void an_unknown_top_level_field_is_reported() {
         assertThat(refusal("replicas: 3\nspec: {}"))
-                .isEqualTo("replicas: wanted one of apiVersion, kind, metadata, spec, got an unknown field");
+                .isEqualTo("replicas: expected one of apiVersion, kind, metadata, spec, got an unknown field");
     }
 
     @Test
     void a_file_without_a_spec_is_reported() {
-        assertThat(refusal("")).isEqualTo("spec: wanted a map, got nothing");
+        assertThat(refusal("")).isEqualTo("spec: expected a map, got nothing");
     }
 
     @Test
     void a_number_that_should_be_quoted_is_reported() {
         assertThat(refusal("spec: {config: {timeout: [10]}}"))
-                .isEqualTo("spec.config.timeout: wanted a string (in quotes), got [10]");
+                .isEqualTo("spec.config.timeout: expected a string (in quotes), got [10]");
     }
 
     @Test
-    void a_rule_that_the_spec_breaks_is_reported() {
+    void a_spec_validation_error_is_reported() {
         assertThat(refusal("spec: {replicas: 1, durability: Quorum}"))
-                .isEqualTo("spec.durability: wanted Async, or 3 replicas or more, got Quorum with 1");
+                .isEqualTo("spec.durability: expected Async, or 3 replicas or more, got Quorum with 1");
     }
 
     @Test
-    void a_field_that_stands_twice_is_reported_with_its_line() {
+    void a_duplicate_field_is_reported_with_its_line() {
         assertThat(refusal("spec:\n  replicas: 3\n  replicas: 5"))
                 .startsWith("line 6, column ")
                 .contains("replicas");
     }
 
     @Test
-    void text_that_is_no_yaml_is_reported_with_its_line() {
+    void invalid_yaml_is_reported_with_its_line() {
         assertThat(refusals("spec: [1, 2\nkind: {")).startsWith("line 2, column ");
     }
 
     @Test
-    void another_kind_is_reported() {
+    void a_wrong_kind_is_reported() {
         assertThat(refusals("{apiVersion: v1, kind: Pod, metadata: {name: cache}, spec: {}}"))
                 .isEqualTo(
-                        "apiVersion: wanted redisreplicaset.io/v1alpha1, got v1; kind: wanted RedisReplicaSet, got Pod");
+                        "apiVersion: expected redisreplicaset.io/v1alpha1, got v1; kind: expected RedisReplicaSet, got Pod");
     }
 
     @Test
     void a_file_of_two_sets_is_reported() {
         assertThat(refusal("---\nkind: Secret\n---\n{kind: RedisReplicaSet, metadata: {name: orders}}"))
-                .isEqualTo("the file: wanted one RedisReplicaSet, got RedisReplicaSet/cache, RedisReplicaSet/orders");
+                .isEqualTo("the file: expected one RedisReplicaSet, got RedisReplicaSet/cache, RedisReplicaSet/orders");
     }
 
     @Test
     void a_file_without_a_set_is_reported() {
-        assertThat(refusals("{kind: A}\n---\n{kind: B}\n")).isEqualTo("the file: wanted one RedisReplicaSet, got A, B");
+        assertThat(refusals("{kind: A}\n---\n{kind: B}\n"))
+                .isEqualTo("the file: expected one RedisReplicaSet, got A, B");
     }
 
     @Test
-    void a_spec_that_is_cut_by_a_separator_is_reported() {
+    void a_spec_split_by_a_yaml_document_separator_is_reported() {
         assertThat(refusal("spec:\n  replicas: 3\n---\n  durability: Quorum"))
-                .isEqualTo("the file: wanted a kind in every document, got a document without one");
+                .isEqualTo("the file: expected a kind in every document, got a document without one");
     }
 
     @Test
-    void a_set_with_aliases_is_found_in_a_list() {
+    void a_set_with_yaml_aliases_is_read_from_a_kubernetes_list() {
         List<String> leftOut = new ArrayList<>();
         Manifest manifest = Manifest.read("""
                 apiVersion: v1
@@ -116,7 +117,7 @@ final class ManifestTest {
 
     @Test
     void an_empty_file_is_reported() {
-        assertThat(refusals("# nothing\n")).isEqualTo("the file: wanted one RedisReplicaSet, got 0 documents");
+        assertThat(refusals("# nothing\n")).isEqualTo("the file: expected one RedisReplicaSet, got 0 documents");
     }
 
     @Test
@@ -132,11 +133,11 @@ final class ManifestTest {
     @Test
     void a_set_without_a_name_is_reported() {
         assertThat(refusals("{apiVersion: redisreplicaset.io/v1alpha1, kind: RedisReplicaSet, spec: {}}"))
-                .startsWith("metadata.name: wanted a DNS label");
+                .startsWith("metadata.name: expected a DNS label");
     }
 
     @Test
-    void only_the_reader_of_both_kinds_accepts_a_sharded_set() {
+    void a_sharded_set_manifest_is_rejected_where_only_a_replica_set_is_expected() {
         String sharded = """
                 apiVersion: redisreplicaset.io/v1alpha1
                 kind: RedisShardedSet

@@ -18,7 +18,7 @@ final class OperationsPageTest {
     private static final String PAGE = new CommittedFile("docs/status-and-events.md").text();
 
     @Test
-    void every_reason_stands_there_with_its_sentence() {
+    void every_event_reason_is_documented_with_its_description() {
         String rows = Arrays.stream(Reason.values())
                 .map(reason -> "| " + reason.word() + " | " + type(reason) + " | " + reason.sentence() + " |\n")
                 .collect(Collectors.joining());
@@ -29,7 +29,7 @@ final class OperationsPageTest {
 
     /// Users base alerts on the documented reasons, and an alert on an unused reason would never fire.
     @Test
-    void every_reason_is_used_by_the_program() throws IOException {
+    void every_event_reason_is_used_by_the_operator() throws IOException {
         StringBuilder sources = new StringBuilder();
         try (Stream<Path> paths = Files.walk(Path.of("src/main/java"))) {
             for (Path file : paths.filter(Files::isRegularFile).toList()) {
@@ -43,7 +43,7 @@ final class OperationsPageTest {
     }
 
     @Test
-    void every_annotation_of_a_set_stands_there() throws IOException {
+    void every_set_annotation_is_documented() throws IOException {
         Pattern constant = Pattern.compile("RedisReplicaSet.GROUP \\+ \"/([a-z-]+)\"");
         for (String reader : List.of(
                 "resource/IntentReader",
@@ -68,7 +68,7 @@ final class OperationsPageTest {
     }
 
     @Test
-    void every_phase_and_condition_stands_there() {
+    void every_phase_and_condition_is_documented() {
         assertThat(Phase.values())
                 .allSatisfy(phase -> assertThat(PAGE)
                         .withFailMessage("add a row for the phase %s to docs/status-and-events.md", phase.word())

@@ -32,7 +32,7 @@ final class ReleasedApiTest {
     private static final String SPECS = "specs.tsv";
 
     @TestFactory
-    Stream<DynamicTest> no_field_of_a_release_is_gone_or_narrower() throws IOException {
+    Stream<DynamicTest> no_released_crd_field_is_removed_or_restricted() throws IOException {
         Map<String, JsonNode> today = new TreeMap<>();
         documents("crds", "*.redisreplicaset.io.yaml").forEach(crd -> today.putAll(SchemaFields.of(crd)));
         Recording.offer(
@@ -54,7 +54,7 @@ final class ReleasedApiTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> each_spec_of_a_release_is_accepted_and_needs_no_new_pod() throws IOException {
+    Stream<DynamicTest> specs_of_earlier_releases_are_accepted_and_restart_no_pod() throws IOException {
         Recording.offer(SPECS, specs().map(spec -> revision(spec) + "\t" + spec).toList());
 
         return Recording.each(release -> {
@@ -110,7 +110,7 @@ final class ReleasedApiTest {
             {enum: [A, B]}       | {enum: [A, C]}     | enum
             {}                   | {required: [size]} | required
             """)
-    void narrowing_is_noticed(String then, String now, String keyword) {
+    void the_compatibility_check_detects_a_stricter_schema(String then, String now, String keyword) {
         assertThat(SchemaFields.narrowed(tree(then), tree(now))).containsExactly(keyword);
     }
 

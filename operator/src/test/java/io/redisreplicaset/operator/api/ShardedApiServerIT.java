@@ -57,7 +57,8 @@ final class ShardedApiServerIT {
             orders    | {shards: 1, template: {services: {master: {type: NodePort}}}} | services.master.type
             a2345678901234567890123456789012345678901234567 | {shards: 1}           | metadata.name
             """)
-    void both_refuse_and_name_the_field(String name, String spec, String field) {
+    void the_api_server_and_the_operator_reject_an_invalid_spec_with_the_field_name(
+            String name, String spec, String field) {
         assertThatThrownBy(resource(name, spec).fieldValidation(FieldValidateable.Validation.STRICT)::create)
                 .hasMessageContaining(field);
         assertThat(AnyManifest.read(manifest(name, spec)))
@@ -68,7 +69,7 @@ final class ShardedApiServerIT {
     }
 
     @Test
-    void both_apply_the_same_defaults() {
+    void the_api_server_and_the_operator_apply_the_same_defaults() {
         String longest = "a".repeat(Bounds.SHARDED_SET_NAME_CHARS);
         var stored = resource(longest, "{shards: 64}").dryRun().create();
         RedisShardedSet read = ((AnyManifest.Sharded) AnyManifest.read(manifest(longest, "{shards: 64}"))).set();
@@ -90,7 +91,8 @@ final class ShardedApiServerIT {
             template: {}                        | template: {auth: {secretRef: {name: a}}} | spec.template.auth
             template: {} | template: {persistence: {enabled: true, size: 1Gi}} | spec.template.persistence.enabled
             """)
-    void both_judge_a_change(String from, String to, @Nullable String field) {
+    void the_api_server_and_the_operator_agree_on_which_updates_are_valid(
+            String from, String to, @Nullable String field) {
         String before = "{shards: 1, " + from + "}";
         String after = "{shards: 2, " + to + "}";
         List<Problem> problems = ShardedSetRules.problems(

@@ -11,7 +11,7 @@ final class SpecReaderTest {
     private final KubernetesSerialization serialization = new KubernetesSerialization();
 
     @Test
-    void what_is_left_out_is_what_the_schema_says() {
+    void omitted_fields_get_the_schema_defaults() {
         RedisReplicaSetSpec spec = RedisReplicaSetSpec.defaults();
 
         assertThat(spec.replicas()).isEqualTo(3);
@@ -26,7 +26,7 @@ final class SpecReaderTest {
     }
 
     @Test
-    void part_of_a_group_leaves_the_rest_of_it_at_its_defaults() {
+    void setting_one_nested_field_keeps_the_defaults_of_its_siblings() {
         RedisReplicaSetSpec spec = SpecYaml.spec("failover: {isolation: KeepWriting}");
 
         assertThat(spec.failover().enabled()).isTrue();
@@ -34,7 +34,7 @@ final class SpecReaderTest {
     }
 
     @Test
-    void isolation_closes_writes_from_three_nodes_up_unless_it_is_written() {
+    void isolation_defaults_to_close_writes_with_three_or_more_replicas() {
         assertThat(SpecYaml.spec("replicas: 2").isolation()).isEqualTo(Isolation.KEEP_WRITING);
         assertThat(SpecYaml.spec("replicas: 3").isolation()).isEqualTo(Isolation.CLOSE_WRITES);
         assertThat(SpecYaml.spec("{replicas: 2, failover: {isolation: CloseWrites}}")
@@ -46,7 +46,7 @@ final class SpecReaderTest {
     }
 
     @Test
-    void the_isolation_timeout_is_the_detection_timeout_unless_it_is_written() {
+    void the_isolation_timeout_defaults_to_the_detection_timeout() {
         assertThat(SpecYaml.spec("failover: {detectionTimeoutMillis: 700}").isolationTimeoutMillis())
                 .isEqualTo(700);
         assertThat(SpecYaml.spec("failover: {detectionTimeoutMillis: 700, isolationTimeoutMillis: 300}")
@@ -55,13 +55,13 @@ final class SpecReaderTest {
     }
 
     @Test
-    void a_secret_without_a_key_means_the_key_password() {
+    void the_key_of_a_secret_ref_defaults_to_password() {
         assertThat(SpecYaml.spec("auth: {secretRef: {name: mine}}").passwordSecret())
                 .isEqualTo(new AuthSpec.SecretRef("mine", "password"));
     }
 
     @Test
-    void an_enum_value_of_another_release_is_reported_and_breaks_nothing() {
+    void an_unknown_enum_value_is_reported_without_an_exception() {
         RedisReplicaSet set = serialization.unmarshal("""
                 apiVersion: redisreplicaset.io/v1alpha1
                 kind: RedisReplicaSet
@@ -72,11 +72,11 @@ final class SpecReaderTest {
         assertThat(set.getMetadata().getName()).isEqualTo("cache");
         assertThat(SpecRules.problems(set, null))
                 .extracting(Problem::sentence)
-                .containsExactly("spec.durability: wanted one of Async, Quorum, QuorumFsync, got \"Everywhere\"");
+                .containsExactly("spec.durability: expected one of Async, Quorum, QuorumFsync, got \"Everywhere\"");
     }
 
     @Test
-    void a_spec_that_cannot_be_read_keeps_its_pause() {
+    void an_unparsable_spec_keeps_its_paused_field() {
         JsonNode paused = SpecYaml.tree("{paused: true, durability: Everywhere}");
         JsonNode notPaused = SpecYaml.tree("{durability: Everywhere}");
 
@@ -85,7 +85,7 @@ final class SpecReaderTest {
     }
 
     @Test
-    void a_field_of_another_release_is_passed_over() {
+    void an_unknown_field_from_another_release_is_ignored() {
         RedisReplicaSet set = serialization.unmarshal("""
                 apiVersion: redisreplicaset.io/v1alpha1
                 kind: RedisReplicaSet
@@ -111,7 +111,7 @@ final class SpecReaderTest {
     }
 
     @Test
-    void a_spec_comes_back_as_it_was_written() {
+    void a_spec_round_trips() {
         for (SpecCases.Case c : SpecCases.valid()) {
             RedisReplicaSetSpec spec = SpecReader.read(c.spec(), UnknownField.REFUSE);
             String json = serialization.asJson(spec);

@@ -16,13 +16,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class SpecRulesTest {
     @TestFactory
-    Stream<DynamicTest> accepts() {
+    Stream<DynamicTest> a_valid_spec_is_accepted() {
         return SpecCases.valid().stream()
                 .map(c -> dynamicTest(c.title(), () -> assertThat(problems(c)).isEmpty()));
     }
 
     @TestFactory
-    Stream<DynamicTest> refuses() {
+    Stream<DynamicTest> an_invalid_spec_is_rejected() {
         return SpecCases.invalid().stream()
                 .map(c -> dynamicTest(c.title(), () -> {
                     List<Problem> problems = problems(c);
@@ -35,7 +35,7 @@ final class SpecRulesTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> judges_the_change() {
+    Stream<DynamicTest> a_spec_update_is_rejected_only_if_it_breaks_a_transition_rule() {
         return SpecCases.changes().stream()
                 .map(c -> dynamicTest(c.title(), () -> {
                     List<Problem> problems = SpecRules.problems(spec(c.to()), spec(c.from()));
@@ -55,7 +55,7 @@ final class SpecRulesTest {
                 .isEmpty();
         assertThat(SpecRules.problems(spec(SpecYaml.tree(config)), null))
                 .extracting(Problem::sentence)
-                .containsExactly("spec.config[linearizable-reads]: wanted no, or spec.durability Quorum or"
+                .containsExactly("spec.config[linearizable-reads]: expected no, or spec.durability Quorum or"
                         + " QuorumFsync, got yes with Async");
     }
 
@@ -72,12 +72,12 @@ final class SpecRulesTest {
         assertThat(SpecRules.problems(spec, null))
                 .extracting(Problem::sentence)
                 .containsExactly(
-                        "spec.replicas: wanted 1 to 9, got 12",
-                        "spec.failover.detectionTimeoutMillis: wanted 200 to 60000, got 1",
-                        "spec.failover.isolationTimeoutMillis: wanted 200 to 60000, got 2",
-                        "spec.persistence.size: wanted a size, for example 10Gi, got nothing",
-                        "spec.config[port]: wanted a key that the operator does not own, got 'port'",
-                        "spec.config[dir]: wanted a key that the operator does not own, got 'dir'");
+                        "spec.replicas: expected 1 to 9, got 12",
+                        "spec.failover.detectionTimeoutMillis: expected 200 to 60000, got 1",
+                        "spec.failover.isolationTimeoutMillis: expected 200 to 60000, got 2",
+                        "spec.persistence.size: expected a size, for example 10Gi, got nothing",
+                        "spec.config[port]: expected a key that the operator does not own, got 'port'",
+                        "spec.config[dir]: expected a key that the operator does not own, got 'dir'");
     }
 
     /// The API server cannot iterate over `spec.config`, so only the operator refuses these.
@@ -105,7 +105,7 @@ final class SpecRulesTest {
     }
 
     @Test
-    void a_change_is_not_judged_by_an_old_spec_that_could_not_be_read() {
+    void transition_rules_are_skipped_if_the_old_spec_is_unparsable() {
         RedisReplicaSetSpec unreadable = spec(SpecYaml.tree("durability: Tomorrow"));
         RedisReplicaSetSpec now = spec(SpecYaml.tree("persistence: {enabled: true, size: 1Gi}"));
 

@@ -14,7 +14,7 @@ final class StatusTest {
     private final KubernetesSerialization serialization = new KubernetesSerialization();
 
     @Test
-    void a_full_status_comes_back_as_it_was_written() {
+    void a_fully_populated_status_round_trips() {
         RedisReplicaSetStatus status = full();
 
         String json = serialization.asJson(status);
@@ -26,7 +26,7 @@ final class StatusTest {
     }
 
     @Test
-    void an_empty_status_comes_back_as_it_was_written() {
+    void an_empty_status_round_trips() {
         RedisReplicaSetStatus status = RedisReplicaSetStatus.empty();
 
         assertThat(serialization.unmarshal(serialization.asJson(status), RedisReplicaSetStatus.class))
@@ -34,7 +34,7 @@ final class StatusTest {
     }
 
     @Test
-    void a_builder_changes_what_it_is_told_to_and_nothing_else() {
+    void the_builder_changes_only_the_given_fields() {
         assertThat(full().toBuilder().build()).isEqualTo(full());
         assertThat(full().toBuilder().epoch(8).build())
                 .usingRecursiveComparison()
@@ -43,7 +43,7 @@ final class StatusTest {
     }
 
     @Test
-    void a_status_of_a_newer_release_is_read_as_far_as_it_is_known() {
+    void unknown_parts_of_a_status_from_a_newer_release_are_ignored() {
         RedisReplicaSetStatus status = serialization.unmarshal("""
                 epoch: 7
                 phase: Dreaming
@@ -69,7 +69,7 @@ final class StatusTest {
     }
 
     @Test
-    void a_condition_that_did_not_change_keeps_its_time() {
+    void an_unchanged_condition_keeps_its_transition_time() {
         SetCondition ready = condition(ConditionStatus.TRUE, "AllReady", TEN);
 
         assertThat(condition(ConditionStatus.TRUE, "AllReady", ELEVEN).replacedIn(List.of(ready)))
@@ -77,7 +77,7 @@ final class StatusTest {
     }
 
     @Test
-    void a_condition_with_a_new_reason_keeps_its_time() {
+    void a_condition_with_a_new_reason_keeps_its_transition_time() {
         SetCondition ready = condition(ConditionStatus.FALSE, "Creating", TEN);
 
         assertThat(condition(ConditionStatus.FALSE, "NodeDown", ELEVEN).replacedIn(List.of(ready)))
@@ -85,7 +85,7 @@ final class StatusTest {
     }
 
     @Test
-    void a_condition_that_changed_gets_the_new_time_in_its_old_place() {
+    void a_changed_condition_gets_a_new_transition_time_and_keeps_its_list_position() {
         SetCondition ready = condition(ConditionStatus.TRUE, "AllReady", TEN);
         SetCondition paused = new SetCondition(ConditionType.PAUSED, ConditionStatus.FALSE, "Running", "", TEN, 1);
         SetCondition notReady = condition(ConditionStatus.FALSE, "NodeDown", ELEVEN);
@@ -94,7 +94,7 @@ final class StatusTest {
     }
 
     @Test
-    void a_sentence_too_long_for_the_schema_is_cut() {
+    void a_message_longer_than_the_schema_allows_is_truncated() {
         String text = "x".repeat(5_000);
 
         SetCondition condition = new SetCondition(ConditionType.READY, ConditionStatus.TRUE, "A", text, TEN, 1);

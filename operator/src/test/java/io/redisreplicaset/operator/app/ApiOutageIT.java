@@ -106,8 +106,7 @@ final class ApiOutageIT {
     }
 
     @Test
-    void an_operator_that_starts_during_an_outage_and_loses_its_lease_in_another_waits_for_both_to_end()
-            throws IOException {
+    void the_operator_recovers_from_an_outage_at_startup_and_from_one_that_costs_its_lease() throws IOException {
         KubernetesClient client = SERVER.client();
         var settings = new OperatorSettings(Set.of("waiting"), "node:1", "operator:1", true, "lease", "waiting", 0);
         try (OperatedNamespace here = OperatedNamespace.open(client, "waiting", disks);

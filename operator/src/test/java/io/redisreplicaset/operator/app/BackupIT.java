@@ -50,7 +50,7 @@ final class BackupIT {
     private final OperatedSet copy = new OperatedSet(SERVER.client(), "copy");
 
     @Test
-    void a_set_is_backed_up_through_the_death_of_its_master_and_another_begins_with_the_same_data() throws IOException {
+    void a_backup_survives_a_master_failure_and_restores_into_a_new_set() throws IOException {
         CommittedCrd.apply(SERVER.client(), CommittedCrd.read());
         try (Minio s3 = Minio.start(directory);
                 OperatorProcess _ = operator("one")) {

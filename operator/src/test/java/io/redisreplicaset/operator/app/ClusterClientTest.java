@@ -24,7 +24,7 @@ final class ClusterClientTest {
     }
 
     @Test
-    void the_word_that_a_watch_has_expired_is_understood() {
+    void a_watch_expired_error_is_parsed_as_a_status_object() {
         WatchEvent event = serialization.unmarshal("""
                 {"type": "ERROR", "object": {"apiVersion": "v1", "kind": "Status", "code": 410}}""", WatchEvent.class);
 
@@ -32,7 +32,7 @@ final class ClusterClientTest {
     }
 
     @Test
-    void a_spec_that_cannot_be_read_does_not_become_a_good_one() {
+    void an_unparsable_spec_is_marked_as_unreadable() {
         RedisReplicaSet set = serialization.unmarshal("""
                 {"apiVersion": "redisreplicaset.io/v1alpha1", "kind": "RedisReplicaSet", "metadata": {"name": "cache"},
                  "spec": {"replicas": "three"}}""", RedisReplicaSet.class);

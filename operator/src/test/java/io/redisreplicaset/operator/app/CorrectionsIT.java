@@ -32,7 +32,7 @@ final class CorrectionsIT {
     private Path directory;
 
     @Test
-    void a_set_whose_pod_never_ran_follows_each_correction() throws IOException {
+    void spec_corrections_are_applied_to_a_replica_set_whose_pod_never_ran() throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(client, "never-ran", directory)) {
             here.kubelet().close();
             here.set()
@@ -61,7 +61,7 @@ final class CorrectionsIT {
     }
 
     @Test
-    void a_pvc_that_goes_only_after_the_new_pod_exists_is_created_again() throws IOException {
+    void a_pvc_deleted_after_its_new_pod_exists_is_recreated() throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(client, "pvc-deleted", directory)) {
             here.kubelet().close();
             here.set().create("{replicas: 1, persistence: {enabled: true, size: 1Gi}}");
@@ -82,7 +82,7 @@ final class CorrectionsIT {
     }
 
     @Test
-    void a_running_set_takes_a_size_back_and_is_restarted_with_its_data() throws IOException {
+    void a_running_set_keeps_its_data_through_a_reverted_pvc_expansion_and_a_restart() throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(client, "restarted", directory)) {
             here.set().create("{replicas: 2, persistence: {enabled: true, size: 1Gi}}");
             here.set().awaitRunning();

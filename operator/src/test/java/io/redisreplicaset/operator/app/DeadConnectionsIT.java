@@ -41,7 +41,7 @@ final class DeadConnectionsIT {
     }
 
     @Test
-    void requests_leave_a_pooled_connection_that_is_dead() throws IOException {
+    void requests_recover_from_dead_pooled_connection() throws IOException {
         create("before-the-connection-died");
         try (ApiServerProxy path = new ApiServerProxy(direct.getConfiguration());
                 KubernetesClient client = path.client()) {

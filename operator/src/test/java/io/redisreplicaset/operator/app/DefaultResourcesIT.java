@@ -102,7 +102,8 @@ final class DefaultResourcesIT {
     }
 
     @Test
-    void a_later_limit_range_is_named_and_its_defaults_do_not_prevent_a_resize(@TempDir Path disks) throws IOException {
+    void a_limit_range_added_later_is_reported_and_its_defaults_do_not_prevent_a_resize(@TempDir Path disks)
+            throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), "late-limit-range", disks)) {
             here.set().create("{replicas: 1}");
             here.set().awaitRunning();

@@ -128,7 +128,7 @@ final class DisasterRecoveryIT {
     }
 
     @TestFactory
-    Stream<DynamicTest> a_set_keeps_its_pods_and_data_in_its_namespace() {
+    Stream<DynamicTest> a_set_that_has_lost_its_metadata_or_status_keeps_its_pods_and_data() {
         return losses().filter(lost -> !isGarbage(lost))
                 .map(lost -> dynamicTest("without " + lost, () -> {
                     List<String> pods = podUids(HOME);
@@ -143,7 +143,7 @@ final class DisasterRecoveryIT {
     }
 
     @TestFactory
-    Stream<DynamicTest> after_the_garbage_collector_a_set_continues_with_its_volumes() {
+    Stream<DynamicTest> a_set_whose_pods_were_garbage_collected_restarts_from_its_pvcs() {
         return losses().filter(DisasterRecoveryIT::isGarbage)
                 .map(lost -> dynamicTest("without " + lost, () -> {
                     sets(HOME).forEach(set -> lose(set, lost));
@@ -412,7 +412,7 @@ final class DisasterRecoveryIT {
     }
 
     @Test
-    void a_completed_backup_that_is_created_again_names_its_old_file() {
+    void a_recreated_completed_backup_still_points_to_its_existing_file() {
         var metadata =
                 new ObjectMetaBuilder().withName("monday").withNamespace(DRY).build();
         var resource = client().resource(RedisReplicaSetBackup.of(metadata, "absent"));

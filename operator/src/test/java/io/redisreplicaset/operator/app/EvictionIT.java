@@ -26,7 +26,7 @@ final class EvictionIT {
     static final ApiServer SERVER = new ApiServer();
 
     @Test
-    void one_pod_may_be_evicted_and_the_next_only_when_that_one_is_back(@TempDir Path directory) throws IOException {
+    void a_second_eviction_is_refused_until_the_first_pod_is_back(@TempDir Path directory) throws IOException {
         Process controller = budgetController(directory);
         try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), NAMESPACE, directory);
                 KubernetesClient drain = withoutRetries()) {

@@ -104,7 +104,7 @@ final class FirstReleaseUpgradeIT {
     }
 
     @Test
-    void a_running_set_is_left_alone_until_the_commands_in_its_status_restart_it_with_all_writes() throws IOException {
+    void a_running_set_is_left_alone_until_the_documented_manual_restart_which_keeps_all_writes() throws IOException {
         OperatedSet set = running.set();
         String master = set.master();
         String[] replicas = pods(set).stream()

@@ -42,7 +42,7 @@ final class HangingSecretsIT {
     }
 
     @Test
-    void a_restarted_operator_needs_only_one_password_of_the_nodes_and_their_certificate() throws IOException {
+    void a_restarted_operator_fails_over_with_only_one_node_password_and_the_tls_certificate() throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(client, "hanging-at-start", disks);
                 ApiServerProxy path = new ApiServerProxy(client.getConfiguration())) {
             OperatedSet set = here.set();

@@ -29,7 +29,7 @@ final class HealthServerTest {
     }
 
     @Test
-    void is_alive_before_it_is_ready() throws IOException, InterruptedException {
+    void liveness_succeeds_before_readiness() throws IOException, InterruptedException {
         assertThat(get("/livez").statusCode()).isEqualTo(200);
         assertThat(get("/readyz").statusCode()).isEqualTo(503);
         assertThat(get("/readyz").body()).isEqualTo("starting\n");
@@ -40,7 +40,7 @@ final class HealthServerTest {
     }
 
     @Test
-    void shows_metrics_as_prometheus_reads_them() throws IOException, InterruptedException {
+    void serves_metrics_in_prometheus_format() throws IOException, InterruptedException {
         HttpResponse<String> response = get("/metrics");
 
         assertThat(response.body()).isEqualTo("rrs_operator_leader 1.0\n");
@@ -48,7 +48,7 @@ final class HealthServerTest {
     }
 
     @Test
-    void has_nothing_else() throws IOException, InterruptedException {
+    void an_unknown_path_returns_404() throws IOException, InterruptedException {
         assertThat(get("/").statusCode()).isEqualTo(404);
     }
 

@@ -26,7 +26,7 @@ final class InvalidSpecIT {
     private final KubernetesClient client = SERVER.client();
 
     @Test
-    void a_running_set_goes_on_by_its_last_valid_spec_also_after_an_operator_restart(@TempDir Path disks)
+    void a_running_set_keeps_using_its_last_valid_spec_even_after_an_operator_restart(@TempDir Path disks)
             throws IOException {
         OperatorProcess restarted = null;
         try (OperatedNamespace here = OperatedNamespace.open(client, "invalid", disks)) {
@@ -43,7 +43,7 @@ final class InvalidSpecIT {
             await().atMost(TIMEOUT).until(() -> set.status().phase() == Phase.INVALID);
             SetCondition refused = accepted(set);
             assertThat(refused.status()).isEqualTo(ConditionStatus.FALSE);
-            assertThat(refused.message()).startsWith("spec.config[requirepass]: wanted");
+            assertThat(refused.message()).startsWith("spec.config[requirepass]: expected");
 
             here.failOver();
             await().atMost(TIMEOUT).untilAsserted(() -> {

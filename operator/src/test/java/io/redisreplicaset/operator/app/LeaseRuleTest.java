@@ -15,13 +15,13 @@ final class LeaseRuleTest {
     private final LeaseRule rule = new LeaseRule("me");
 
     @Test
-    void a_released_lease_and_one_of_the_same_pod_are_taken_at_once() {
+    void a_lease_that_is_released_or_held_by_the_same_pod_is_acquired_immediately() {
         assertThat(rule.claim(lease("", 0), Takeover.AT_EXPIRY, at(0))).isPresent();
         assertThat(rule.claim(lease("me", 0), Takeover.AT_EXPIRY, at(0))).isPresent();
     }
 
     @Test
-    void a_silent_holder_keeps_the_lease_until_it_expires_unless_a_set_needs_an_operator() {
+    void a_lease_that_is_not_renewed_is_taken_before_expiry_only_if_a_set_needs_an_operator() {
         assertThat(rule.claim(lease("other", 0), Takeover.IF_SILENT, at(0))).isEmpty();
         assertThat(rule.claim(lease("other", 0), Takeover.IF_SILENT, at(1_999))).isEmpty();
         assertThat(rule.claim(lease("other", 0), Takeover.IF_SILENT, at(2_000))).isPresent();
@@ -30,7 +30,7 @@ final class LeaseRuleTest {
     }
 
     @Test
-    void a_holder_that_renews_keeps_the_lease_whatever_its_clock_shows_unless_a_failover_is_overdue() {
+    void a_renewed_lease_is_respected_despite_clock_skew_unless_a_failover_is_overdue() {
         for (int second = 0; second < 20; second++) {
             assertThat(rule.claim(lease("other", -second), Takeover.IF_SILENT, at(second * 1_000L)))
                     .isEmpty();

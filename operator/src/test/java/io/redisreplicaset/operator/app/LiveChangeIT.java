@@ -43,7 +43,7 @@ final class LiveChangeIT {
     private final OperatedSet set = new OperatedSet(client, NAMESPACE);
 
     @Test
-    void changes_reach_running_nodes_and_outlive_the_operator_and_the_processes(@TempDir Path disks)
+    void config_changes_reach_running_nodes_and_survive_operator_and_node_restarts(@TempDir Path disks)
             throws IOException {
         CommittedCrd.apply(client, CommittedCrd.read());
         client.resource(new NamespaceBuilder()

@@ -113,7 +113,7 @@ final class NodeLossIT {
     }
 
     @Test
-    void a_set_without_a_majority_gives_up_no_pod_and_its_service_keeps_no_dead_address(@TempDir Path disks)
+    void set_without_a_majority_replaces_no_pod_and_its_service_drops_dead_endpoints(@TempDir Path disks)
             throws IOException {
         try (OperatedNamespace here =
                 start("loss-two", disks, "nodeFailure: {replacePodAfterSeconds: 1}", "a", "b", "c")) {
@@ -153,7 +153,7 @@ final class NodeLossIT {
     }
 
     @Test
-    void voters_on_one_node_are_reported_and_one_is_moved_when_another_node_appears(@TempDir Path disks)
+    void voters_on_one_kubernetes_node_are_reported_and_one_moves_when_a_second_node_appears(@TempDir Path disks)
             throws IOException {
         try (OperatedNamespace here =
                 start("loss-crowd", disks, "nodeSelector: {node-loss: loss-crowd}", "a", "a", "b")) {

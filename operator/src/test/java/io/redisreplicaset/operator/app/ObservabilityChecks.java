@@ -42,7 +42,7 @@ record ObservabilityChecks(OperatedSet set) {
         assertThat(page.answer("POST /nodes/" + set.master() + "/kill")).contains(" 403 ");
     }
 
-    void itsStagesAreCounted(Callable<String> metrics) {
+    void failoverStagesAreCounted(Callable<String> metrics) {
         if (isRouted()) {
             await().atMost(TIMEOUT).untilAsserted(() -> {
                 assertThat(metrics.call())
@@ -76,9 +76,9 @@ record ObservabilityChecks(OperatedSet set) {
                         1, "kubectl rrs status: there is no RedisReplicaSet cache in the namespace default\n"));
         assertThat(kubectl.run("promote", "cache", "cache-0", "--context", "other")
                         .printed())
-                .contains("--context: wanted a context from the kubeconfig, got other");
+                .contains("--context: expected a context from the kubeconfig, got other");
         assertThat(kubectl.run("promote", "cache", "cache-7").printed())
-                .contains("NODE: wanted one of [cache-0, cache-1, cache-2], got cache-7");
+                .contains("NODE: expected one of [cache-0, cache-1, cache-2], got cache-7");
         assertThat(kubectl.run("cli", "cache", "--client", "no-such-client").printed())
                 .contains("no-such-client cannot be started");
     }

@@ -64,7 +64,7 @@ final class ObstaclesIT {
     }
 
     @Test
-    void every_refused_write_reaches_the_status_and_leaves_it_again(@TempDir Path disks) throws Exception {
+    void every_rejected_api_write_is_reported_in_the_status_until_it_succeeds(@TempDir Path disks) throws Exception {
         GitOpsHealth health = GitOpsHealth.build(disks);
         installRules();
         try (OperatedNamespace here =
@@ -80,7 +80,7 @@ final class ObstaclesIT {
     }
 
     @Test
-    void a_set_that_no_operator_has_seen_is_not_healthy(@TempDir Path directory) throws Exception {
+    void set_that_was_never_reconciled_is_not_healthy_for_gitops_tools(@TempDir Path directory) throws Exception {
         CommittedCrd.apply(client, CommittedCrd.read());
         create("{apiVersion: v1, kind: Namespace, metadata: {name: unseen}}");
         OperatedSet unseen = new OperatedSet(client, "unseen");
@@ -91,7 +91,7 @@ final class ObstaclesIT {
     }
 
     @Test
-    void a_quota_a_foreign_pod_and_a_volume_that_does_not_attach_are_named(@TempDir Path disks) throws IOException {
+    void an_exceeded_quota_an_unowned_pod_and_an_unattached_volume_are_shown(@TempDir Path disks) throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(client, "crowded", disks)) {
             here.kubelet().close();
             var pods = client.pods().inNamespace("crowded");

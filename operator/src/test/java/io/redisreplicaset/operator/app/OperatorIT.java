@@ -87,7 +87,7 @@ final class OperatorIT {
     }
 
     @Test
-    void creates_a_set_and_then_stops_writing() throws IOException, InterruptedException {
+    void creates_a_set_and_then_makes_no_more_api_writes() throws IOException, InterruptedException {
         set.create("{replicas: 3}");
         set.awaitRunning();
 
@@ -142,7 +142,7 @@ final class OperatorIT {
         assertNothingIsWritten();
         ObservabilityChecks observing = new ObservabilityChecks(set);
         observing.theDashboardShowsTheFailover(operator.serveDashboard(0), killed);
-        observing.itsStagesAreCounted(() -> get("/metrics"));
+        observing.failoverStagesAreCounted(() -> get("/metrics"));
         Kubectl kubectl = Kubectl.of(client().getConfiguration(), namespace, disks);
         observing.thePluginShowsTheSetAndItsFailover(kubectl, killed);
         observing.thePluginReportsErrors(kubectl);
@@ -179,7 +179,7 @@ final class OperatorIT {
     }
 
     @Test
-    void another_operator_finds_nothing_to_do() throws IOException, InterruptedException {
+    void a_replacement_operator_changes_nothing_in_a_running_replica_set() throws IOException, InterruptedException {
         set.create("{replicas: 3}");
         set.awaitRunning();
 
@@ -203,7 +203,7 @@ final class OperatorIT {
     /// A pod lost during an operator upgrade is recreated with the set's current image. The new default image rolls
     /// out afterwards, to the master last.
     @Test
-    void the_default_image_of_another_release_comes_as_a_rolling_update() throws IOException {
+    void a_changed_default_data_node_image_causes_a_rolling_update() throws IOException {
         set.create("{replicas: 3}");
         set.awaitRunning();
         String old = image;
@@ -261,7 +261,7 @@ final class OperatorIT {
     }
 
     @Test
-    void two_operators_at_once_make_one_master() throws IOException {
+    void two_active_operators_agree_on_a_single_master() throws IOException {
         OperatorProcess other = operator("operator-2");
         try {
             set.create("{replicas: 3}");
@@ -281,7 +281,8 @@ final class OperatorIT {
     }
 
     @Test
-    void a_spec_that_slipped_through_is_refused_and_nothing_is_touched() throws IOException, InterruptedException {
+    void invalid_spec_that_bypassed_crd_validation_is_rejected_and_creates_no_objects()
+            throws IOException, InterruptedException {
         CommittedCrd.apply(client(), CommittedCrd.withoutRules());
         try {
             // Retry until the CRD without validation rules takes effect.
@@ -295,7 +296,7 @@ final class OperatorIT {
             assertThat(set.status().conditions())
                     .extracting(condition -> condition.type().word() + " " + condition.status())
                     .containsExactly("Accepted FALSE", "Obstructed FALSE", "Stalled TRUE", "Reconciling FALSE");
-            assertThat(set.status().conditions().getFirst().message()).startsWith("spec.config[requirepass]: wanted");
+            assertThat(set.status().conditions().getFirst().message()).startsWith("spec.config[requirepass]: expected");
             await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(set.reasons()).containsExactly("SpecRejected"));
             assertThat(set.objects()).isEmpty();
@@ -359,7 +360,7 @@ final class OperatorIT {
     }
 
     @Test
-    void services_budget_and_policy_follow_the_spec() {
+    void services_pdb_and_network_policy_track_the_spec() {
         new ChildResourceChecks(set).childrenFollowTheSpec();
     }
 

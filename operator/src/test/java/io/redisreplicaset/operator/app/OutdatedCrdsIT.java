@@ -119,7 +119,7 @@ final class OutdatedCrdsIT {
     }
 
     @Test
-    void withheld_parts_cause_no_write_until_the_retry_and_appear_with_the_new_crd() throws Exception {
+    void status_fields_that_the_crd_lacks_are_not_retried_early_and_appear_after_the_crd_upgrade() throws Exception {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
         OperatorMetrics metrics = new OperatorMetrics(new SimpleMeterRegistry());
         try (UpgradeCluster cluster = new UpgradeCluster(directory);

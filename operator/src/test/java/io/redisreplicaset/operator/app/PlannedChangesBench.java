@@ -71,7 +71,8 @@ final class PlannedChangesBench {
     }
 
     @Test
-    void a_pool_loses_no_write_and_sees_no_error_but_that_of_a_pod_that_ends(@TempDir Path disks) throws IOException {
+    void a_connection_pool_loses_no_write_and_sees_errors_only_from_terminating_pods(@TempDir Path disks)
+            throws IOException {
         CommittedCrd.apply(client, CommittedCrd.read());
         client.resource(new NamespaceBuilder()
                         .withNewMetadata()

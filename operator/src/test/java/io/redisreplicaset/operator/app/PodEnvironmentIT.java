@@ -78,7 +78,7 @@ final class PodEnvironmentIT {
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(here.eventMessages("RollingUpdateHalted"))
                         .anyMatch(why ->
-                                why.startsWith("spec.podTemplate: wanted") && why.contains("volumeMounts[0].name")));
+                                why.startsWith("spec.podTemplate: expected") && why.contains("volumeMounts[0].name")));
 
         here.set().patch("{podTemplate: {containers: [{name: a, image: a, comand: [b]}]}}");
         await().atMost(TIMEOUT)

@@ -14,7 +14,7 @@ final class RrsMainTest {
     private final CommandLine line = RrsMain.line().setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
 
     @Test
-    void an_operator_needs_no_option() {
+    void the_operator_command_has_no_required_option() {
         OperatorSettings settings = parsed("operator").settings();
 
         assertThat(settings.namespaces()).isEmpty();
@@ -50,14 +50,14 @@ final class RrsMainTest {
     }
 
     @Test
-    void a_wrong_option_gets_one_line() {
+    void an_unknown_option_prints_a_one_line_error() {
         assertThat(line.execute("operator", "--colour=red")).isEqualTo(2);
 
         assertThat(err.toString()).isEqualTo("rrs operator: Unknown option: '--colour=red'. See rrs operator --help\n");
     }
 
     @Test
-    void a_wrong_value_gets_one_line() {
+    void an_invalid_value_prints_a_one_line_error() {
         assertThat(line.execute("operator", "--port=http")).isEqualTo(2);
         assertThat(line.execute("operator", "--port=99999")).isEqualTo(2);
         assertThat(line.execute("operator", "--namespaces=Bank")).isEqualTo(2);
@@ -65,13 +65,13 @@ final class RrsMainTest {
         assertThat(err.toString().lines())
                 .containsExactly(
                         "rrs operator: Invalid value for option '--port': 'http' is not an int. See rrs operator --help",
-                        "rrs operator: Invalid value for --port: wanted 0 to 65535, got 99999. See rrs operator --help",
+                        "rrs operator: Invalid value for --port: expected 0 to 65535, got 99999. See rrs operator --help",
                         "rrs operator: Invalid value for --namespaces: 'Bank' is not a valid namespace "
                                 + "name. See rrs operator --help");
     }
 
     @Test
-    void an_unknown_command_gets_one_line() {
+    void an_unknown_command_prints_a_one_line_error() {
         assertThat(line.execute("operate")).isEqualTo(2);
 
         assertThat(err.toString().lines()).hasSize(1);
@@ -85,7 +85,7 @@ final class RrsMainTest {
     }
 
     @Test
-    void every_command_explains_itself() {
+    void every_command_has_a_help_text() {
         for (String command : line.getSubcommands().keySet()) {
             assertThat(line.execute(command, "--help")).as(command).isZero();
         }

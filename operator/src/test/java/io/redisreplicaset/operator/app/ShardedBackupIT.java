@@ -46,7 +46,7 @@ final class ShardedBackupIT {
     private Path directory;
 
     @Test
-    void all_shards_are_backed_up_at_one_instant_and_restored_into_fewer() throws Exception {
+    void all_shards_are_backed_up_at_one_instant_and_restored_into_fewer_shards() throws Exception {
         CommittedCrd.applySharded(SERVER.client());
         try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), NAMESPACE, directory);
                 RealRedis redis = new RealRedis(

@@ -130,7 +130,7 @@ final class ShardedSetIT {
     }
 
     @Test
-    void a_set_that_predates_the_permissions_for_sharding_is_adopted_online(@TempDir Path disks) throws Exception {
+    void a_set_created_before_the_sharding_permissions_becomes_a_shard_online(@TempDir Path disks) throws Exception {
         String spec = "{replicas: 2, " + FAILOVER + "}";
         try (OperatedNamespace here =
                 open("adopting", disks, rule -> !rule.getResources().contains("redisshardedsets"))) {
@@ -147,7 +147,7 @@ final class ShardedSetIT {
             clash.awaitPhase(Phase.BLOCKED, "Service cache already exists and is not owned by this set");
             OperatedShardedSet orders = new OperatedShardedSet(here, "orders");
             orders.create("{shards: 1, adopt: cache}");
-            orders.awaitPhase(Phase.BLOCKED, "spec.template.replicas: wanted 2, got 3");
+            orders.awaitPhase(Phase.BLOCKED, "spec.template.replicas: expected 2, got 3");
 
             try (CountingWriter writer =
                     new CountingWriter(() -> here.call(here.set().master(), "INCR", "count"))) {

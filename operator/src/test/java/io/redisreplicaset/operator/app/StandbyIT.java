@@ -52,7 +52,7 @@ final class StandbyIT {
 
     /// The leader is cut off from the data nodes, or stuck.
     @Test
-    void the_standby_writes_nothing_until_a_live_leader_leaves_a_failover_undone() throws IOException {
+    void standby_operator_writes_nothing_until_the_leader_misses_a_due_failover() throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(client, "stuck", disks);
                 var renewals = Executors.newSingleThreadScheduledExecutor()) {
             runSetOfAnotherLeader(here);

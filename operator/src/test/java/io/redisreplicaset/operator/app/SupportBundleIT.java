@@ -24,7 +24,7 @@ final class SupportBundleIT {
     private final KubernetesClient client = SERVER.client();
 
     @Test
-    void it_has_the_backups_and_jobs_of_this_set_only(@TempDir Path directory) throws IOException {
+    void the_bundle_contains_only_the_backups_and_jobs_of_its_set(@TempDir Path directory) throws IOException {
         CommittedCrd.apply(client, CommittedCrd.read());
         client.resource("---\n{apiVersion: v1, kind: Namespace, metadata: {name: " + NAMESPACE + "}}")
                 .create();

@@ -199,7 +199,7 @@ final class UpgradeIT {
     }
 
     @TestFactory
-    Stream<DynamicTest> a_recorded_set_starts_in_its_pods_with_its_data() throws IOException {
+    Stream<DynamicTest> a_replica_set_recorded_by_an_earlier_release_starts_with_its_data() throws IOException {
         if (Recording.inProgress().isPresent()) {
             recordSet(Recording.inProgress().get());
         }

@@ -57,7 +57,8 @@ final class VolumeSnapshotIT {
     private final KubernetesClient client = SERVER.client();
 
     @Test
-    void a_new_set_begins_with_the_snapshot_of_a_replica(@TempDir Path before, @TempDir Path after) throws IOException {
+    void a_new_set_is_restored_from_the_volume_snapshot_of_a_replica(@TempDir Path before, @TempDir Path after)
+            throws IOException {
         GenericKubernetesResource snapshot;
         try (OperatedNamespace here = OperatedNamespace.open(client, "snapshot-taken", before)) {
             snapshot = take(here);

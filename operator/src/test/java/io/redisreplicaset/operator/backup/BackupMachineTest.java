@@ -70,7 +70,7 @@ final class BackupMachineTest {
     }
 
     @Test
-    void a_failed_attempt_is_followed_after_a_pause_by_one_at_another_node_and_the_third_is_the_last() {
+    void a_failed_backup_is_retried_on_another_node_after_a_delay_up_to_three_attempts() {
         assertThat(after(CUT).phase()).isEqualTo(BackupPhase.PENDING);
         assertThat(step(CUT)).isInstanceOf(BackupStep.Wait.class);
         now = now.plus(BackupMachine.RETRY_DELAY);
@@ -84,7 +84,7 @@ final class BackupMachineTest {
     }
 
     @Test
-    void a_job_whose_pod_is_gone_proves_no_backup() {
+    void a_completed_job_whose_pod_is_gone_does_not_complete_the_backup() {
         Job job = new JobBuilder()
                 .withNewStatus()
                 .addNewCondition()
@@ -99,7 +99,7 @@ final class BackupMachineTest {
     }
 
     @Test
-    void a_refused_pod_is_reported_once_for_a_backup_and_for_a_removal() {
+    void a_rejected_pod_of_a_backup_or_cleanup_job_is_reported_once() {
         JobOutcome refused = new JobOutcome.Refused("exceeded quota");
 
         for (BackupPhase phase : List.of(BackupPhase.RUNNING, BackupPhase.EXPIRING)) {
@@ -116,7 +116,7 @@ final class BackupMachineTest {
     }
 
     @Test
-    void a_later_set_of_the_same_name_is_not_backed_up_in_the_place_of_the_first() {
+    void a_backup_fails_if_its_set_is_recreated_under_the_same_name() {
         set.orElseThrow().getMetadata().setUid("another");
         step(NO_JOB);
         now = now.plus(BackupMachine.RETRY_DELAY);
@@ -125,7 +125,7 @@ final class BackupMachineTest {
     }
 
     @Test
-    void a_missing_set_is_waited_for_and_not_for_ever() {
+    void a_backup_of_a_missing_set_is_pending_and_fails_after_a_timeout() {
         backup.setStatus(BackupStatus.NEW);
         set = Optional.empty();
         assertThat(after(NO_JOB).phase()).isEqualTo(BackupPhase.PENDING);
@@ -136,7 +136,7 @@ final class BackupMachineTest {
     }
 
     @Test
-    void a_good_backup_is_forgotten_only_when_its_files_are_gone() {
+    void an_expired_backup_is_deleted_only_after_its_files_are_removed() {
         backup.setStatus(
                 BackupFixtures.backup(1, BackupPhase.COMPLETED).getStatus().in(BackupPhase.EXPIRING, "old", now));
 

@@ -39,7 +39,7 @@ final class BackupPolicyTest {
     }
 
     @Test
-    void the_first_backup_is_due_at_once_and_of_missed_ones_only_the_last() {
+    void the_first_backup_is_due_immediately_and_only_the_latest_missed_one_is_run() {
         assertThat(due(BackupFixtures.CREATED)).contains("cache-202605011200");
         assertThat(due(day(1).minusMillis(1))).contains("cache-202605011200");
         assertThat(due(day(1))).contains("cache-202605020300");
@@ -61,7 +61,7 @@ final class BackupPolicyTest {
     }
 
     @Test
-    void none_is_due_twice_or_while_another_runs() {
+    void no_backup_is_scheduled_twice_or_while_another_runs() {
         RedisReplicaSetBackup made = backup(1, FAILED);
         made.getMetadata().setName("cache-202605020300");
 
@@ -71,7 +71,7 @@ final class BackupPolicyTest {
     }
 
     @Test
-    void an_hour_or_a_day_that_never_comes_is_no_schedule_and_overdue_at_once() {
+    void a_cron_expression_that_never_fires_is_invalid_and_makes_the_backup_overdue() {
         assertThat(Schedule.of("0 25 * * *")).isEmpty();
         assertThat(Schedule.of("0 0 30 2 *")).isEmpty();
 
@@ -82,13 +82,13 @@ final class BackupPolicyTest {
     }
 
     @Test
-    void the_oldest_good_backups_go() {
+    void retention_expires_the_oldest_completed_backups() {
         assertThat(surplus(backup(2, COMPLETED), backup(1, COMPLETED), backup(3, COMPLETED)))
                 .containsExactly("day-1");
     }
 
     @Test
-    void no_number_of_failures_pushes_out_a_good_backup() {
+    void failed_backups_never_cause_a_completed_one_to_expire() {
         assertThat(surplus(
                         backup(1, COMPLETED),
                         backup(2, FAILED),
@@ -100,14 +100,14 @@ final class BackupPolicyTest {
     }
 
     @Test
-    void backups_of_a_set_that_was_emptied_do_not_push_out_the_last_full_one() {
+    void retention_keeps_the_last_backup_from_before_a_set_was_emptied() {
         assertThat(surplus(sized(1, 9_000), sized(2, 9_000), sized(3, 200), sized(4, 200), sized(5, 800)))
                 .containsExactly("day-3", "day-1");
         assertThat(surplus(sized(2, 9_000), sized(5, 800), sized(6, 900))).containsExactly("day-2");
     }
 
     @Test
-    void nor_does_one_that_was_taken_while_the_set_was_being_emptied() {
+    void a_backup_taken_while_the_set_was_being_emptied_does_not_expire_the_last_full_one() {
         assertThat(surplus(sized(1, 900_000), sized(2, 40_000), sized(3, 200), sized(4, 200)))
                 .isEmpty();
     }
@@ -119,7 +119,7 @@ final class BackupPolicyTest {
     }
 
     @Test
-    void backups_made_on_request_or_by_an_earlier_set_of_the_name_stay() {
+    void retention_keeps_manual_backups_and_those_of_an_earlier_set_with_the_same_name() {
         RedisReplicaSetBackup requested = backup(1, COMPLETED);
         requested.getMetadata().setLabels(Map.of());
         RedisReplicaSetBackup earlier = backup(2, COMPLETED);
@@ -130,7 +130,7 @@ final class BackupPolicyTest {
     }
 
     @Test
-    void a_set_is_backed_up_until_the_next_backup_fails_or_is_late() {
+    void the_backup_condition_is_true_until_a_backup_fails_or_is_overdue() {
         Optional<Schedule> schedule = Optional.of(nightly);
         Instant late = day(2).plus(Duration.ofHours(1));
 

@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Test;
 /// Tests backup resources that are restored without their status.
 final class BackupResultTest {
     @Test
-    void a_finished_backup_gets_its_status_back_instead_of_running() {
+    void a_recreated_finished_backup_recovers_its_status_instead_of_running_again() {
         for (BackupPhase phase : List.of(BackupPhase.COMPLETED, BackupPhase.FAILED)) {
             assertThat(next(restored(1, phase))).isEqualTo(backup(1, phase).getStatus());
         }
     }
 
     @Test
-    void only_a_finished_backup_without_the_annotation_needs_one() {
+    void the_result_annotation_is_not_written_to_a_running_or_already_annotated_backup() {
         RedisReplicaSetBackup running = backup(1, BackupPhase.RUNNING);
 
         assertThat(BackupResult.missing(running, running.getStatus())).isEmpty();
@@ -35,7 +35,7 @@ final class BackupResultTest {
     }
 
     @Test
-    void a_manifest_that_is_reused_under_another_name_runs() {
+    void a_backup_manifest_copied_under_another_name_starts_a_new_backup() {
         RedisReplicaSetBackup renamed = restored(1, BackupPhase.COMPLETED);
         renamed.getMetadata().setName("another");
 

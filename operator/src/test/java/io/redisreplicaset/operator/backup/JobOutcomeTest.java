@@ -96,7 +96,7 @@ final class JobOutcomeTest {
     }
 
     @Test
-    void a_refusal_explains_only_a_job_that_never_had_a_pod() {
+    void a_pod_rejection_is_the_failure_reason_only_if_the_job_never_had_a_pod() {
         Optional<String> refusal = Optional.of("exceeded quota");
         assertThat(JobOutcome.of(JOB, List.of(), refusal))
                 .isEqualTo(new JobOutcome.Refused("its pod was refused: exceeded quota"));

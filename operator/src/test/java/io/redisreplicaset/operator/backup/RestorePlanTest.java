@@ -20,7 +20,7 @@ final class RestorePlanTest {
     }
 
     @Test
-    void a_completed_backup_is_restored_by_its_checksum_and_any_other_is_waited_for() {
+    void a_restore_uses_the_checksum_of_a_completed_backup_and_waits_for_an_incomplete_one() {
         assertThat(plan(Optional.of(good)))
                 .isEqualTo(new RestorePlan.From(new RestoreContainer.Source(
                         BackupFixtures.STORE, "a.rdb", Optional.of("a".repeat(64)), Optional.empty())));
@@ -31,7 +31,7 @@ final class RestorePlanTest {
     }
 
     @Test
-    void a_set_that_has_begun_needs_its_backup_no_more() {
+    void an_initialized_set_no_longer_needs_its_bootstrap_backup() {
         set.setStatus(set.getStatus().toBuilder().rootEpoch(1).build());
 
         assertThat(plan(Optional.empty())).isEqualTo(new RestorePlan.Nothing());

@@ -74,8 +74,8 @@ final class ShardedBackupsTest {
     }
 
     @Test
-    void a_single_shard_is_not_backed_up() {
-        assertThat(step(shards.getFirst(), List.of(), 0).message()).contains("wanted the sharded set cache");
+    void a_backup_that_names_a_shard_instead_of_its_sharded_set_is_rejected() {
+        assertThat(step(shards.getFirst(), List.of(), 0).message()).contains("expected the sharded set cache");
         assertThat(backup.getStatus().phase()).isEqualTo(BackupPhase.FAILED);
     }
 
@@ -92,7 +92,7 @@ final class ShardedBackupsTest {
     }
 
     @Test
-    void only_shards_created_before_the_first_round_restore_a_file() {
+    void only_shards_created_before_the_first_slot_assignment_restore_a_file() {
         assertThat(plan(shard(1)))
                 .isInstanceOfSatisfying(
                         RestorePlan.From.class,

@@ -17,7 +17,7 @@ final class BackupE2E {
     }
 
     @Test
-    void a_set_is_backed_up_to_a_volume_and_another_begins_with_its_data() throws IOException, InterruptedException {
+    void a_backup_to_a_volume_is_restored_into_a_new_set() throws IOException, InterruptedException {
         apply("to-a-volume");
         // The restored set waits until its backup exists.
         apply("restored");

@@ -30,7 +30,7 @@ final class ChangeE2E {
     }
 
     @Test
-    void scaled_up_and_down_by_kubectl() throws IOException, InterruptedException {
+    void kubectl_scales_a_set_up_and_down() throws IOException, InterruptedException {
         try (PacedWriter writer = set.writer()) {
             CLUSTER.kubectl("scale", "rrs", "ledger", "--replicas=5");
             set.awaitRunning(5);
@@ -43,7 +43,7 @@ final class ChangeE2E {
     }
 
     @Test
-    void scaled_down_although_the_master_is_the_one_to_go() throws IOException, InterruptedException {
+    void scaling_down_can_remove_the_master_pod() throws IOException, InterruptedException {
         CLUSTER.kubectl("scale", "rrs", "ledger", "--replicas=4");
         set.awaitRunning(4);
         set.makeMaster("ledger-3");
@@ -58,7 +58,8 @@ final class ChangeE2E {
     }
 
     @Test
-    void from_star_to_chain_and_back_without_a_restart() throws IOException, InterruptedException {
+    void the_replication_topology_changes_from_star_to_chain_and_back_without_restarting_pods()
+            throws IOException, InterruptedException {
         set.makeMaster("ledger-0");
         List<String> pods = set.podUids();
 
@@ -75,19 +76,20 @@ final class ChangeE2E {
     }
 
     @Test
-    void another_master_by_annotation() throws IOException, InterruptedException {
+    void the_switchover_annotation_promotes_another_node() throws IOException, InterruptedException {
         new DisruptionRounds(CLUSTER, set).switchOver().withoutALostConnection();
 
         set.awaitReasons("SwitchoverStarted", "SwitchoverCompleted");
     }
 
     @Test
-    void a_client_that_asked_the_sentinel_port_keeps_its_connection() throws IOException, InterruptedException {
+    void a_sentinel_client_keeps_its_connection_across_a_switchover() throws IOException, InterruptedException {
         new DisruptionRounds(CLUSTER, set, set::sentinelWriter).switchOver().withoutALostConnection();
     }
 
     @Test
-    void a_master_that_cannot_be_is_refused_and_the_annotation_goes() throws IOException, InterruptedException {
+    void a_switchover_to_a_nonexistent_pod_fails_and_its_annotation_is_removed()
+            throws IOException, InterruptedException {
         String master = set.master();
 
         set.requestSwitchover("ledger-7");
@@ -97,7 +99,7 @@ final class ChangeE2E {
     }
 
     @Test
-    void configured_anew_by_a_rolling_update() throws IOException, InterruptedException {
+    void a_configuration_change_is_applied_by_a_rolling_update() throws IOException, InterruptedException {
         List<String> pods = set.podUids();
 
         new DisruptionRounds(CLUSTER, set).rollingUpdate();
@@ -107,8 +109,7 @@ final class ChangeE2E {
     }
 
     @Test
-    void a_configuration_that_a_node_refuses_stops_at_the_first_one_and_says_why()
-            throws IOException, InterruptedException {
+    void invalid_config_stops_at_the_first_node_and_emits_an_event() throws IOException, InterruptedException {
         String before = CLUSTER.kubectl("get", "rrs", "ledger", "--output", "jsonpath={.spec.config}");
         set.patch("{\"config\": {\"transport\": \"pigeon\"}}");
 

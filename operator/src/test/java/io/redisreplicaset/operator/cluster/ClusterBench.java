@@ -32,32 +32,32 @@ final class ClusterBench {
     }
 
     @Test
-    void a_killed_process() throws IOException, InterruptedException {
+    void measures_failover_after_the_master_process_is_killed() throws IOException, InterruptedException {
         new DisruptionRounds(CLUSTER, set).kill().report("kill -9", MAX_FAILOVER);
     }
 
     @Test
-    void a_killed_process_under_a_sentinel_client() throws IOException, InterruptedException {
+    void measures_failover_for_a_sentinel_client_after_the_master_is_killed() throws IOException, InterruptedException {
         new DisruptionRounds(CLUSTER, set, set::sentinelWriter).kill().report("kill -9, by Sentinel", MAX_FAILOVER);
     }
 
     @Test
-    void a_deleted_pod() throws IOException, InterruptedException {
+    void measures_downtime_after_the_master_pod_is_deleted() throws IOException, InterruptedException {
         new DisruptionRounds(CLUSTER, set).deletePod().report("pod deleted", MAX_FAILOVER);
     }
 
     @Test
-    void a_pod_deleted_by_force() throws IOException, InterruptedException {
+    void measures_downtime_after_the_master_pod_is_force_deleted() throws IOException, InterruptedException {
         new DisruptionRounds(CLUSTER, set).deletePodByForce().report("pod deleted by force", MAX_FAILOVER);
     }
 
     @Test
-    void a_frozen_process() throws IOException, InterruptedException {
+    void measures_failover_after_the_master_process_is_frozen() throws IOException, InterruptedException {
         new DisruptionRounds(CLUSTER, set).freeze().report("frozen master", DETECTION.plus(MAX_FAILOVER));
     }
 
     @Test
-    void a_switchover() throws IOException, InterruptedException {
+    void measures_downtime_during_a_switchover() throws IOException, InterruptedException {
         new DisruptionRounds(CLUSTER, set)
                 .switchOver()
                 .withoutALostConnection()
@@ -65,7 +65,7 @@ final class ClusterBench {
     }
 
     @Test
-    void a_rolling_update() throws IOException, InterruptedException {
+    void measures_downtime_during_a_rolling_update() throws IOException, InterruptedException {
         new DisruptionRounds(CLUSTER, set).rollingUpdate().report("rolling update", MAX_SWITCHOVER);
     }
 

@@ -35,21 +35,21 @@ final class FailoverE2E {
     }
 
     @Test
-    void a_killed_process() throws IOException, InterruptedException {
+    void killing_the_master_process_causes_a_failover() throws IOException, InterruptedException {
         new DisruptionRounds(CLUSTER, set).kill();
 
         set.awaitReasons("FailoverStarted", "FailoverCompleted");
     }
 
     @Test
-    void a_deleted_pod() throws IOException, InterruptedException {
+    void deleting_the_master_pod_causes_a_switchover() throws IOException, InterruptedException {
         new DisruptionRounds(CLUSTER, set).deletePod();
 
         set.awaitReasons("SwitchoverCompleted");
     }
 
     @Test
-    void a_pod_that_is_gone_at_once() throws IOException, InterruptedException {
+    void the_set_recovers_after_the_master_pod_is_force_deleted() throws IOException, InterruptedException {
         new DisruptionRounds(CLUSTER, set).deletePodByForce();
     }
 

@@ -78,7 +78,7 @@ final class InstallE2E {
 
     @Test
     @Order(4)
-    void its_services_route_to_the_master_and_to_the_replicas() {
+    void the_services_route_to_the_master_and_to_the_replicas() {
         try (Jedis master = set.connect()) {
             assertThat(master.set("hello", "world")).isEqualTo("OK");
             assertThat(master.info("replication")).contains("role:master", "connected_slaves:2");
@@ -119,7 +119,7 @@ final class InstallE2E {
 
     @Test
     @Order(7)
-    void a_wrong_spec_is_refused_with_the_fields_name() {
+    void an_invalid_spec_is_rejected_with_the_field_name() {
         assertThatThrownBy(() -> CLUSTER.set("wrong").apply("{replicas: 2, durability: Quorum}"))
                 .hasMessageContaining("spec.durability")
                 .hasMessageContaining("Quorum needs 3 replicas or more");
@@ -149,7 +149,7 @@ final class InstallE2E {
 
     @Test
     @Order(9)
-    void of_a_deleted_set_nothing_is_left() throws IOException, InterruptedException {
+    void deleting_a_set_removes_all_its_objects() throws IOException, InterruptedException {
         CLUSTER.kubectl("delete", "rrs", "cache");
 
         await().atMost(UserSet.TIMEOUT)

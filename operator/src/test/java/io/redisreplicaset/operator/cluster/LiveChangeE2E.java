@@ -21,7 +21,7 @@ final class LiveChangeE2E {
     private final UserSet set = CLUSTER.set("tuned");
 
     @Test
-    void a_limit_a_setting_and_a_password_change_in_place_and_outlive_the_container()
+    void resource_config_and_password_changes_apply_in_place_and_survive_a_container_restart()
             throws IOException, InterruptedException {
         set.apply("{replicas: 1, terminationGracePeriodSeconds: 2, resources: {limits: {memory: 400Mi}}}")
                 .awaitRunning(1);

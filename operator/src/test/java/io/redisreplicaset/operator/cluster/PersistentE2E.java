@@ -38,7 +38,7 @@ final class PersistentE2E {
     }
 
     @Test
-    void all_pods_may_go_at_once_and_the_data_stays() throws IOException, InterruptedException {
+    void data_survives_the_deletion_of_all_pods_together() throws IOException, InterruptedException {
         UserSet set = CLUSTER.set("vault")
                 .apply("{replicas: 3, persistence: {enabled: true, size: 100Mi}}")
                 .awaitRunning(3);
@@ -60,7 +60,7 @@ final class PersistentE2E {
     }
 
     @Test
-    void a_set_that_is_made_again_goes_on_with_its_data() throws IOException, InterruptedException {
+    void a_deleted_and_recreated_set_keeps_its_data() throws IOException, InterruptedException {
         String spec = "{replicas: 3, durability: Quorum, persistence: {enabled: true, size: 100Mi}}";
         UserSet set = CLUSTER.set("ledger").apply(spec).awaitRunning(3);
         try (Jedis master = set.connect()) {

@@ -21,7 +21,7 @@ final class QuickstartE2E {
     static final KubernetesCluster CLUSTER = new KubernetesCluster();
 
     @Test
-    void the_commands_create_a_set_whose_data_outlives_its_master(@TempDir Path directory)
+    void the_documented_commands_create_a_set_whose_data_survives_a_master_failure(@TempDir Path directory)
             throws IOException, InterruptedException {
         String commands = SHELL_BLOCK
                 .matcher(new CommittedFile("docs/quickstart.md").text())

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 final class RecoveryTableTest {
     @Test
-    void the_table_has_every_possible_combination_once() {
+    void the_documented_table_lists_every_failure_scenario_once() {
         List<String> possible = new ArrayList<>();
         for (Setup setup : Setup.values()) {
             for (Fault fault : Fault.values()) {
@@ -29,13 +29,13 @@ final class RecoveryTableTest {
     }
 
     @Test
-    void a_pattern_that_matches_no_cell_is_refused() {
+    void a_filter_that_matches_no_scenario_is_rejected() {
         assertThatThrownBy(() -> RecoveryTable.select("async/*,async/kil/all"))
                 .hasMessageStartingWith("'async/kil/all' matches none");
     }
 
     @Test
-    void a_cell_allows_a_smaller_loss_and_no_other_difference() {
+    void an_outcome_may_differ_from_the_documented_one_only_by_losing_less_data() {
         RecoveryOutcome documented = RecoveryTable.select("quorum-volumes/kill/all")
                 .getFirst()
                 .outcomes()

@@ -71,7 +71,8 @@ final class TlsE2E {
             named = "rrs.e2e.migration",
             matches = "true",
             disabledReason = "six rolling updates take three minutes: config/bench/cluster runs it")
-    void a_running_set_goes_to_tls_and_back_and_outlives_its_secret() throws IOException, InterruptedException {
+    void a_running_replica_set_enables_and_disables_tls_and_survives_the_loss_of_its_secret()
+            throws IOException, InterruptedException {
         UserSet set = CLUSTER.set("moving").apply("{" + QUORUM + "}").awaitRunning(3);
         BoundApplication application = new BoundApplication(CLUSTER, "moving");
         await().atMost(UserSet.TIMEOUT)

@@ -117,12 +117,12 @@ final class ImportPlannerTest {
     }
 
     @Test
-    void the_shards_get_the_masters_in_the_order_of_their_slots() {
+    void source_masters_are_assigned_to_shards_in_slot_order() {
         assertThat(stored.masters()).containsExactly(new Master("a", "a", 6379, LOW), new Master("b", "b", 6379, HIGH));
     }
 
     @Test
-    void no_shard_serves_until_all_nodes_are_closed_and_all_shards_have_committed_their_cut_over() {
+    void no_shard_serves_until_all_source_nodes_block_writes_and_all_shards_commit_the_cutover() {
         beginSafely();
         assertThat(after(Kind.CHECK).orders()).isEmpty();
         failures = List.of("c is down");
@@ -147,7 +147,7 @@ final class ImportPlannerTest {
     }
 
     @Test
-    void a_restarted_operator_closes_the_source_again_before_it_continues() {
+    void a_restarted_operator_blocks_writes_on_the_source_again_before_it_continues() {
         beginSafely();
         shards.put(0, cutOver(true));
         assertThat(step(Optional.empty()).orders()).isEmpty();
@@ -156,7 +156,7 @@ final class ImportPlannerTest {
     }
 
     @Test
-    void after_a_failover_during_the_closing_the_shard_must_follow_the_new_master_first() {
+    void after_a_source_failover_during_cutover_the_shard_must_first_follow_the_new_master() {
         beginSafely();
         nodes = List.of(node("a", "-", 1), B, node("c", LOW, 3));
         assertThat(after(Kind.CLOSE).orders()).isEmpty();
@@ -165,14 +165,14 @@ final class ImportPlannerTest {
     }
 
     @Test
-    void of_two_masters_for_the_same_slots_the_later_one_is_followed() {
+    void of_two_source_masters_with_the_same_slots_the_one_with_the_higher_epoch_is_followed() {
         nodes = List.of(A, B, node("c", LOW, 3));
         assertNoCutoverBegins(SourceState.FAILING, "claim the same slots");
         assertThat(stored.masters()).extracting(Master::host).containsExactly("c", "b");
     }
 
     @Test
-    void an_unreachable_master_keeps_its_shard() {
+    void an_unreachable_source_master_stays_assigned_to_its_shard() {
         nodes = List.of(B);
         failures = List.of("a is down");
         assertNoCutoverBegins(SourceState.FAILING, "7901 slots of the source have no reachable master: a is down");
@@ -190,7 +190,7 @@ final class ImportPlannerTest {
     }
 
     @Test
-    void the_source_stays_open_while_any_shard_could_not_finish() {
+    void the_source_stays_writable_while_any_shard_could_not_finish_the_cutover() {
         shards.put(1, shard("b", Link.SYNC, 0, Cutover.NONE));
         assertNoCutoverBegins(SourceState.COPYING, "orders-s1");
         shards.put(1, shard("b", Link.UP, 5, Cutover.NONE));
@@ -204,7 +204,7 @@ final class ImportPlannerTest {
     }
 
     @Test
-    void a_replica_that_cannot_be_closed_fails_a_safe_cut_over_but_not_an_unfenced_one() {
+    void a_source_replica_whose_writes_cannot_be_blocked_fails_a_safe_cutover_but_not_an_unfenced_one() {
         failures = List.of("c is down");
         request("safe");
         assertThat(refusal(after(Kind.CHECK))).contains("c is down", "CLUSTER FORGET");
@@ -230,7 +230,7 @@ final class ImportPlannerTest {
     }
 
     @Test
-    void an_unfenced_cut_over_cannot_end_as_a_safe_one() {
+    void a_partly_completed_unfenced_cutover_cannot_be_changed_to_a_safe_one() {
         request("unfenced");
         after(Kind.READ);
         shards.put(0, cutOver(true));
@@ -240,7 +240,7 @@ final class ImportPlannerTest {
     }
 
     @Test
-    void without_a_source_only_force_with_the_name_of_the_data_opens_the_set() {
+    void after_the_source_is_removed_only_a_forced_cutover_with_the_correct_data_name_succeeds() {
         spec = null;
         assertNoCutoverBegins(SourceState.DETACHED, "cutover=force:" + stored.dataName());
         request("force:guessed");
@@ -256,7 +256,7 @@ final class ImportPlannerTest {
     }
 
     @Test
-    void force_finishes_a_safe_cut_over_during_which_the_source_was_removed() {
+    void a_forced_cutover_finishes_a_safe_one_during_which_the_source_was_removed() {
         beginSafely();
         spec = null;
         shards.putAll(Map.of(0, WITHOUT_IMPORT, 1, cutOver(true)));
@@ -267,7 +267,7 @@ final class ImportPlannerTest {
     }
 
     @Test
-    void a_set_that_has_or_may_have_slots_begins_no_import() {
+    void no_import_starts_in_a_set_that_may_already_own_slots() {
         stored = ClusterSourceStatus.EMPTY;
         shards.remove(0);
         assertThat(after(Kind.READ).status().masters()).isEmpty();

@@ -15,7 +15,7 @@ final class SourceNodeTest {
     }
 
     @Test
-    void a_master_has_its_slots_without_those_that_it_is_importing() {
+    void the_slots_of_a_master_exclude_those_that_it_is_importing() {
         assertThat(parse("10.0.0.1:7000@17000 myself,master - 0 0 7 connected 0-99 512 [600-<-" + ID + "]"))
                 .isEqualTo(
                         new SourceNode(ID, new Address("10.0.0.1", 7000), true, 7, SlotRanges.parse("0-99,512"), true));
@@ -31,7 +31,7 @@ final class SourceNodeTest {
     }
 
     @Test
-    void a_node_in_its_handshake_is_left_out() {
+    void a_cluster_node_in_handshake_state_is_ignored() {
         assertThat(SourceNode.parseAll(ID + " :1@2 myself,master - 0 0 0 connected\n" + "b".repeat(40)
                         + " 10.0.0.2:1@2 handshake - 0 0 0 disconnected\n"))
                 .hasSize(1);

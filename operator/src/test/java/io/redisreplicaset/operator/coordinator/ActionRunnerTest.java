@@ -86,7 +86,7 @@ final class ActionRunnerTest {
     }
 
     @Test
-    void an_action_that_is_under_way_is_not_begun_again() {
+    void a_running_action_is_not_started_twice() {
         actions.begin(LABEL_ONE);
         begun.acquireUninterruptibly();
 
@@ -97,7 +97,7 @@ final class ActionRunnerTest {
     }
 
     @Test
-    void one_that_takes_long_does_not_keep_others_waiting() {
+    void a_slow_action_does_not_block_other_actions() {
         actions.begin(LABEL_ONE);
         actions.begin(LABEL_TWO);
 
@@ -123,7 +123,7 @@ final class ActionRunnerTest {
     }
 
     @Test
-    void a_failed_action_backs_off_for_longer() {
+    void a_failed_action_is_retried_only_after_a_backoff() {
         fails = true;
         run(LABEL_ONE);
 

@@ -58,7 +58,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void retries_of_a_rejected_follow_are_not_emitted() {
+    void retries_of_a_rejected_follow_command_emit_no_event() {
         assertThat(events.fresh(List.of(repointed("cache-2", "cache-1")))).hasSize(1);
         for (int tries = 0; tries < 20; tries++) {
             pass(500);
@@ -68,7 +68,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_suspicion_shorter_than_a_second_is_not_emitted() {
+    void a_master_suspected_for_less_than_a_second_emits_no_event() {
         assertThat(events.fresh(List.of(SUSPECTED))).isEmpty();
         pass(900);
         assertThat(events.fresh(List.of(SUSPECTED))).isEmpty();
@@ -78,7 +78,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_suspicion_that_lasts_a_second_is_emitted() {
+    void a_master_suspected_for_a_second_emits_an_event() {
         events.fresh(List.of(SUSPECTED));
 
         assertThat(events.nextEmission()).contains(ViewFixture.NOW.plusSeconds(1));
@@ -88,7 +88,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_suspicion_lasts_also_where_steps_are_far_apart() {
+    void a_master_suspected_in_two_consecutive_steps_far_apart_emits_an_event() {
         events.fresh(List.of(SUSPECTED));
         pass(20_000);
 
@@ -96,7 +96,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_suspicion_that_was_over_for_long_begins_anew() {
+    void the_delay_of_the_master_suspected_event_restarts_after_a_long_healthy_period() {
         events.fresh(List.of(SUSPECTED));
         pass(500);
         events.fresh(List.of());
@@ -109,7 +109,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void two_suspicions_that_pass_are_not_one_that_lasts() {
+    void two_brief_suspicions_of_the_master_emit_no_event() {
         events.fresh(List.of(SUSPECTED));
         pass(300);
         events.fresh(List.of());
@@ -119,7 +119,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_full_sync_that_is_requested_but_not_needed_is_not_emitted() {
+    void a_full_sync_that_is_requested_but_not_needed_emits_no_event() {
         Action.Emit copying = Action.emit(Reason.NODE_RESYNCING, "cache-1 copies the data of cache-0", "cache-1");
 
         assertThat(events.fresh(List.of(copying))).isEmpty();
@@ -132,7 +132,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_flapping_state_is_emitted_once() {
+    void a_flapping_state_emits_one_event() {
         assertThat(events.fresh(List.of(RISK))).hasSize(1);
         for (int flicker = 0; flicker < 50; flicker++) {
             pass(300);
@@ -143,7 +143,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_state_that_ends_and_returns_is_emitted_again() {
+    void a_state_that_ends_and_returns_emits_its_event_again() {
         assertThat(events.fresh(List.of(RISK))).hasSize(1);
         events.fresh(List.of());
         pass(2_000);
@@ -153,7 +153,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_state_that_is_put_in_other_words_is_the_same_state() {
+    void a_state_event_with_a_reworded_message_is_a_duplicate() {
         assertThat(events.fresh(List.of(RISK))).hasSize(1);
 
         assertThat(events.fresh(List.of(Action.emit(Reason.DATA_LOSS_RISK, "three beginnings"))))
@@ -161,7 +161,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_lasting_state_is_emitted_again_after_30_seconds() {
+    void a_persistent_state_repeats_its_event_after_30_seconds() {
         assertThat(events.fresh(List.of(RISK))).hasSize(1);
         pass(30_000);
         assertThat(events.fresh(List.of(RISK))).hasSize(1);
@@ -169,7 +169,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_state_and_an_action_on_the_same_node_are_both_emitted() {
+    void a_state_event_and_an_action_event_for_the_same_node_are_both_emitted() {
         Action.Emit halted = Action.emit(Reason.ROLLING_UPDATE_HALTED, "cache-1 does not serve", "cache-1");
 
         assertThat(events.fresh(List.of(halted, repointed("cache-1", "cache-0"))))
@@ -179,7 +179,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void no_more_is_remembered_than_a_set_can_need() {
+    void the_number_of_remembered_events_is_bounded() {
         for (int node = 0; node < 300; node++) {
             events.fresh(List.of(created("cache-" + node)));
         }

@@ -46,7 +46,7 @@ final class FailoverStopwatchTest {
     }
 
     @Test
-    void clients_may_be_routed_by_a_label_before_the_record_is_stored() {
+    void the_routing_stage_can_end_with_a_pod_label_before_the_status_is_written() {
         Action label = new Action.Label(SetFixture.name(1), NodeRole.MASTER);
         begin(FailoverKind.FAILOVER, EPOCH);
         select();
@@ -60,7 +60,7 @@ final class FailoverStopwatchTest {
     }
 
     @Test
-    void where_clients_stay_where_they_are_there_is_nothing_to_wait_for() {
+    void the_routing_stage_takes_no_time_if_clients_need_no_rerouting() {
         begin(FailoverKind.FAILOVER, EPOCH);
         select();
 
@@ -81,7 +81,7 @@ final class FailoverStopwatchTest {
     }
 
     @Test
-    void an_aborted_attempt_is_reported_with_the_stages_it_reached() {
+    void an_aborted_failover_is_reported_with_the_stages_it_reached() {
         begin(FailoverKind.FAILOVER, EPOCH);
 
         store(record.withAttempt(Optional.empty()), "no answer", 10_000, 10_005);
@@ -92,7 +92,7 @@ final class FailoverStopwatchTest {
     }
 
     @Test
-    void a_first_start_is_not_timed() {
+    void a_bootstrap_is_not_timed() {
         begin(FailoverKind.BOOTSTRAP, EPOCH);
         select();
         store(record.withMaster(new MasterRecord(set.voter(1), EPOCH), 1), "done", 60, 70);
@@ -101,7 +101,7 @@ final class FailoverStopwatchTest {
     }
 
     @Test
-    void a_record_that_is_written_late_does_not_lengthen_the_promotion() {
+    void a_slow_status_write_does_not_count_towards_the_promotion_time() {
         begin(FailoverKind.FAILOVER, EPOCH);
         select();
 
@@ -112,7 +112,7 @@ final class FailoverStopwatchTest {
     }
 
     @Test
-    void the_attempt_of_another_coordinator_has_the_recorded_total_and_no_stages() {
+    void a_failover_started_by_another_operator_reports_its_total_time_without_stages() {
         record = record.withAttempt(Optional.of(attempt(FailoverKind.FAILOVER, EPOCH + 1)));
         select();
         complete();

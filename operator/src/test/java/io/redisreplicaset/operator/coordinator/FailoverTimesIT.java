@@ -71,7 +71,7 @@ final class FailoverTimesIT {
     }
 
     @Test
-    void a_coordinator_that_finishes_the_attempt_of_another_reports_the_whole_time() throws InterruptedException {
+    void an_operator_that_finishes_the_failover_of_another_reports_the_whole_duration() throws InterruptedException {
         // The second save names the target; the coordinator is gone before it can save the result.
         first.dieAtSave(3, true);
         AtomicReference<Instant> targetSavedAt = new AtomicReference<>(Instant.EPOCH);
@@ -86,8 +86,7 @@ final class FailoverTimesIT {
     }
 
     @Test
-    void a_coordinator_that_is_shut_down_during_a_failover_leaves_nothing_to_its_successor()
-            throws InterruptedException {
+    void an_operator_that_shuts_down_during_a_failover_finishes_it_first() throws InterruptedException {
         String oldMaster = set.master();
         CountDownLatch isDraining = new CountDownLatch(1);
         first.afterSave = record -> record.attempt().ifPresent(_ -> {

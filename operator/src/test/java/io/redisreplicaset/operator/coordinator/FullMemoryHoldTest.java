@@ -10,7 +10,7 @@ final class FullMemoryHoldTest {
     private FullMemoryHold hold = FullMemoryHold.NONE;
 
     @Test
-    void a_master_that_hovers_at_maxmemory_stays_full_until_five_quiet_minutes_have_passed() {
+    void a_master_near_maxmemory_is_reported_full_until_five_minutes_after_it_was_last_full() {
         assertThat(isFullAt(0, master(79))).isFalse();
         assertThat(isFullAt(1, master(80).full())).isTrue();
         assertThat(isFullAt(199, master(79))).isTrue();
@@ -20,7 +20,7 @@ final class FullMemoryHoldTest {
     }
 
     @Test
-    void freeing_a_tenth_shortens_the_hold_and_growth_does_not_bring_it_back() {
+    void freeing_a_tenth_of_memory_clears_the_full_state_sooner_despite_later_growth() {
         assertThat(isFullAt(0, master(80).full())).isTrue();
         assertThat(isFullAt(29, master(70))).isTrue();
         assertThat(isFullAt(30, master(70))).isFalse();
@@ -28,7 +28,7 @@ final class FullMemoryHoldTest {
     }
 
     @Test
-    void a_higher_maxmemory_ends_the_hold_at_once() {
+    void raising_maxmemory_clears_the_full_state_immediately() {
         assertThat(isFullAt(0, master(80).full())).isTrue();
         assertThat(isFullAt(
                         1, ObservedNodeBuilder.master(0).withMemory(120, 0, 304).using(80)))
@@ -36,7 +36,7 @@ final class FullMemoryHoldTest {
     }
 
     @Test
-    void a_replica_starts_no_hold() {
+    void a_full_replica_is_not_remembered_as_full_after_its_promotion() {
         assertThat(isFullAt(
                         0,
                         ObservedNodeBuilder.replica(0)

@@ -19,7 +19,8 @@ final class Ipv6SetIT {
     private static final String HOST = "::1";
 
     @Test
-    void a_set_begins_replicates_and_fails_over(@TempDir Path directory) throws IOException, InterruptedException {
+    void an_ipv6_set_starts_replicates_and_fails_over(@TempDir Path directory)
+            throws IOException, InterruptedException {
         assumeTrue(NetworkInterface.getByInetAddress(InetAddress.ofLiteral(HOST)) != null, "this machine has no IPv6");
         RealSet set = RealSet.start(directory, HOST);
         CrashableCoordinator coordinator = new CrashableCoordinator("one", set).start();

@@ -13,12 +13,12 @@ final class NodeCommandTest {
     private static final Address ADDRESS = new Address("10.0.0.1", 6379);
 
     @Test
-    void status() {
+    void encodes_the_status_command() {
         assertThat(NodeCommand.STATUS.words()).containsExactly("REPLICASET", "STATUS");
     }
 
     @Test
-    void fence() {
+    void encodes_the_fence_command() {
         NodeCommand command = NodeCommand.fence(SET_ID, "operator-1", new Action.Fence("cache-1", 7));
 
         assertThat(command.words()).containsExactly("REPLICASET", "FENCE", SET_ID, "7", "operator-1");
@@ -27,7 +27,7 @@ final class NodeCommandTest {
     }
 
     @Test
-    void promote() {
+    void encodes_the_promote_command() {
         NodeCommand command = NodeCommand.promote(
                 SET_ID,
                 "operator-1",
@@ -39,14 +39,14 @@ final class NodeCommandTest {
     }
 
     @Test
-    void an_unproven_promotion_ends_with_that_word() {
+    void the_promote_command_ends_with_the_unproven_flag_if_set() {
         Action.Promote promote = new Action.Promote("cache-1", 7, 1, List.of("disk-1"), true);
 
         assertThat(NodeCommand.promote(SET_ID, "operator-1", promote).words()).endsWith("disk-1", "UNPROVEN");
     }
 
     @Test
-    void follow() {
+    void encodes_the_follow_command() {
         NodeCommand command = NodeCommand.follow(SET_ID, new Action.Follow("cache-1", 7, "cache-0", ADDRESS));
 
         assertThat(command.words()).containsExactly("REPLICASET", "FOLLOW", SET_ID, "7", "10.0.0.1", "6379");
@@ -54,7 +54,7 @@ final class NodeCommandTest {
     }
 
     @Test
-    void pause() {
+    void encodes_the_pause_command() {
         NodeCommand command = NodeCommand.pause(SET_ID, new Action.Pause("cache-1", 5000));
 
         assertThat(command.words()).containsExactly("REPLICASET", "PAUSE", SET_ID, "5000");
@@ -62,7 +62,7 @@ final class NodeCommandTest {
     }
 
     @Test
-    void peers() {
+    void encodes_the_peers_command() {
         NodeCommand command = NodeCommand.peers(
                 SET_ID,
                 new Action.Peers(
@@ -92,7 +92,7 @@ final class NodeCommandTest {
     }
 
     @Test
-    void all_but_peers_are_answered_with_the_status() {
+    void every_command_except_peers_expects_a_status_reply() {
         assertThat(NodeCommand.STATUS.isAnsweredWithStatus()).isTrue();
         assertThat(NodeCommand.fence(SET_ID, "x", new Action.Fence("cache-1", 7))
                         .isAnsweredWithStatus())

@@ -78,7 +78,7 @@ final class NodeLinkIT {
 
     @Test
     @Order(1)
-    void a_node_is_known_as_soon_as_it_has_answered() {
+    void the_node_status_is_known_after_the_first_reply() {
         assertThat(link.status()).isInstanceOf(Observation.Unknown.class);
 
         link.start();
@@ -113,7 +113,7 @@ final class NodeLinkIT {
 
     @Test
     @Order(4)
-    void a_change_is_known_long_before_the_next_poll() throws IOException {
+    void a_status_change_is_seen_before_the_next_poll() throws IOException {
         link.close();
         link = linkTo(SET_ID, "cache-0", Duration.ofHours(1));
         link.start();
@@ -131,7 +131,7 @@ final class NodeLinkIT {
 
     @Test
     @Order(5)
-    void a_status_has_the_time_of_its_request() {
+    void a_status_is_timestamped_with_the_time_of_its_request() {
         link.start();
         awaitStatus(status -> true);
 
@@ -145,7 +145,7 @@ final class NodeLinkIT {
 
     @Test
     @Order(5)
-    void the_keep_alives_of_a_real_master_match_their_template() throws IOException {
+    void keep_alives_of_a_real_master_match_the_byte_template() throws IOException {
         Duration timeout = ofSeconds(20);
         try (NodeConnection watch = TestNodeClient.open(node.port(), RealNode.SET_PASSWORD)) {
             watch.call(timeout, List.of("REPLICASET", "WATCH"));
@@ -165,7 +165,7 @@ final class NodeLinkIT {
 
     @Test
     @Order(6)
-    void a_node_that_is_frozen_is_unknown_soon_and_known_again_when_it_goes_on() {
+    void the_status_of_a_frozen_node_is_unknown_until_it_resumes() {
         link.start();
         awaitStatus(status -> true);
 
@@ -182,7 +182,7 @@ final class NodeLinkIT {
 
     @Test
     @Order(7)
-    void a_node_of_another_set_at_the_address_is_unknown_and_says_who_it_is() {
+    void a_node_of_another_set_at_the_address_gives_an_unknown_status_that_names_it() {
         NodeLink foreign = linkTo("another", "cache-0");
         foreign.start();
 
@@ -194,7 +194,7 @@ final class NodeLinkIT {
 
     @Test
     @Order(8)
-    void another_node_of_the_set_at_the_address_is_unknown_and_says_who_it_is() {
+    void the_wrong_node_of_the_set_at_the_address_gives_an_unknown_status_that_names_it() {
         NodeLink mistaken = linkTo(SET_ID, "cache-1");
         mistaken.start();
 
@@ -206,7 +206,7 @@ final class NodeLinkIT {
 
     @Test
     @Order(9)
-    void a_node_that_is_killed_is_unknown_at_once_and_known_again_when_it_is_back() throws IOException {
+    void the_status_of_a_killed_node_is_unknown_until_it_restarts() throws IOException {
         link.start();
         awaitStatus(status -> true);
         String process = known().runId();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests `REPLICASET PROFILE` against a real data node.
 final class NodeProfileIT {
     @Test
-    void a_profile_is_taken_whole_or_not_at_all_and_only_as_a_start_would_take_it(@TempDir Path directory)
+    void a_config_profile_is_applied_atomically_and_validated_as_at_startup(@TempDir Path directory)
             throws IOException {
         RealNode node = RealNode.start(
                 directory, FreePorts.findConsecutive(1), "set", "cache-0", "--replicaset-durability", "quorum-fsync");

@@ -90,7 +90,7 @@ final class NodeStatusReaderTest {
     }
 
     @Test
-    void a_node_can_promise_unless_it_says_otherwise() {
+    void the_can_promise_field_defaults_to_true() {
         fields.remove("canPromise");
         assertThat(parsed().canPromise()).isTrue();
 
@@ -100,7 +100,7 @@ final class NodeStatusReaderTest {
     }
 
     @Test
-    void a_node_that_follows_nobody_has_no_upstream() {
+    void a_node_that_does_not_replicate_has_no_upstream() {
         fields.put("upstream", text(""));
 
         assertThat(parsed().link().upstream()).isEmpty();
@@ -126,7 +126,7 @@ final class NodeStatusReaderTest {
 
     @ParameterizedTest
     @MethodSource("fieldsWithDefault")
-    void any_other_field_may_be_missing(String field) {
+    void optional_fields_may_be_missing(String field) {
         fields.remove(field);
 
         assertThat(parsed().nodeId()).isEqualTo("disk-1");
@@ -170,7 +170,7 @@ final class NodeStatusReaderTest {
 
     @ParameterizedTest
     @MethodSource("fieldsThatMatter")
-    void a_field_of_another_type_makes_the_status_useless(String field) {
+    void a_field_of_the_wrong_type_makes_the_status_invalid(String field) {
         fields.put(field, new RespReply.Failure("ERR"));
 
         assertThat(parseError()).startsWith("the node's status has no field '" + field + "' that is ");
@@ -178,7 +178,7 @@ final class NodeStatusReaderTest {
 
     @ParameterizedTest
     @CsvSource({"script, KILLABLE_SCRIPT", "script-write, WRITING_SCRIPT", "command, COMMAND", "defrag, COMMAND"})
-    void reads_what_keeps_a_data_node_from_its_work(String word, Activity.Work work) {
+    void parses_the_busy_and_stalled_fields(String word, Activity.Work work) {
         fields.put("busyMs", integer(2_500));
         fields.put("busyWith", text(word));
         fields.put("stalledMs", integer(2_400));
@@ -197,7 +197,7 @@ final class NodeStatusReaderTest {
     }
 
     @Test
-    void what_a_newer_release_adds_does_no_harm() {
+    void fields_added_by_a_newer_release_are_ignored() {
         fields.put("mood", text("sunny"));
         fields.put("weather", array());
         fields.put("peers", array(row(peer("cache-0", "disk-0"), text("and"), text("more"))));
@@ -214,7 +214,7 @@ final class NodeStatusReaderTest {
     }
 
     @Test
-    void a_role_of_a_newer_release_makes_the_status_useless() {
+    void an_unknown_role_makes_the_status_invalid() {
         fields.put("role", text("witness"));
 
         assertThat(parseError())
@@ -223,7 +223,7 @@ final class NodeStatusReaderTest {
     }
 
     @Test
-    void a_state_of_the_link_of_a_newer_release_makes_the_status_useless() {
+    void an_unknown_link_state_makes_the_status_invalid() {
         fields.put("linkStatus", text("resting"));
 
         assertThat(parseError())
@@ -233,7 +233,7 @@ final class NodeStatusReaderTest {
 
     @ParameterizedTest
     @EnumSource
-    void every_role_of_the_protocol_is_known(NodeRole role) {
+    void parses_every_role(NodeRole role) {
         fields.put("role", text(role.word()));
 
         assertThat(parsed().role()).isEqualTo(role);
@@ -241,21 +241,21 @@ final class NodeStatusReaderTest {
 
     @ParameterizedTest
     @EnumSource
-    void every_state_of_a_link_is_known(LinkStatus link) {
+    void parses_every_replication_link_state(LinkStatus link) {
         fields.put("linkStatus", text(link.word()));
 
         assertThat(parsed().link().status()).isEqualTo(link);
     }
 
     @Test
-    void a_node_of_another_set_is_not_the_one_that_was_asked() {
+    void a_status_from_another_set_is_rejected() {
         fields.put("setId", text("another"));
 
         assertThat(parseError()).isEqualTo("its address belongs to cache-1 of set 'another' instead");
     }
 
     @Test
-    void another_node_of_the_set_is_not_the_one_that_was_asked() {
+    void a_status_from_the_wrong_node_of_the_set_is_rejected() {
         fields.put("name", text("cache-2"));
 
         assertThat(parseError()).isEqualTo("its address belongs to cache-2 of set '2f6c0f3e' instead");

@@ -119,7 +119,7 @@ final class NodeTlsIT {
     }
 
     @Test
-    void an_expired_certificate_still_opens_links_within_the_set() throws IOException {
+    void connections_within_the_set_still_work_with_an_expired_certificate() throws IOException {
         Credentials ended = new TestCertificates(Instant.now().minus(Duration.ofDays(100))).issue();
 
         writeCredentials(ended);
@@ -128,7 +128,7 @@ final class NodeTlsIT {
     }
 
     @Test
-    void a_node_of_another_ca_is_not_believed_and_a_plain_link_is_refused() {
+    void a_certificate_from_another_ca_and_a_plaintext_connection_are_rejected() {
         NodeLink foreign = link(Optional.of(new TestCertificates(Instant.now()).issue()));
         NodeLink plain = link(Optional.empty());
 
@@ -138,7 +138,7 @@ final class NodeTlsIT {
     }
 
     @Test
-    void a_frozen_node_is_unknown_as_soon_as_without_tls_and_its_link_closes_at_once() {
+    void tls_delays_neither_detecting_a_frozen_node_nor_closing_its_connection() {
         NodeLink link = links.getFirst();
         node.send(UnixSignal.STOP);
         try {
@@ -187,7 +187,7 @@ final class NodeTlsIT {
         await().atMost(ofSeconds(20))
                 .until(
                         link::status,
-                        fact -> fact instanceof Observation.Unknown<NodeStatus>(String said, Instant _)
-                                && said.startsWith(why));
+                        fact -> fact instanceof Observation.Unknown<NodeStatus>(String reason, Instant _)
+                                && reason.startsWith(why));
     }
 }

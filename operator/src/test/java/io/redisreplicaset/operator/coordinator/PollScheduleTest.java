@@ -32,24 +32,24 @@ final class PollScheduleTest {
     }
 
     @Test
-    void a_quiet_node_is_polled_only_when_its_push_is_overdue() {
+    void a_stable_node_is_polled_only_when_its_status_push_is_overdue() {
         assertThat(schedule.nextPoll(seen(master(0), 5000))).isEqualTo(NOW.plusMillis(6400));
         assertThat(schedule.nextPoll(seen(replica(1), 5000))).isEqualTo(NOW.plusMillis(6400));
     }
 
     @Test
-    void pushes_do_not_postpone_a_poll_forever() {
+    void status_pushes_do_not_postpone_a_poll_forever() {
         assertThat(schedule.nextPoll(seen(master(0), 29_500))).isEqualTo(NOW.plus(PollSchedule.MAX_INTERVAL));
     }
 
     @Test
-    void a_push_may_advance_the_offset() {
+    void a_status_push_may_advance_the_replication_offset() {
         assertThat(schedule.confirms(seen(master(0), 0), seen(master(0).at(9000), 1000)))
                 .isTrue();
     }
 
     @Test
-    void a_push_never_changes_the_role_or_the_epoch() {
+    void a_status_push_never_changes_the_role_or_the_epoch() {
         assertThat(schedule.confirms(seen(replica(0), 0), seen(master(0), 1000)))
                 .isFalse();
         assertThat(schedule.confirms(seen(master(0).ofEpoch(2), 0), seen(master(0), 1000)))
@@ -57,12 +57,12 @@ final class PollScheduleTest {
     }
 
     @Test
-    void a_late_push_confirms_nothing() {
+    void a_late_status_push_does_not_replace_a_poll() {
         assertThat(schedule.confirms(seen(master(0), 0), seen(master(0), 1400))).isFalse();
     }
 
     @Test
-    void pushes_that_were_buffered_during_a_poll_are_skipped() {
+    void status_pushes_buffered_during_a_poll_are_skipped() {
         assertThat(schedule.awaitsPush(seen(master(0), 0), NOW.plusMillis(5))).isFalse();
         assertThat(schedule.awaitsPush(seen(master(0), 0), NOW.plusMillis(500))).isTrue();
     }
@@ -86,7 +86,7 @@ final class PollScheduleTest {
     }
 
     @Test
-    void a_command_resumes_polling() {
+    void sending_a_command_to_a_node_resumes_polling() {
         schedule.changed(NOW);
 
         assertThat(schedule.nextPoll(seen(master(0), 0))).isEqualTo(NOW.plus(INTERVAL));
@@ -94,7 +94,7 @@ final class PollScheduleTest {
     }
 
     @Test
-    void a_short_detection_timeout_keeps_polling() {
+    void polling_continues_if_the_detection_timeout_is_short() {
         assertThat(polledNow(Duration.ofMillis(250)).nextPoll(seen(master(0), 0)))
                 .isEqualTo(NOW.plusMillis(250));
     }

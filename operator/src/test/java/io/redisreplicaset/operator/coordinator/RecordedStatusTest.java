@@ -48,7 +48,7 @@ final class RecordedStatusTest {
     }
 
     @Test
-    void the_memory_use_is_read() throws IOException {
+    void parses_the_memory_usage() throws IOException {
         var budget = new NodeStatus.MemoryBudget(10 << 20, 256 << 20, false);
 
         assertThat(NodeStatusReader.read(TestNodeClient.reply(recorded("0.3")), "2f6c0f3e", "cache-1"))
@@ -67,7 +67,7 @@ final class RecordedStatusTest {
     }
 
     @Test
-    void the_space_on_the_disk_is_read() throws IOException {
+    void parses_the_disk_space() throws IOException {
         assertThat(NodeStatusReader.read(TestNodeClient.reply(recorded("0.2")), "2f6c0f3e", "cache-1"))
                 .isInstanceOfSatisfying(
                         Reading.Parsed.class,
@@ -75,7 +75,7 @@ final class RecordedStatusTest {
     }
 
     @Test
-    void full_syncs_and_the_backlog_are_read() throws IOException {
+    void parses_the_full_sync_and_backlog_fields() throws IOException {
         assertThat(replication("0.4").fullSyncs())
                 .containsExactly(
                         new ReplicationReport.FullSync("disk-2", "BacklogExceeded", 1, Instant.ofEpochSecond(5)));

@@ -53,7 +53,7 @@ final class ReleasedNodeLinkTest {
 
     /// `CLIENT PAUSE` holds PING, but not STATUS.
     @Test
-    void a_status_counts_although_the_ping_after_it_fails() {
+    void a_status_reply_is_used_even_if_the_following_ping_fails() {
         link.pollStatus();
 
         assertThat(pings).hasValue(1);
@@ -62,7 +62,7 @@ final class ReleasedNodeLinkTest {
 
     /// A master that is shutting down saves and exits as soon as it has sent its promise.
     @Test
-    void a_promise_does_not_wait_for_a_ping() {
+    void a_fence_command_is_not_followed_by_a_ping() {
         fence();
 
         assertThat(link.status().known()).isPresent();
@@ -70,7 +70,7 @@ final class ReleasedNodeLinkTest {
     }
 
     @Test
-    void a_script_that_a_poll_has_found_is_still_known_after_a_fence() {
+    void a_running_script_detected_by_a_poll_is_still_reported_after_a_fence_command() {
         pingReply = Optional.of("-BUSY Redis is busy running a script.\r\n");
         link.pollStatus();
 

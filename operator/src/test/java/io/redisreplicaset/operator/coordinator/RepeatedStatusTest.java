@@ -58,7 +58,7 @@ final class RepeatedStatusTest {
     }
 
     @Test
-    void a_repeat_with_other_counters_reads_as_if_it_had_been_parsed() throws IOException {
+    void a_keep_alive_with_new_counters_updates_the_cached_status() throws IOException {
         String next = status.replace(":1234567890", ":99")
                 .replace(":12 ", ":500 ")
                 .replace("usedMemory :1000", "usedMemory :0");
@@ -84,7 +84,7 @@ final class RepeatedStatusTest {
         ":1 :12 :4, :1 :18446744073709551617 :4",
         ":1 :12 :4, :1 :12 :5"
     })
-    void any_other_difference_needs_the_full_handling(String before, String after) {
+    void a_keep_alive_that_differs_in_more_than_counters_is_fully_parsed(String before, String after) {
         var cached = link.status();
 
         assertThat(accepts((ALIVE + status).replace(before, after), 1000)).isFalse();
@@ -92,7 +92,7 @@ final class RepeatedStatusTest {
     }
 
     @Test
-    void only_exactly_one_push_is_accepted() {
+    void the_fast_path_accepts_exactly_one_complete_keep_alive() {
         String push = ALIVE + status;
         for (int length = 0; length < push.length(); length++) {
             assertThat(accepts(push.substring(0, length), 0)).isFalse();
@@ -102,13 +102,13 @@ final class RepeatedStatusTest {
     }
 
     @Test
-    void a_late_repeat_is_declined() {
+    void the_fast_path_rejects_a_late_keep_alive() {
         assertThat(accepts(ALIVE + status, 1399)).isTrue();
         assertThat(accepts(ALIVE + status, 1400)).isFalse();
     }
 
     @Test
-    void a_repeat_that_may_be_older_than_a_poll_is_declined() {
+    void the_fast_path_rejects_a_keep_alive_that_may_predate_the_last_poll() {
         link.pollStatus();
 
         assertThat(accepts(ALIVE + status, 50)).isFalse();
@@ -116,14 +116,14 @@ final class RepeatedStatusTest {
     }
 
     @Test
-    void a_command_ends_the_repeats() {
+    void sending_a_command_disables_the_keep_alive_fast_path() {
         link.run(NodeCommand.fence(runtime.setId(), "me", new Action.Fence("cache-1", 4)));
 
         assertThat(accepts(ALIVE + status, 1000)).isFalse();
     }
 
     @Test
-    void a_poll_that_finds_a_silent_peer_ends_the_repeats() {
+    void a_poll_that_finds_a_silent_peer_disables_the_keep_alive_fast_path() {
         String healthy = status;
         status = healthy.replace(":12 ", ":900 ");
         link.pollStatus();
@@ -132,7 +132,7 @@ final class RepeatedStatusTest {
     }
 
     @Test
-    void the_last_push_before_the_periodic_poll_triggers_it() throws IOException {
+    void a_keep_alive_triggers_the_periodic_poll_when_it_is_due() throws IOException {
         int before = requests.get();
         for (int second = 2; second < 29; second++) {
             assertThat(accepts(ALIVE + status, 1000)).isTrue();
@@ -146,7 +146,7 @@ final class RepeatedStatusTest {
     }
 
     @Test
-    void a_repeat_is_a_masters_last_sign_of_life() throws IOException {
+    void a_keep_alive_updates_when_the_master_was_last_seen() throws IOException {
         becomeQuiet(asMaster());
         assertThat(accepts(ALIVE + status, 1000)).isTrue();
         Instant lastSign = clock.instant();
@@ -159,7 +159,7 @@ final class RepeatedStatusTest {
     }
 
     @Test
-    void the_pushes_of_a_full_master_are_all_parsed() throws IOException {
+    void keep_alives_of_a_master_at_maxmemory_are_fully_parsed() throws IOException {
         becomeQuiet(asMaster().replace("memoryFull :0", "memoryFull :1"));
 
         assertThat(link.expectsRepeats()).isFalse();

@@ -24,7 +24,7 @@ final class ReplicationEventsTest {
     }
 
     @Test
-    void each_attempt_is_reported_once_and_the_third_is_a_warning() {
+    void each_full_sync_attempt_is_reported_once_and_the_third_is_a_warning() {
         assertThat(events(master(0), attempt(1)))
                 .containsExactly("FullSyncStarted Full sync of cache-1 from cache-0: BacklogExceeded, attempt 1");
         assertThat(events(attempt(1), attempt(1))).isEmpty();
@@ -44,7 +44,7 @@ final class ReplicationEventsTest {
     }
 
     @Test
-    void a_changing_reach_triggers_no_reconcile() {
+    void a_change_in_the_time_that_the_backlog_covers_triggers_no_reconcile() {
         assertThat(StatusDiff.differ(
                         master(0).withBacklog(1, "", "").observed(Instant.EPOCH).status(),
                         master(0)

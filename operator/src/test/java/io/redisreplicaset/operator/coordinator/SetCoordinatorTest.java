@@ -27,7 +27,7 @@ final class SetCoordinatorTest {
     private final AtomicInteger wakes = new AtomicInteger();
 
     @Test
-    void a_set_that_is_not_there_is_made() throws InterruptedException {
+    void the_nodes_of_a_new_set_are_created() throws InterruptedException {
         FakeRuntime runtime = new FakeRuntime();
 
         Instant next = coordinator(runtime).reconcile();
@@ -46,7 +46,7 @@ final class SetCoordinatorTest {
     }
 
     @Test
-    void the_view_is_reported_at_the_end_of_a_reconcile() throws InterruptedException {
+    void the_observed_state_is_reported_at_the_end_of_a_reconcile() throws InterruptedException {
         FakeRuntime runtime = new FakeRuntime();
 
         coordinator(runtime).reconcile();
@@ -97,7 +97,7 @@ final class SetCoordinatorTest {
     }
 
     @Test
-    void an_abandoned_attempt_is_closed_after_the_detection_timeout() throws InterruptedException {
+    void an_abandoned_election_is_aborted_after_the_detection_timeout() throws InterruptedException {
         FakeRuntime runtime = new FakeRuntime();
         runtime.store.put(openAttempt());
         SetCoordinator coordinator = coordinator(runtime);
@@ -111,7 +111,7 @@ final class SetCoordinatorTest {
     }
 
     @Test
-    void a_record_conflict_causes_a_reread_and_emits_no_event() throws InterruptedException {
+    void a_status_write_conflict_causes_a_reread_and_emits_no_event() throws InterruptedException {
         FakeRuntime runtime = new FakeRuntime() {
             private boolean isFirst = true;
 
@@ -135,7 +135,7 @@ final class SetCoordinatorTest {
     }
 
     @Test
-    void changes_are_advanced_once_per_reconcile_and_before_the_report() throws InterruptedException {
+    void pending_changes_advance_once_per_reconcile_before_the_status_is_reported() throws InterruptedException {
         List<Integer> reportsBefore = new ArrayList<>();
         FakeRuntime runtime = new FakeRuntime() {
             @Override

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 final class StatusDiffTest {
     @Test
-    void offsets_and_ages_are_ignored() {
+    void changed_replication_offsets_and_ages_do_not_count_as_a_status_change() {
         assertThat(differ(
                         ObservedNodeBuilder.replica(1),
                         ObservedNodeBuilder.replica(1).at(99_999).withHeartbeatAge(240)))

@@ -38,7 +38,7 @@ final class TwoCoordinatorsIT {
     }
 
     @Test
-    void two_at_once_are_harmless() throws IOException, InterruptedException {
+    void two_concurrent_operators_never_promote_two_masters_in_one_epoch() throws IOException, InterruptedException {
         CrashableCoordinator one = new CrashableCoordinator("one", set).start();
         CrashableCoordinator two = new CrashableCoordinator("two", set).start();
         set.awaitHealthy();
@@ -66,7 +66,7 @@ final class TwoCoordinatorsIT {
     }
 
     @Test
-    void a_failover_that_is_closed_just_before_its_promotion_counts_once() throws InterruptedException {
+    void a_failover_aborted_by_another_operator_just_before_promotion_is_counted_once() throws InterruptedException {
         CrashableCoordinator slow = new CrashableCoordinator("slow", set).start();
         set.awaitHealthy();
         CrashableCoordinator impatient = new CrashableCoordinator("impatient", set);

@@ -14,13 +14,13 @@ final class UnreportedScriptsTest {
     private final UnreportedScripts scripts = new UnreportedScripts();
 
     @Test
-    void a_script_is_timed_from_the_busy_reply_threshold_before_its_first_refusal() {
+    void a_script_is_assumed_to_start_one_busy_reply_threshold_before_the_first_busy_error() {
         assertThat(scripts.activity(BUSY, START)).isEqualTo(Activity.busy(Activity.Work.UNREPORTED_SCRIPT, 5_000));
         assertThat(scripts.activity(BUSY, START.plusSeconds(25)).busyMillis()).isEqualTo(30_000);
     }
 
     @Test
-    void any_other_reply_ends_it() {
+    void a_reply_other_than_busy_resets_the_script_timer() {
         scripts.activity(BUSY, START);
 
         assertThat(scripts.activity(new RespReply.Text("PONG"), START.plusSeconds(1)))

@@ -52,7 +52,7 @@ final class ViewBuilderTest {
     }
 
     @Test
-    void remembers_since_when_a_node_is_there_and_ready() {
+    void records_when_a_node_was_first_seen_and_first_ready() {
         observe(NOW, process("cache-1", "a", false));
         observe(NOW.plusSeconds(1), process("cache-1", "a", true));
 
@@ -74,7 +74,7 @@ final class ViewBuilderTest {
     }
 
     @Test
-    void another_process_begins_anew() {
+    void a_process_restart_resets_the_seen_and_ready_times() {
         observe(NOW, process("cache-1", "a", true));
 
         ObservedNode node = only(NOW.plusSeconds(5), process("cache-1", "b", true));
@@ -84,7 +84,7 @@ final class ViewBuilderTest {
     }
 
     @Test
-    void a_node_that_was_gone_begins_anew() {
+    void a_node_that_disappears_and_returns_gets_a_new_first_seen_time() {
         observe(NOW, process("cache-1", "a", true));
         observe(NOW.plusSeconds(1));
 
@@ -93,7 +93,7 @@ final class ViewBuilderTest {
     }
 
     @Test
-    void a_master_whose_process_is_another_one_was_restarted() {
+    void a_master_with_a_new_process_is_marked_as_restarted() {
         answers.reports(ObservedNodeBuilder.master(0));
         assertThat(only(NOW, process("cache-0", "a", true)).restarted()).isFalse();
 
@@ -110,7 +110,7 @@ final class ViewBuilderTest {
     }
 
     @Test
-    void an_answer_of_the_process_before_does_not_make_the_new_one_the_master() {
+    void a_cached_status_of_the_old_process_does_not_hide_a_master_restart() {
         answers.reports(ObservedNodeBuilder.master(0));
         observe(NOW, process("cache-0", "a", true));
 
@@ -122,7 +122,7 @@ final class ViewBuilderTest {
     }
 
     @Test
-    void a_restarted_master_that_is_seen_again_and_again_keeps_its_times() {
+    void repeated_observations_of_a_restarted_master_keep_its_seen_and_ready_times() {
         answers.reports(ObservedNodeBuilder.master(0));
         observe(NOW, process("cache-0", "a", true));
         answers.reports(ObservedNodeBuilder.joining(0));
@@ -135,7 +135,7 @@ final class ViewBuilderTest {
     }
 
     @Test
-    void a_restarted_process_that_is_master_of_a_later_epoch_is_the_master() {
+    void a_restarted_master_that_is_reelected_is_no_longer_marked_as_restarted() {
         answers.reports(ObservedNodeBuilder.master(0));
         observe(NOW, process("cache-0", "a", true));
         answers.reports(ObservedNodeBuilder.master(0).ofEpoch(2));
@@ -150,7 +150,7 @@ final class ViewBuilderTest {
     }
 
     @Test
-    void a_replica_whose_process_is_another_one_is_no_restarted_master() {
+    void a_restarted_replica_is_not_marked_as_a_restarted_master() {
         answers.reports(ObservedNodeBuilder.replica(1));
         observe(NOW, process("cache-1", "a", true));
 

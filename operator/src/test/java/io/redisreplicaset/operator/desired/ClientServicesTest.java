@@ -59,7 +59,7 @@ final class ClientServicesTest {
     }
 
     @Test
-    void the_service_over_all_nodes_is_optional_and_does_not_select_by_role() {
+    void the_all_nodes_service_is_optional_and_does_not_select_by_role() {
         assertThat(services("{}")).containsOnlyKeys("cache", "cache-ro", "cache-nodes", "cache-sentinel");
 
         assertThat(services("services: {allNodes: {}}")).hasEntrySatisfying("cache-all", all -> {
@@ -73,7 +73,7 @@ final class ClientServicesTest {
     }
 
     @Test
-    void an_alias_selects_the_master_and_is_never_exposed() {
+    void an_alias_service_selects_the_master_and_is_never_exposed_externally() {
         assertThat(services("services: {type: LoadBalancer, annotations: {a: b}, masterAliases: [redis]}"))
                 .hasEntrySatisfying("redis", alias -> {
                     assertThat(alias.getSpec().getSelector()).isEqualTo(Labels.selector("cache", NodeRole.MASTER));
@@ -83,13 +83,13 @@ final class ClientServicesTest {
     }
 
     @Test
-    void an_alias_that_repeats_a_name_adds_no_service() {
+    void an_alias_with_a_duplicate_name_adds_no_service() {
         assertThat(services("services: {masterAliases: [cache, redis, redis]}"))
                 .containsOnlyKeys("cache", "cache-ro", "cache-nodes", "cache-sentinel", "redis");
     }
 
     @Test
-    void readers_of_a_set_of_one_reach_the_master() {
+    void the_read_service_of_a_single_node_set_selects_the_master() {
         assertThat(services("replicas: 1"))
                 .hasEntrySatisfying(
                         "cache-ro",

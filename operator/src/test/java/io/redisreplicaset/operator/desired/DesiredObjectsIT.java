@@ -71,7 +71,7 @@ final class DesiredObjectsIT {
     }
 
     @Test
-    void what_the_api_server_fills_in_is_no_difference() throws IOException {
+    void api_server_defaults_do_not_count_as_drift() throws IOException {
         RedisReplicaSet set = SampleObjectsTest.read(sample());
         Pod wanted = SampleObjectsTest.pod(set, 7, NodeRole.REPLICA, SampleObjectsTest.IMAGE);
 
@@ -81,7 +81,7 @@ final class DesiredObjectsIT {
     }
 
     @Test
-    void the_namespace_would_refuse_a_pod_with_more_rights() throws IOException {
+    void pod_security_in_the_test_namespace_rejects_privilege_escalation() throws IOException {
         Pod pod = SampleObjectsTest.pod(SampleObjectsTest.read(sample()), 8, NodeRole.REPLICA, SampleObjectsTest.IMAGE);
         Pod withMore = new PodBuilder(pod)
                 .editSpec()

@@ -28,14 +28,14 @@ final class EphemeralStorageTest {
     }
 
     @Test
-    void the_data_node_gets_its_own_limit_less_the_logs() {
+    void usable_storage_is_the_container_limit_minus_a_reserve_for_logs() {
         assertThat(usableMib("containers: [{name: node}]")).isEmpty();
         assertThat(usableMib("containers: [" + limited("mesh", "5Gi") + ", " + limited("node", "1Gi") + "]"))
                 .contains(896L);
     }
 
     @Test
-    void the_limit_of_another_container_binds_the_whole_pod() {
+    void the_storage_limit_of_a_sidecar_or_init_container_applies_to_the_whole_pod() {
         assertThat(usableMib("containers: [{name: node}, " + limited("mesh", "200Mi") + "]"))
                 .contains(72L);
         assertThat(usableMib("containers: [{name: node}], initContainers: [" + limited("init", "200Mi") + "]"))
@@ -51,14 +51,14 @@ final class EphemeralStorageTest {
     }
 
     @Test
-    void the_request_follows_the_data_up_to_a_cap() {
+    void the_storage_request_grows_with_the_data_size_up_to_a_cap() {
         assertThat(request("config: {maxmemory: 1gb}")).contains("3072Mi");
         assertThat(request("config: {maxmemory: 1gb, appendonly: true}")).contains("6144Mi");
         assertThat(request("resources: {limits: {memory: 64Gi}}")).contains("10240Mi");
     }
 
     @Test
-    void a_set_with_volumes_or_its_own_size_gets_no_request() {
+    void a_set_with_pvcs_or_an_explicit_size_gets_no_default_storage_request() {
         assertThat(request("persistence: {enabled: true, size: 1Gi}")).isEmpty();
         assertThat(request("resources: {limits: {ephemeral-storage: 1Gi}}")).isEmpty();
     }

@@ -28,13 +28,13 @@ final class ExternalAddressTest {
     }
 
     @Test
-    void the_name_that_the_user_gave_goes_first() {
+    void the_announced_host_takes_precedence_over_the_load_balancer_address() {
         assertThat(uri("{type: LoadBalancer, announcedHost: my.example}", "{ip: 10.0.0.1}"))
                 .contains("redis://default:p@my.example:6379");
     }
 
     @Test
-    void the_type_is_that_of_the_service_that_writers_use() {
+    void the_external_address_comes_from_the_service_that_accepts_writes() {
         assertThat(uri("{master: {type: LoadBalancer}}", "{ip: 10.0.0.1}")).contains("redis://default:p@10.0.0.1:6379");
         assertThat(uri("{allNodes: {type: LoadBalancer}}", "{ip: 10.0.0.1}"))
                 .contains("redis://default:p@10.0.0.1:6379");
@@ -43,7 +43,7 @@ final class ExternalAddressTest {
     }
 
     @Test
-    void a_node_port_needs_such_a_name() {
+    void a_node_port_has_an_external_address_only_with_an_announced_host() {
         assertThat(uri("{type: NodePort}", "")).isEmpty();
         assertThat(uri("{type: NodePort, announcedHost: my.example}", ""))
                 .contains("redis://default:p@my.example:30379");

@@ -20,7 +20,7 @@ final class InternalPasswordFileTest {
     }
 
     @Test
-    void a_copy_in_another_namespace_does_not() {
+    void a_pod_copied_to_another_namespace_does_not_find_the_password_file() {
         pod.getMetadata().setNamespace("staging");
 
         assertThat(mountedFiles()).isNotEmpty().doesNotContain(fileOnTheCommandLine());

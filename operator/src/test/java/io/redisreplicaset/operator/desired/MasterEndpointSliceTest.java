@@ -37,7 +37,7 @@ final class MasterEndpointSliceTest {
     }
 
     @Test
-    void belongs_to_the_masters_service_and_is_the_operators_to_write() {
+    void the_slice_belongs_to_the_master_service_and_is_managed_by_the_operator() {
         Service service = NodeServices.master(set);
         EndpointSlice slice = slice(pod(1, "10.0.0.1"), 7);
 
@@ -84,7 +84,7 @@ final class MasterEndpointSliceTest {
     }
 
     @Test
-    void knows_addresses_of_both_kinds() {
+    void an_ipv6_pod_gets_an_ipv6_slice() {
         assertThat(slice(pod(1, "fd00::7"), 7).getAddressType()).isEqualTo("IPv6");
     }
 
@@ -122,7 +122,7 @@ final class MasterEndpointSliceTest {
 
     /// If the set's status is lost, so are the epochs that had no master, and the slice's epoch can be ahead.
     @Test
-    void no_epoch_keeps_clients_at_a_pod_that_is_gone() {
+    void a_slice_for_a_pod_that_is_gone_is_replaced_even_if_its_epoch_is_later() {
         EndpointSlice slice = slice(pod(1, "10.0.0.1"), 7);
         List<Pod> pods = List.of(pod(0, "10.0.0.0"), pod(1, "10.0.0.2"));
 

@@ -32,7 +32,7 @@ final class NodeArgumentsTest {
     private static final Set<String> DEFAULTS = Set.of("--save", "--repl-diskless-sync-delay");
 
     @TestFactory
-    Stream<DynamicTest> the_node_takes_the_command_line_of() throws IOException {
+    Stream<DynamicTest> the_data_node_accepts_the_arguments_generated_for_each_sample() throws IOException {
         return SampleObjectsTest.samples()
                 .map(sample -> dynamicTest(sample.getFileName().toString(), () -> {
                     RedisReplicaSet set = SampleObjectsTest.read(sample);
@@ -49,7 +49,7 @@ final class NodeArgumentsTest {
     }
 
     @Test
-    void a_value_of_several_words_reaches_the_node_whole() throws ConfigException {
+    void a_config_value_with_spaces_reaches_the_node_intact() throws ConfigException {
         Settings settings = started(SpecYaml.set("cache", """
                         failover: {isolation: KeepWriting, isolationTimeoutMillis: 300}
                         config:
@@ -90,12 +90,12 @@ final class NodeArgumentsTest {
     }
 
     @Test
-    void the_reader_would_refuse_a_directive_that_it_does_not_know() {
+    void the_data_node_rejects_an_unknown_directive() {
         assertThatThrownBy(() -> read(List.of("--replicaset-colour", "red"))).isInstanceOf(ConfigException.class);
     }
 
     @Test
-    void what_the_operator_sets_the_user_cannot() {
+    void directives_that_the_operator_sets_are_reserved() {
         NodeArguments.arguments(SpecYaml.set("cache", "{}"), 0).stream()
                 .filter(argument -> argument.startsWith("--") && !DEFAULTS.contains(argument))
                 .forEach(argument -> assertThat(ConfigKeys.isOwned(argument.substring(2)))
@@ -104,7 +104,7 @@ final class NodeArgumentsTest {
     }
 
     @Test
-    void a_directive_is_owned_under_its_old_name_too() {
+    void aliases_of_a_reserved_directive_are_also_reserved() {
         for (Map.Entry<String, Directive<?>> entry : Directives.all().entrySet()) {
             assertThat(ConfigKeys.isOwned(entry.getKey()))
                     .as("%s, a name of %s", entry.getKey(), entry.getValue().name())
@@ -113,7 +113,7 @@ final class NodeArgumentsTest {
     }
 
     @Test
-    void a_restart_is_asked_for_exactly_where_a_member_refuses_a_change() {
+    void exactly_the_directives_that_cannot_change_at_runtime_require_a_restart() {
         Directives.all().forEach((name, directive) -> {
             boolean isFixed = directive.change() != Directive.Change.LIVE || directive.equals(Directives.APPEND_ONLY);
             assertThat(ConfigKeys.readAtStart(Map.of(name, "")).containsKey(name))

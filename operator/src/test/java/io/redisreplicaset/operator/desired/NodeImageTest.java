@@ -21,18 +21,18 @@ final class NodeImageTest {
             RedisReplicaSetStatus.empty().toBuilder().rootEpoch(1).image(OLD).build();
 
     @Test
-    void a_new_set_runs_the_default() {
+    void a_new_set_uses_the_default_image() {
         assertThat(NodeImage.of(withoutImage.getSpec(), RedisReplicaSetStatus.empty(), NEW))
                 .isEqualTo(NEW);
     }
 
     @Test
-    void a_pod_that_is_made_anew_after_an_upgrade_is_like_the_others() {
+    void a_pod_recreated_after_an_operator_upgrade_keeps_the_current_image() {
         assertThat(NodeImage.of(withoutImage.getSpec(), runsOld, NEW)).isEqualTo(OLD);
     }
 
     @Test
-    void the_new_default_waits_until_nothing_is_wrong_with_the_set() {
+    void a_new_default_image_is_not_applied_to_an_unhealthy_set() {
         assertThat(NodeImage.next(withoutImage, runsOld, NEW, Phase.RUNNING)).isEqualTo(NEW);
         assertThat(EnumSet.complementOf(EnumSet.of(Phase.RUNNING, Phase.UPDATING)))
                 .allSatisfy(phase -> assertThat(NodeImage.next(withoutImage, runsOld, NEW, phase))
@@ -41,13 +41,13 @@ final class NodeImageTest {
 
     /// The first pods with the image never became ready, and the operator was then rolled back or fixed.
     @Test
-    void an_update_that_stands_still_over_an_image_gets_another_one() {
+    void a_new_default_image_is_applied_during_a_rolling_update() {
         assertThat(NodeImage.next(withoutImage, runsOld, NEW, Phase.UPDATING)).isEqualTo(NEW);
     }
 
     /// The chart named an image that does not exist, and was then fixed.
     @Test
-    void a_set_that_never_began_has_no_image_to_keep() {
+    void a_set_that_never_started_uses_the_new_default_image() {
         RedisReplicaSetStatus neverBegan =
                 RedisReplicaSetStatus.empty().toBuilder().image(OLD).build();
 
@@ -57,7 +57,7 @@ final class NodeImageTest {
     }
 
     @Test
-    void the_image_that_the_user_names_comes_first_and_at_once() {
+    void an_image_in_the_spec_overrides_the_default_immediately() {
         assertThat(NodeImage.of(named.getSpec(), runsOld, NEW)).isEqualTo("mine");
         assertThat(NodeImage.next(named, runsOld, NEW, Phase.RUNNING)).isEqualTo("mine");
         assertThat(NodeImage.next(named, runsOld, NEW, Phase.DEGRADED)).isEqualTo("mine");

@@ -20,7 +20,7 @@ final class NodePodsTest {
     private static final String IMAGE = "registry.example.com/node:1";
 
     @Test
-    void the_image_is_pulled_as_the_user_wants_it() {
+    void the_image_pull_policy_defaults_to_if_not_present_and_can_be_overridden() {
         assertThat(container("{}").getImage()).isEqualTo(IMAGE);
         assertThat(container("{}").getImagePullPolicy()).isEqualTo("IfNotPresent");
         assertThat(container("imagePullPolicy: Never").getImagePullPolicy()).isEqualTo("Never");
@@ -39,7 +39,7 @@ final class NodePodsTest {
     }
 
     @Test
-    void a_users_label_never_hides_one_of_ours() {
+    void user_labels_never_override_operator_labels() {
         // Validation rejects such a spec; this tests the second line of defense.
         Pod pod = pod("podLabels: {redisreplicaset.io/role: master, team: a}", 0, NodeRole.REPLICA);
 
@@ -107,14 +107,14 @@ final class NodePodsTest {
     }
 
     @Test
-    void snapshots_are_taken_where_they_outlive_the_pod() {
+    void rdb_snapshots_are_enabled_with_persistence() {
         assertThat(container("persistence: {enabled: true, size: 1Gi}").getArgs())
                 .containsSequence("--save", "3600 1 300 100 60 10000");
         assertThat(container("{}").getArgs()).containsSequence("--save", "");
     }
 
     @Test
-    void the_passwords_are_in_files_and_nowhere_else() {
+    void passwords_are_passed_only_as_files() {
         Pod pod = pod("{}", 0, NodeRole.MASTER);
         Container container = pod.getSpec().getContainers().getFirst();
 
@@ -138,7 +138,7 @@ final class NodePodsTest {
     }
 
     @Test
-    void a_users_secret_is_mounted_under_the_same_name() {
+    void a_user_supplied_password_secret_is_mounted_at_the_standard_path() {
         Pod pod = pod("auth: {secretRef: {name: mine, key: redis.password}}", 0, NodeRole.MASTER);
 
         assertThat(volume(pod, "password").getSecret().getSecretName()).isEqualTo("mine");
@@ -151,7 +151,7 @@ final class NodePodsTest {
     }
 
     @Test
-    void a_pod_may_do_nothing_that_a_data_node_does_not_need() {
+    void a_pod_runs_with_minimal_privileges() {
         Pod pod = pod("{}", 0, NodeRole.MASTER);
 
         assertThat(pod.getSpec().getAutomountServiceAccountToken()).isFalse();
@@ -245,7 +245,7 @@ final class NodePodsTest {
     }
 
     @Test
-    void only_readiness_depends_on_replication() {
+    void only_the_readiness_probe_depends_on_replication() {
         Container container = container("{}");
 
         assertThat(path(container.getReadinessProbe())).isEqualTo("/readyz");

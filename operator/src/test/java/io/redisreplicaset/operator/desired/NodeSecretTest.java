@@ -20,7 +20,7 @@ final class NodeSecretTest {
     private final RedisReplicaSet set = SpecYaml.set("cache", "{}");
 
     @Test
-    void a_generated_password_is_long_and_can_stand_in_a_url() {
+    void a_generated_password_is_long_and_url_safe() {
         Secret secret = NodeSecret.holding(set, NodeSecret.reference(set), NodeSecret.generate(new Random(1)));
 
         assertThat(secret.getMetadata().getName()).isEqualTo("cache-auth");
@@ -29,7 +29,7 @@ final class NodeSecretTest {
     }
 
     @Test
-    void every_letter_can_come() {
+    void generated_passwords_use_all_62_alphanumeric_characters() {
         Set<Integer> letters = new HashSet<>();
         Random random = new Random(2);
         for (int i = 0; i < 100; i++) {
@@ -39,7 +39,7 @@ final class NodeSecretTest {
     }
 
     @Test
-    void the_password_is_that_of_the_source_and_of_nothing_else() {
+    void a_generated_password_depends_only_on_the_random_source() {
         assertThat(NodeSecret.generate(new Random(3))).isEqualTo(NodeSecret.generate(new Random(3)));
         assertThat(NodeSecret.generate(new Random(3))).isNotEqualTo(NodeSecret.generate(new Random(4)));
     }
@@ -52,13 +52,13 @@ final class NodeSecretTest {
     }
 
     @Test
-    void the_users_secret_comes_first() {
+    void a_user_supplied_secret_takes_precedence() {
         assertThat(NodeSecret.reference(SpecYaml.set("cache", "auth: {secretRef: {name: mine, key: k}}")))
                 .isEqualTo(new AuthSpec.SecretRef("mine", "k"));
     }
 
     @Test
-    void one_line_end_at_the_end_is_not_of_the_password() {
+    void one_trailing_newline_is_stripped_from_a_password() {
         assertThat(NodeSecret.password(secret("secret\n"), "k")).contains("secret");
         assertThat(NodeSecret.password(secret("secret\r\n"), "k")).contains("secret");
         assertThat(NodeSecret.password(secret("secret\n\n"), "k")).contains("secret\n");
@@ -66,7 +66,7 @@ final class NodeSecretTest {
     }
 
     @Test
-    void no_password_is_no_password() {
+    void an_empty_or_missing_secret_key_yields_no_password() {
         assertThat(NodeSecret.password(secret(""), "k")).isEmpty();
         assertThat(NodeSecret.password(secret("\n"), "k")).isEmpty();
         assertThat(NodeSecret.password(secret("secret"), "other")).isEmpty();

@@ -18,7 +18,7 @@ final class PodCustomizationTest {
     }
 
     @Test
-    void only_what_stands_in_a_pod_makes_another_revision() {
+    void only_fields_that_affect_the_pod_change_the_revision() {
         assertThat(List.of(
                         "topology: {type: Tree, maxFanOut: 3}",
                         "update: {master: Supervised}",
@@ -57,7 +57,7 @@ final class PodCustomizationTest {
     }
 
     @Test
-    void a_sidecar_that_names_its_user_gets_no_privileges_by_that() {
+    void a_sidecar_that_sets_run_as_user_keeps_the_restricted_security_context() {
         RedisReplicaSet set = SpecYaml.set(
                 "cache", "podTemplate: {containers: [{name: a, image: a, securityContext: {runAsUser: 1000}}]}");
 
@@ -73,25 +73,25 @@ final class PodCustomizationTest {
     }
 
     @Test
-    void a_privilege_is_refused_by_its_field() {
+    void a_privileged_setting_is_rejected_with_the_field_name() {
         String spec = "podTemplate: {containers: [{name: a, image: a, securityContext: {runAsUser: 0}}]}";
 
         assertThat(SpecRules.problems(SpecYaml.spec(spec), null))
                 .extracting(problem -> problem.sentence())
-                .containsExactly(
-                        "spec.podTemplate.containers[a].securityContext.runAsUser: wanted a non-root " + "user, got 0");
+                .containsExactly("spec.podTemplate.containers[a].securityContext.runAsUser: expected a non-root "
+                        + "user, got 0");
     }
 
     @Test
     void a_grace_period_that_is_too_short_for_the_final_save_causes_a_warning() {
         String large = "persistence: {enabled: true, size: 20Gi}\nresources: {limits: {memory: 8Gi}}\n";
 
-        assertThat(GracePeriod.warning(SpecYaml.spec(large)).orElseThrow()).contains("wanted 143 ", "got 30");
+        assertThat(GracePeriod.warning(SpecYaml.spec(large)).orElseThrow()).contains("expected 143 ", "got 30");
         assertThat(GracePeriod.warning(SpecYaml.spec(large + "terminationGracePeriodSeconds: 143")))
                 .isEmpty();
         assertThat(GracePeriod.warning(SpecYaml.spec(large + "config: {maxmemory: 6GB}"))
                         .orElseThrow())
-                .contains("wanted 132 ", "6144 MiB");
+                .contains("expected 132 ", "6144 MiB");
         assertThat(GracePeriod.warning(SpecYaml.spec(large + "config: {maxmemory: 20GB}"))
                         .orElseThrow())
                 .contains("6693 MiB");
@@ -100,7 +100,7 @@ final class PodCustomizationTest {
     /// The validation rules cannot see the pod builder, so each volume, port or variable that is added to the pod
     /// must also be added to the rules.
     @Test
-    void all_that_the_operator_puts_into_a_pod_is_refused_in_a_template() {
+    void a_pod_template_may_not_reuse_names_or_paths_that_the_operator_sets() {
         RedisReplicaSet set = SpecYaml.set("cache", "{tls: {}, resources: {limits: {memory: 1Gi}}}");
         PodSpec pod = SampleObjectsTest.pod(set, 0, NodeRole.REPLICA, "node:1").getSpec();
         Container node = pod.getContainers().getFirst();

@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Test;
 
 final class PodDifferenceTest {
     @Test
-    void none_where_nothing_changed() {
+    void an_unchanged_pod_needs_no_update() {
         assertThat(PodDifference.between(pod("podLabels: {team: a}"), pod("podLabels: {team: a}")))
                 .isEqualTo(new PodDifference.None());
     }
 
     @Test
-    void none_for_what_others_put_on_the_pod() {
+    void additions_by_other_controllers_need_no_pod_update() {
         Pod actual = new PodBuilder(pod("{}"))
                 .editMetadata()
                 .addToLabels("mesh", "on")
@@ -36,7 +36,7 @@ final class PodDifferenceTest {
     }
 
     @Test
-    void none_for_a_template_of_another_release() {
+    void a_pod_built_by_another_release_with_the_same_revision_needs_no_update() {
         Pod actual = new PodBuilder(pod("{}"))
                 .editSpec()
                 .withTerminationGracePeriodSeconds(99L)
@@ -50,7 +50,7 @@ final class PodDifferenceTest {
     }
 
     @Test
-    void none_for_a_pod_that_was_resized_in_place() {
+    void a_pod_resized_in_place_needs_no_update() {
         Pod actual = new PodBuilder(pod("resources: {limits: {memory: 1Gi}}"))
                 .editSpec()
                 .editFirstContainer()
@@ -66,7 +66,7 @@ final class PodDifferenceTest {
     }
 
     @Test
-    void another_revision_needs_another_pod() {
+    void a_changed_revision_requires_replacing_the_pod() {
         Pod wanted = pod("config: {transport: nio}");
 
         assertThat(PodDifference.between(wanted, pod("{}")))
@@ -76,7 +76,7 @@ final class PodDifferenceTest {
     }
 
     @Test
-    void a_pod_without_a_revision_needs_another_pod() {
+    void a_pod_without_a_revision_is_replaced() {
         Pod actual = new PodBuilder(pod("{}"))
                 .editMetadata()
                 .withLabels(null)
@@ -87,7 +87,7 @@ final class PodDifferenceTest {
     }
 
     @Test
-    void another_role_is_a_label() {
+    void a_role_change_only_relabels_the_pod() {
         Pod wanted = SampleObjectsTest.pod(SpecYaml.set("cache", "{}"), 0, NodeRole.FENCED, "image");
 
         assertThat(PodDifference.between(wanted, pod("{}")))
@@ -95,7 +95,7 @@ final class PodDifferenceTest {
     }
 
     @Test
-    void a_label_that_the_user_takes_out_goes_and_that_of_another_stays() {
+    void a_label_removed_from_the_spec_is_deleted_and_third_party_labels_are_kept() {
         Pod actual = new PodBuilder(pod("podLabels: {team: a, tier: gold}"))
                 .editMetadata()
                 .addToLabels("mesh", "on")
@@ -110,7 +110,7 @@ final class PodDifferenceTest {
     }
 
     @Test
-    void the_last_annotation_that_the_user_takes_out_goes_with_its_memory() {
+    void removing_the_last_user_annotation_also_removes_the_tracking_annotation() {
         Map<String, @Nullable String> annotations = new HashMap<>();
         annotations.put("note", null);
         annotations.put("redisreplicaset.io/pod-annotations", null);
@@ -119,7 +119,7 @@ final class PodDifferenceTest {
     }
 
     @Test
-    void what_was_relabelled_has_no_difference_left() {
+    void a_relabelled_pod_needs_no_further_update() {
         Pod before = pod("{podLabels: {team: a, tier: gold}, podAnnotations: {note: x}}");
         Pod wanted = pod("{podLabels: {team: b}, podAnnotations: {other: y}}");
 

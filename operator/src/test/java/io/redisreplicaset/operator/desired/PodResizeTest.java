@@ -39,7 +39,7 @@ final class PodResizeTest {
     }
 
     @Test
-    void processors_change_in_place_and_memory_grows_by_a_quarter_of_what_the_pod_began_with() {
+    void cpu_changes_and_memory_growth_up_to_25_percent_are_applied_in_place() {
         assertThat(toLimits("cpu: 100m, memory: 1Gi")).isInstanceOf(PodResize.InPlace.class);
         PodResize.InPlace grown = (PodResize.InPlace) toLimits("cpu: 500m, memory: 1280Mi");
         assertThat(grown.resources().getRequests()).containsEntry("memory", new Quantity("1280Mi"));
@@ -50,13 +50,13 @@ final class PodResizeTest {
     }
 
     @Test
-    void less_memory_or_a_limit_less_needs_another_pod() {
+    void lowering_memory_or_removing_a_limit_requires_a_new_pod() {
         assertThat(toLimits("cpu: 500m, memory: 1000Mi")).isInstanceOf(PodResize.Impossible.class);
         assertThat(toLimits("memory: 1Gi")).isInstanceOf(PodResize.Impossible.class);
     }
 
     @Test
-    void the_defaults_of_a_limit_range_are_not_removed_values() {
+    void limit_range_defaults_are_not_mistaken_for_values_removed_from_the_spec() {
         String defaults = "LimitRanger plugin set: cpu request for container %1$s; cpu limit for container %1$s";
         Map<String, String> annotations = running.getMetadata().getAnnotations();
 
@@ -76,14 +76,14 @@ final class PodResizeTest {
     }
 
     @Test
-    void a_pod_that_differs_in_more_is_not_resized() {
+    void a_pod_with_changes_besides_resources_is_not_resized() {
         Pod wanted = pod("{durability: Quorum, resources: {limits: {cpu: 600m, memory: 1Gi}}}");
 
         assertThat(PodResize.between(wanted, running, NOW)).isEqualTo(new PodResize.None());
     }
 
     @Test
-    void a_resize_that_the_kubelet_refuses_or_puts_off_for_long_is_given_up() {
+    void a_resize_that_is_infeasible_or_deferred_too_long_is_abandoned() {
         Pod deferred = with(running, "PodResizePending", "Deferred");
 
         assertThat(PodResize.between(pod(FIRST), deferred, NOW)).isEqualTo(new PodResize.None());

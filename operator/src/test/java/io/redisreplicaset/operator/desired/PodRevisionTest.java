@@ -34,7 +34,7 @@ final class PodRevisionTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> a_new_pod_is_needed_for() {
+    Stream<DynamicTest> a_spec_change_that_needs_a_restart_changes_the_revision() {
         return Stream.of(
                         "durability: Quorum",
                         "failover: {detectionTimeoutMillis: 700}",
@@ -56,13 +56,13 @@ final class PodRevisionTest {
     }
 
     @Test
-    void another_image_needs_new_pods_whoever_chose_it() {
+    void a_different_image_changes_the_revision() {
         assertThat(PodRevision.of(SpecYaml.spec("{}"), "node:2"))
                 .isNotEqualTo(PodRevision.of(SpecYaml.spec("{}"), "node:1"));
     }
 
     @TestFactory
-    Stream<DynamicTest> no_new_pod_is_needed_for() {
+    Stream<DynamicTest> a_spec_change_that_needs_no_restart_keeps_the_revision() {
         return Map.of(
                         "replicas: 5", "{}",
                         "topology: {type: Chain}", "{}",
@@ -83,7 +83,7 @@ final class PodRevisionTest {
     }
 
     @Test
-    void every_node_of_a_set_says_the_same_about_isolation() {
+    void scaling_changes_the_revision_if_it_changes_the_default_isolation_mode() {
         // The default isolation differs below three nodes, so scaling across that limit must replace the pods.
         assertThat(PodRevision.of(SpecYaml.spec("replicas: 2"), "image"))
                 .isNotEqualTo(PodRevision.of(SpecYaml.spec("replicas: 3"), "image"));
@@ -92,7 +92,7 @@ final class PodRevisionTest {
     }
 
     @Test
-    void no_value_passes_for_two() {
+    void a_config_value_that_imitates_two_entries_gets_a_different_revision() {
         assertThat(PodRevision.of(SpecYaml.spec("config: {databases: \"1 config/transport 1 2\"}"), "image"))
                 .isNotEqualTo(PodRevision.of(SpecYaml.spec("config: {databases: \"1\", transport: \"2\"}"), "image"));
     }

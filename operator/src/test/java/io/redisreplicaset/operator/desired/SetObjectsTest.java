@@ -35,7 +35,7 @@ final class SetObjectsTest {
     }
 
     @Test
-    void nodes_have_names_before_they_are_ready() {
+    void the_headless_service_publishes_not_ready_addresses() {
         Service nodes = NodeServices.nodes(set);
 
         assertThat(nodes.getMetadata().getName()).isEqualTo("cache-nodes");
@@ -45,7 +45,7 @@ final class SetObjectsTest {
     }
 
     @Test
-    void the_budget_lets_one_node_of_the_set_go() {
+    void the_pdb_allows_one_unavailable_pod() {
         var spec = DisruptionBudget.budget(set).getSpec();
 
         assertThat(spec.getMaxUnavailable().getIntVal()).isEqualTo(1);
@@ -87,7 +87,7 @@ final class SetObjectsTest {
     }
 
     @Test
-    void the_nodes_account_has_no_token() {
+    void the_service_account_of_the_data_nodes_mounts_no_token() {
         assertThat(NodeServiceAccount.account(set).getAutomountServiceAccountToken())
                 .isFalse();
     }
@@ -110,7 +110,7 @@ final class SetObjectsTest {
     }
 
     @Test
-    void a_node_is_known_by_its_ordinal_and_by_nothing_like_it() {
+    void an_ordinal_is_parsed_only_from_an_exact_pod_name() {
         assertThat(Names.ordinal("cache", Names.node("cache", 12))).isEqualTo(OptionalInt.of(12));
         assertThat(Names.ordinal("cache", "cache-01")).isEmpty();
         assertThat(Names.ordinal("cache", "cache-")).isEmpty();
@@ -121,7 +121,7 @@ final class SetObjectsTest {
     }
 
     @Test
-    void the_selector_of_the_status_is_that_of_the_services() {
+    void the_selector_in_the_status_matches_that_of_the_services() {
         assertThat(Labels.selectorText("cache")).isEqualTo("redisreplicaset.io/set=cache");
     }
 

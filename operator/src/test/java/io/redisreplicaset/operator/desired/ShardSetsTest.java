@@ -57,14 +57,14 @@ final class ShardSetsTest {
     }
 
     @Test
-    void an_unhealthy_shard_gets_the_template_first() {
+    void a_template_rollout_updates_an_unhealthy_shard_first() {
         shards.put(2, shard(ORIGINAL, 2, Phase.DEGRADED));
 
         assertThat(ShardRollout.next(CHANGED, shards, false)).containsOnlyKeys(2);
     }
 
     @Test
-    void a_shard_that_never_ran_does_not_hold_the_template_back() {
+    void a_shard_that_never_ran_does_not_block_the_template_rollout() {
         shards.put(2, shard(CHANGED, 2, Phase.CREATING));
 
         assertThat(ShardRollout.next(CHANGED, shards, false)).containsOnlyKeys(0);
@@ -128,7 +128,7 @@ final class ShardSetsTest {
     }
 
     @Test
-    void a_shard_continues_with_its_orphaned_set_or_its_pvcs() {
+    void a_shard_reuses_its_orphaned_replica_set_or_its_pvcs() {
         RedisReplicaSet orphan = shard(ORIGINAL, 1, Phase.DEGRADED);
         orphan.getMetadata().setOwnerReferences(List.of());
         ShardCreation creation = new ShardCreation(CHANGED, 1);
@@ -181,7 +181,7 @@ final class ShardSetsTest {
     }
 
     @Test
-    void hibernated_shards_get_no_template_because_none_could_test_it() {
+    void template_changes_are_not_applied_to_hibernated_shards() {
         shards.replaceAll((index, _) -> shard(parent("hibernated: true"), index, Phase.HIBERNATED));
 
         assertThat(ShardRollout.next(parent("hibernated: true, image: new"), shards, false))

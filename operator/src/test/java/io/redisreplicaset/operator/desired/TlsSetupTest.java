@@ -40,13 +40,13 @@ final class TlsSetupTest {
     }
 
     @Test
-    void a_new_set_begins_where_it_ends() {
+    void a_new_set_starts_directly_in_the_desired_tls_mode() {
         assertThat(in(REQUIRED).nextFrom(List.of(), true)).isEqualTo(in(REQUIRED));
         assertThat(TlsSetup.wantedBy(SpecYaml.spec("tls: {allowPlain: true}"))).isEqualTo(in(PREFERRED));
     }
 
     @Test
-    void no_two_pods_are_ever_two_modes_apart_whatever_the_user_and_the_secret_do() {
+    void the_tls_modes_of_any_two_pods_differ_by_at_most_one_migration_step() {
         Random random = new Random(13);
         List<TlsSetup> goals = pods(NO, PREFERRED, REQUIRED);
         List<TlsSetup> present = new ArrayList<>(pods(NO, NO, NO));
@@ -67,7 +67,7 @@ final class TlsSetupTest {
     }
 
     @Test
-    void without_a_sound_certificate_a_step_is_finished_and_none_is_begun() {
+    void without_a_valid_certificate_the_current_step_towards_tls_finishes_but_no_new_one_starts() {
         TlsSetup asking = new TlsSetup(REQUIRED, ClientAuth.REQUIRED);
 
         assertThat(in(REQUIRED).nextFrom(pods(NO, NO), false)).isEqualTo(TlsSetup.PLAIN);
@@ -78,7 +78,7 @@ final class TlsSetupTest {
     }
 
     @Test
-    void a_plain_set_that_loses_all_pods_does_not_wait_for_a_certificate() {
+    void a_plaintext_set_that_loses_all_pods_does_not_wait_for_a_certificate() {
         RedisReplicaSetStatus begun =
                 RedisReplicaSetStatus.empty().toBuilder().rootEpoch(1).build();
 
@@ -119,7 +119,7 @@ final class TlsSetupTest {
     }
 
     @Test
-    void another_secret_is_the_same_pod() {
+    void changing_the_tls_secret_name_does_not_change_the_pod() {
         RedisReplicaSet other = SpecYaml.set("cache", "tls: {secretName: mine, caSecretName: ours}");
 
         assertThat(SampleObjectsTest.pod(other, 0, NodeRole.MASTER, "image")).isEqualTo(pod(in(REQUIRED)));

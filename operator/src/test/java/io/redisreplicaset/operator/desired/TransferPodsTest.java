@@ -127,7 +127,7 @@ final class TransferPodsTest {
     }
 
     @Test
-    void every_field_of_a_bucket_reaches_the_command() {
+    void every_s3_field_is_passed_to_the_transfer_command() {
         Pod pod = restoring("""
                 {s3: {bucket: b, region: r, endpoint: 'https://s3', secretName: ca, serviceAccountName: backups,
                   stsEndpoint: 'https://sts', virtualHosted: true, proxy: 'http://proxy:3128',
@@ -172,7 +172,7 @@ final class TransferPodsTest {
     }
 
     @Test
-    void a_restoring_pod_is_outdated_when_its_login_is_corrected() {
+    void a_restoring_pod_becomes_outdated_when_its_s3_credentials_are_corrected() {
         List<String> stores = List.of(
                 ROLE,
                 ROLE.replace("backups", "other"),

@@ -27,7 +27,7 @@ final class UserMetadataTest {
     }
 
     @Test
-    void every_object_of_a_set_inherits() {
+    void every_object_of_a_set_gets_the_inherited_metadata() {
         RedisReplicaSet set = SpecYaml.set("cache", SPEC);
         Pod running = pod(SPEC)
                 .edit()
@@ -49,7 +49,7 @@ final class UserMetadataTest {
     }
 
     @Test
-    void the_field_for_one_kind_overrides_the_inherited_value() {
+    void metadata_for_one_object_kind_overrides_inherited_metadata() {
         String spec = SPEC + "podLabels: {team: pods}\npvcMetadata: {labels: {team: disks}}";
 
         assertThat(pod(spec).getMetadata().getLabels()).containsEntry("team", "pods");
@@ -61,7 +61,7 @@ final class UserMetadataTest {
     }
 
     @Test
-    void a_write_that_leaves_the_users_metadata_unchanged_still_sets_the_operators() {
+    void operator_metadata_is_written_even_when_user_metadata_is_left_unchanged() {
         ObjectMeta actual = MasterEndpointSlice.metadata(SpecYaml.set("cache", SPEC), "cache-master")
                 .addToLabels("foreign", "stays")
                 .removeFromLabels(MasterEndpointSlice.SERVICE_LABEL)
@@ -80,7 +80,7 @@ final class UserMetadataTest {
     }
 
     @Test
-    void a_running_pod_loses_what_the_spec_no_longer_has_and_keeps_foreign_labels() {
+    void a_running_pod_loses_metadata_removed_from_the_spec_and_keeps_third_party_labels() {
         Pod running = pod("inheritedMetadata: {labels: {team: shop}, annotations: {cost: center}}");
         running.getMetadata().getLabels().put("foreign", "stays");
 

@@ -31,7 +31,7 @@ final class AdoptionTest {
     }
 
     @Test
-    void a_master_of_a_later_epoch_is_the_master() {
+    void an_unrecorded_master_of_a_later_epoch_is_recorded_as_master() {
         SetRecord saved = StepUnderTest.of(behind()).requireSaved();
 
         assertThat(saved.master()).contains(new MasterRecord(behind().voter(1), 4));
@@ -41,7 +41,7 @@ final class AdoptionTest {
     }
 
     @Test
-    void a_lost_record_is_rebuilt_from_the_status_of_the_master() {
+    void a_lost_resource_status_is_rebuilt_from_the_report_of_the_master() {
         SetFixture set = behind();
         set.record = SetRecord.initial("v1");
 
@@ -53,7 +53,7 @@ final class AdoptionTest {
 
     /// The previous voters are unknown, and the new voters decide alone only once their marker is committed.
     @Test
-    void voters_whose_marker_is_not_committed_stay_unfinished() {
+    void an_uncommitted_voter_change_is_recorded_as_pending() {
         SetFixture set = behind().with(1, node -> node.committedEpoch = 1);
 
         SetRecord saved = StepUnderTest.of(set).requireSaved();
@@ -81,7 +81,7 @@ final class AdoptionTest {
     }
 
     @Test
-    void the_target_of_the_record_itself_is_adopted_with_the_voters_of_the_record() {
+    void adopting_the_recorded_election_winner_keeps_the_pending_voter_change() {
         SetFixture set = behind();
         set.record(record -> record.withTarget(
                         set.attempt(4, FailoverKind.FAILOVER, FailoverStage.FENCING)
@@ -97,7 +97,7 @@ final class AdoptionTest {
     }
 
     @Test
-    void a_master_of_an_epoch_before_a_later_target_is_not_adopted() {
+    void a_master_older_than_the_latest_election_is_not_adopted() {
         SetFixture set = behind();
         set.record(record -> record.withMaster(new MasterRecord(set.voter(0), 6), 1));
         set.node(0).epoch = 6;
@@ -107,7 +107,7 @@ final class AdoptionTest {
     }
 
     @Test
-    void an_old_status_is_not_enough() {
+    void a_master_is_not_adopted_from_a_stale_node_status() {
         SetFixture set = behind().with(1, node -> node.askedAt = SetFixture.NOW.minusSeconds(10));
 
         assertThat(StepUnderTest.of(set).saved()).isEmpty();

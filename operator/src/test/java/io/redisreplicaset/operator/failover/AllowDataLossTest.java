@@ -45,7 +45,7 @@ final class AllowDataLossTest {
     }
 
     @Test
-    void approval_is_valid_only_for_the_epochs_since_the_last_target() {
+    void an_approval_is_valid_only_for_epochs_since_the_last_election_winner() {
         SetFixture set = twoPromised().with(2, NodeFixture::silent);
         set.record(record -> record.withMaster(new MasterRecord(set.voter(0), 5), 1));
 
@@ -69,11 +69,11 @@ final class AllowDataLossTest {
                 failover(twoPromised().with(2, NodeFixture::silent)),
                 List.of());
 
-        assertThat(step.phaseReason()).contains("allow-data-loss is ignored: wanted 1, got 999");
+        assertThat(step.phaseReason()).contains("allow-data-loss is ignored: expected 1, got 999");
     }
 
     @Test
-    void an_approved_election_prefers_the_sets_own_lineage() {
+    void an_approved_election_prefers_the_sets_own_data_to_unrelated_data() {
         SetFixture set = twoPromised().with(0, node -> node.onNewDisk().promised(EPOCH));
         set.node(1).intact = false;
         set.node(2).intact = false;
@@ -93,7 +93,7 @@ final class AllowDataLossTest {
     }
 
     @Test
-    void an_approved_election_gives_no_vote_to_a_replica_of_an_earlier_lineage() {
+    void an_approved_election_excludes_a_replica_with_an_earlier_data_set_from_the_voters() {
         SetFixture set = twoPromised();
         set.record(record -> record.withMaster(record.master().orElseThrow(), 2));
         set.node(1).rootEpoch = 2;

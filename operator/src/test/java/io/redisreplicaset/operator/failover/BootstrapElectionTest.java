@@ -34,7 +34,7 @@ final class BootstrapElectionTest {
     }
 
     @Test
-    void a_first_start_without_one_data_node_explains_its_high_epoch() {
+    void a_bootstrap_with_a_missing_node_reports_why_it_skips_epochs() {
         SetFixture set = SetFixture.newlyCreated(3).with(2, node -> node.crashLooping("no such value"));
         for (int ordinal : List.of(0, 1)) {
             set.node(ordinal).seenSince = set.now.minus(Deadlines.BOOTSTRAP_TIMEOUT);
@@ -47,7 +47,7 @@ final class BootstrapElectionTest {
     }
 
     @Test
-    void the_first_ordinal_seeds_an_empty_set_and_all_who_are_there_vote() {
+    void an_empty_set_elects_ordinal_0_and_all_reachable_nodes_become_voters() {
         ElectionResult result = result(allPromisedFirst(3), FailoverKind.BOOTSTRAP);
 
         assertThat(winner(result)).isEqualTo("cache-0");
@@ -56,7 +56,7 @@ final class BootstrapElectionTest {
     }
 
     @Test
-    void a_restored_set_never_begins_without_the_node_that_has_the_backup() {
+    void a_restored_set_does_not_bootstrap_without_the_node_that_has_the_backup() {
         SetFixture set = SetFixture.newlyCreated(3).with(0, NodeFixture::silent);
         set.isRestored = true;
         set.allowDataLoss = OptionalLong.of(0);
@@ -96,7 +96,7 @@ final class BootstrapElectionTest {
     }
 
     @Test
-    void a_node_that_brings_data_seeds_it() {
+    void a_node_with_existing_data_becomes_the_first_master() {
         SetFixture set = allPromisedFirst(3).with(2, node -> node.holds(1, 50));
 
         assertThat(winner(result(set, FailoverKind.BOOTSTRAP))).isEqualTo("cache-2");
@@ -104,7 +104,7 @@ final class BootstrapElectionTest {
     }
 
     @Test
-    void data_of_two_lineages_needs_approval() {
+    void nodes_with_unrelated_data_sets_require_data_loss_approval() {
         SetFixture set = allPromisedFirst(3).with(1, node -> node.holds(1, 50)).with(2, node -> node.holds(1, 50));
         set.node(2).rootEpoch = 7;
         assertThat(lacking(result(set, FailoverKind.BOOTSTRAP)).isRisk()).isTrue();
@@ -115,7 +115,7 @@ final class BootstrapElectionTest {
     }
 
     @Test
-    void a_first_start_waits_for_all_nodes_and_after_a_while_for_a_majority() {
+    void bootstrap_waits_for_all_nodes_and_after_a_timeout_only_for_a_majority() {
         SetFixture set = SetFixture.newlyCreated(3).with(2, NodeFixture::silent);
         Election patient = new Election(
                 set.view(), OutageMemory.NONE, FailoverKind.BOOTSTRAP, Optional.empty(), Optional.empty(), false);
@@ -129,7 +129,7 @@ final class BootstrapElectionTest {
     }
 
     @Test
-    void a_first_start_elects_although_every_priority_is_0() {
+    void bootstrap_elects_a_master_even_if_every_replica_priority_is_0() {
         SetFixture set = allPromisedFirst(2).with(0, node -> node.priority = 0).with(1, node -> node.priority = 0);
 
         assertThat(winner(result(set, FailoverKind.BOOTSTRAP))).isEqualTo("cache-0");
@@ -137,7 +137,7 @@ final class BootstrapElectionTest {
 
     /// The user fixes the configuration just as the other nodes bootstrap without the failing one.
     @Test
-    void goes_on_although_a_node_waits_to_be_made_anew() {
+    void bootstrap_proceeds_while_a_crash_looping_node_awaits_replacement() {
         SetFixture set = SetFixture.newlyCreated(3).with(2, node -> node.crashLooping("no such value"));
         set.revision = "r2";
         set.record(record ->

@@ -46,7 +46,7 @@ final class BusyMasterTest {
     }
 
     @Test
-    void keeps_its_role_and_the_set_is_degraded() {
+    void a_busy_master_keeps_its_role_and_the_set_is_degraded() {
         StepUnderTest step = StepUnderTest.of(withSymptoms(busyFor(Work.COMMAND, 29_999)));
 
         assertThat(step.effects()).isEmpty();
@@ -55,7 +55,7 @@ final class BusyMasterTest {
     }
 
     @Test
-    void a_command_shorter_than_the_detection_timeout_is_only_watched() {
+    void a_command_shorter_than_the_detection_timeout_does_not_degrade_the_set() {
         StepUnderTest step = StepUnderTest.of(busyFor(Work.COMMAND, 1_999));
 
         assertThat(step.step().phase()).isEqualTo(Phase.RUNNING);
@@ -63,7 +63,7 @@ final class BusyMasterTest {
     }
 
     @Test
-    void gets_twice_the_detection_timeout_to_recover_when_the_command_ends() {
+    void a_master_gets_twice_the_detection_timeout_to_recover_after_a_long_command() {
         SetFixture set = withSymptoms(busyFor(Work.COMMAND, 25_000));
         CoordinatorState memory = StepUnderTest.of(set).step().memory();
         set.node(0).activity = Activity.IDLE;
@@ -76,7 +76,7 @@ final class BusyMasterTest {
     }
 
     @Test
-    void is_replaced_at_once_if_it_dies_meanwhile() {
+    void a_busy_master_that_dies_is_replaced_immediately() {
         SetFixture set = busyFor(Work.COMMAND, 5_000);
         CoordinatorState memory = StepUnderTest.of(set).step().memory();
         set.node(0).silent();
@@ -98,7 +98,7 @@ final class BusyMasterTest {
 
     @ParameterizedTest
     @EnumSource(names = {"WRITING_SCRIPT", "UNREPORTED_SCRIPT", "COMMAND"})
-    void is_replaced_at_the_busy_timeout(Work work) {
+    void a_busy_master_is_replaced_at_the_busy_timeout(Work work) {
         Attempt attempt =
                 StepUnderTest.of(busyFor(work, 30_000)).requireSaved().attempt().orElseThrow();
 
@@ -108,7 +108,7 @@ final class BusyMasterTest {
     }
 
     @Test
-    void gets_the_time_to_kill_a_script_that_has_not_written() {
+    void a_busy_master_gets_time_to_kill_a_script_that_has_not_written() {
         assertThat(begun(StepUnderTest.of(busyFor(Work.KILLABLE_SCRIPT, 31_999))))
                 .isEmpty();
         assertThat(begun(StepUnderTest.of(busyFor(Work.KILLABLE_SCRIPT, 32_000))))
@@ -116,7 +116,7 @@ final class BusyMasterTest {
     }
 
     @Test
-    void is_not_replaced_where_failover_is_disabled() {
+    void a_busy_master_is_not_replaced_if_failover_is_disabled() {
         SetFixture set = busyFor(Work.WRITING_SCRIPT, 60_000);
         set.failoverEnabled = false;
 
@@ -128,7 +128,7 @@ final class BusyMasterTest {
     }
 
     @Test
-    void is_not_fenced_where_the_election_needs_a_promise_that_it_cannot_give() {
+    void a_busy_master_is_not_fenced_if_the_election_would_need_its_vote() {
         StepUnderTest step = StepUnderTest.of(busyFor(Work.COMMAND, 60_000).with(2, NodeFixture::silent));
 
         assertThat(step.effects()).isEmpty();
@@ -140,7 +140,7 @@ final class BusyMasterTest {
     }
 
     @Test
-    void loses_the_election_although_it_holds_the_most() {
+    void a_master_stuck_in_a_script_loses_the_election_despite_the_highest_offset() {
         SetFixture set = twoPromised().with(0, node -> {
             node.answers = true;
             node.holds(1, 500).promised(EPOCH).busy(Work.WRITING_SCRIPT, 30_000);
@@ -150,7 +150,7 @@ final class BusyMasterTest {
     }
 
     @Test
-    void no_planned_change_begins_during_its_command() {
+    void no_planned_change_starts_while_the_master_is_busy() {
         SetFixture asked = busyFor(Work.KILLABLE_SCRIPT, 100);
         asked.switchoverTo = Optional.of("cache-1");
         SetFixture fenced = busyFor(Work.KILLABLE_SCRIPT, 100);
@@ -166,7 +166,7 @@ final class BusyMasterTest {
     }
 
     @Test
-    void a_rolling_update_and_a_hibernation_delete_no_pod_meanwhile() {
+    void rolling_updates_and_hibernation_delete_no_pod_while_the_master_is_busy() {
         SetFixture updating = busyFor(Work.COMMAND, 5_000).record(record -> record.withUpdatingTo(Optional.of("r2")));
         updating.revision = "r2";
         SetFixture sleepy = busyFor(Work.COMMAND, 5_000);
@@ -177,7 +177,7 @@ final class BusyMasterTest {
     }
 
     @Test
-    void a_planned_change_under_way_does_not_fence_it() {
+    void a_planned_change_in_progress_does_not_fence_a_busy_master() {
         for (FailoverKind kind : List.of(FailoverKind.SWITCHOVER, FailoverKind.VOTERS)) {
             SetFixture set = busyFor(Work.KILLABLE_SCRIPT, 2_500).with(0, node -> node.paused = true);
             boolean isSwitchover = kind == FailoverKind.SWITCHOVER;

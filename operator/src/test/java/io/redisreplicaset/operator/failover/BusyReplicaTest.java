@@ -42,7 +42,7 @@ final class BusyReplicaTest {
     }
 
     @Test
-    void among_equals_another_one_wins() {
+    void a_busy_replica_loses_an_election_tie() {
         assertThat(winner(failover(twoPromised().with(1, node -> node.stalled(2_000)))))
                 .isEqualTo("cache-2");
         assertThat(winner(failover(twoPromised().with(1, node -> node.busy(Work.UNREPORTED_SCRIPT, 5_000)))))
@@ -52,14 +52,14 @@ final class BusyReplicaTest {
     }
 
     @Test
-    void a_stalled_one_that_alone_holds_the_most_is_promoted() {
+    void a_stalled_replica_with_the_highest_offset_is_promoted() {
         assertThat(winner(failover(
                         twoPromised().with(2, node -> node.holds(1, 101).stalled(9_000)))))
                 .isEqualTo("cache-2");
     }
 
     @Test
-    void a_busy_one_that_alone_holds_the_most_is_waited_for() {
+    void the_election_waits_for_a_busy_replica_with_the_highest_offset() {
         SetFixture set = twoPromised().with(2, node -> node.holds(1, 101).busy(Work.WRITING_SCRIPT, 9_000));
         set.allowDataLoss = OptionalLong.of(1);
 
@@ -71,7 +71,7 @@ final class BusyReplicaTest {
     }
 
     @Test
-    void past_the_busy_timeout_async_goes_on_without_it_and_quorum_asks() {
+    void after_the_busy_timeout_async_mode_skips_the_replica_and_quorum_mode_needs_approval() {
         SetFixture set = twoPromised().with(2, node -> node.holds(1, 101).busy(Work.WRITING_SCRIPT, 30_000));
         assertThat(lacking(failover(set)).isRisk()).isTrue();
 
@@ -93,7 +93,7 @@ final class BusyReplicaTest {
     }
 
     @Test
-    void a_promotion_that_a_short_script_refuses_is_repeated() {
+    void a_promotion_rejected_during_a_short_script_is_retried() {
         SetFixture set = twoPromised();
         Attempt attempt = set.attempt(EPOCH, FailoverKind.FAILOVER, FailoverStage.FENCING)
                 .promoting(set.voter(1), set.groupOf(0, 1, 2));
@@ -108,7 +108,7 @@ final class BusyReplicaTest {
     }
 
     @Test
-    void is_no_relay_and_leaves_the_read_service() {
+    void a_busy_replica_is_not_used_as_upstream_and_leaves_the_read_service() {
         for (Activity activity : List.of(Activity.busy(Work.COMMAND, 2_000), Activity.stalled(2_000, ""))) {
             SetFixture set = SetFixture.running(3).chain().with(2, node -> node.asReplicaIn(1, 1));
             set.node(1).activity = activity;
@@ -121,7 +121,7 @@ final class BusyReplicaTest {
     }
 
     @Test
-    void is_not_stalled_for_the_time_that_its_master_is_busy() {
+    void a_replica_does_not_count_as_stalled_while_its_master_is_busy() {
         SetFixture set = SetFixture.running(3)
                 .with(0, node -> node.busy(Work.COMMAND, 9_000))
                 .with(1, node -> node.stalled(9_100));
@@ -130,7 +130,7 @@ final class BusyReplicaTest {
     }
 
     @Test
-    void the_status_and_the_events_name_each_of_them() {
+    void the_status_and_events_name_each_busy_or_stalled_replica() {
         SetFixture set = SetFixture.running(3)
                 .with(0, node -> node.busy(Work.KILLABLE_SCRIPT, 2_000))
                 .with(1, node -> node.stalled(9_000));
@@ -152,7 +152,7 @@ final class BusyReplicaTest {
     }
 
     @Test
-    void is_restarted_two_detection_timeouts_after_the_busy_timeout() {
+    void a_busy_replica_is_restarted_two_detection_timeouts_after_the_busy_timeout() {
         assertThat(restarted(stuck(3, 1))).containsExactly("cache-1");
         assertThat(restarted(stuck(2, 1).async())).containsExactly("cache-1");
         assertThat(restarted(stuck(3, 1).with(1, node -> node.busy(Work.COMMAND, 33_999))))
@@ -160,7 +160,7 @@ final class BusyReplicaTest {
     }
 
     @Test
-    void is_not_restarted_unless_a_majority_of_intact_voters_remains() {
+    void a_busy_replica_is_restarted_only_if_a_majority_of_voters_keeps_its_data() {
         assertThat(restarted(stuck(3, 1).with(2, node -> node.intact = false))).isEmpty();
         assertThat(restarted(stuck(3, 1).with(2, NodeFixture::silent))).isEmpty();
         assertThat(restarted(stuck(3, 1).with(2, node -> node.deleting = true))).isEmpty();
@@ -171,7 +171,7 @@ final class BusyReplicaTest {
     }
 
     @Test
-    void of_two_only_one_is_restarted_at_a_time() {
+    void two_busy_replicas_are_restarted_one_at_a_time() {
         SetFixture set = stuck(5, 1).with(2, node -> node.busy(Work.COMMAND, 90_000));
         assertThat(restarted(set)).containsExactly("cache-1");
 
@@ -180,7 +180,7 @@ final class BusyReplicaTest {
     }
 
     @Test
-    void is_not_restarted_during_a_full_sync_or_an_inspection() {
+    void a_busy_replica_is_not_restarted_during_a_full_sync_or_while_fenced_by_annotation() {
         SetFixture inspected = stuck(3, 1);
         inspected.fenced = Set.of("cache-1");
 

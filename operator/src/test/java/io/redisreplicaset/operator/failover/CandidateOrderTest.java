@@ -29,19 +29,19 @@ final class CandidateOrderTest {
     }
 
     @Test
-    void among_equals_the_lowest_ordinal() {
+    void the_lowest_ordinal_breaks_a_tie() {
         assertThat(best()).isEqualTo("cache-0");
     }
 
     @Test
-    void among_equals_the_lower_priority_before_the_lower_ordinal() {
+    void a_lower_replica_priority_outranks_a_lower_ordinal() {
         set.node(2).priority = 10;
 
         assertThat(best()).isEqualTo("cache-2");
     }
 
     @Test
-    void among_equals_the_one_that_the_attempt_was_meant_for_before_priority() {
+    void the_preferred_target_outranks_replica_priority() {
         set.node(2).priority = 10;
 
         assertThat(best(Optional.of(set.voter(1)))).isEqualTo("cache-1");
@@ -56,7 +56,7 @@ final class CandidateOrderTest {
 
     /// Promoting a terminating node would immediately require another change of master.
     @Test
-    void among_equals_a_node_that_is_leaving_comes_last() {
+    void a_terminating_node_loses_a_tie() {
         set.node(0).deleting = true;
         set.node(1).shuttingDown = true;
 
@@ -64,7 +64,7 @@ final class CandidateOrderTest {
     }
 
     @Test
-    void a_node_that_is_leaving_and_holds_more_comes_first() {
+    void a_terminating_node_still_wins_with_a_higher_offset() {
         set.node(0).deleting = true;
         set.node(0).holds(1, 101);
 
@@ -72,7 +72,7 @@ final class CandidateOrderTest {
     }
 
     @Test
-    void a_later_epoch_before_a_greater_offset() {
+    void a_later_epoch_outranks_a_higher_offset() {
         set.node(0).holds(1, 5_000);
         set.node(1).holds(2, 10);
 

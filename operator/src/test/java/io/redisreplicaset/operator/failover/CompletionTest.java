@@ -51,7 +51,7 @@ final class CompletionTest {
     }
 
     @Test
-    void the_record_names_the_master_and_the_attempt_is_over() {
+    void completing_a_failover_records_the_new_master_and_ends_the_election() {
         SetRecord saved = StepUnderTest.of(promoted(FailoverKind.FAILOVER)).requireSaved();
 
         assertThat(saved.master())
@@ -61,7 +61,7 @@ final class CompletionTest {
     }
 
     @Test
-    void a_set_is_degraded_after_a_failover_until_its_data_nodes_are_counted_again() {
+    void a_set_is_degraded_right_after_a_failover() {
         assertThat(StepUnderTest.of(promoted(FailoverKind.FAILOVER)).step().phase())
                 .isEqualTo(Phase.DEGRADED);
         assertThat(StepUnderTest.of(promoted(FailoverKind.SWITCHOVER)).step().phase())
@@ -69,7 +69,7 @@ final class CompletionTest {
     }
 
     @Test
-    void the_others_follow_at_the_same_time() {
+    void completing_a_failover_repoints_all_other_nodes_to_the_new_master() {
         assertThat(StepUnderTest.of(promoted(FailoverKind.FAILOVER)).all(Action.Follow.class))
                 .containsExactly(
                         new Action.Follow("cache-0", EPOCH, "cache-1", SetFixture.address(1)),
@@ -77,14 +77,14 @@ final class CompletionTest {
     }
 
     @Test
-    void the_old_master_loses_the_label_that_the_new_one_gets() {
+    void the_master_label_moves_from_the_old_master_to_the_new_one() {
         assertThat(StepUnderTest.of(promoted(FailoverKind.FAILOVER)).all(Action.Label.class))
                 .containsExactly(
                         new Action.Label("cache-0", NodeRole.FENCED), new Action.Label("cache-1", NodeRole.MASTER));
     }
 
     @Test
-    void a_coordinator_that_completes_a_foreign_attempt_also_routes_the_clients() {
+    void completing_the_failover_of_another_operator_also_routes_the_clients() {
         SetFixture set =
                 promoted(FailoverKind.FAILOVER, "operator/0", 1).clientsRoutedTo("cache-0", Duration.ofHours(1));
 
@@ -102,7 +102,7 @@ final class CompletionTest {
     }
 
     @Test
-    void completing_a_foreign_attempt_does_not_mix_the_clocks_of_two_coordinators() {
+    void completing_the_failover_of_another_operator_does_not_mix_their_clocks() {
         SetFixture set = promoted(FailoverKind.FAILOVER, "operator/0", 1);
         set.node(1).timing = new NodeStatus.Timing(1, 9_000, 1_000);
         set.node(2).timing = new NodeStatus.Timing(EPOCH, 10, -1);
@@ -112,7 +112,7 @@ final class CompletionTest {
     }
 
     @Test
-    void without_a_witness_the_total_of_a_foreign_attempt_is_unknown() {
+    void the_duration_of_another_operators_failover_is_unknown_if_no_node_reports_timing() {
         SetFixture set = promoted(FailoverKind.FAILOVER, "operator/0", 1);
         set.node(1).timing = NodeStatus.Timing.NONE;
         set.node(2).timing = NodeStatus.Timing.NONE;
@@ -123,7 +123,7 @@ final class CompletionTest {
     }
 
     @Test
-    void an_api_server_outage_after_the_promotion_is_no_part_of_the_total() {
+    void an_api_server_outage_after_promotion_is_excluded_from_the_failover_duration() {
         SetFixture set = promoted(FailoverKind.FAILOVER).later(Duration.ofSeconds(30));
         set.node(1).askedAt = set.now;
         set.node(1).timing = new NodeStatus.Timing(1, 30_740, 30_000);
@@ -136,7 +136,7 @@ final class CompletionTest {
     }
 
     @Test
-    void each_kind_emits_its_own_completion_event() {
+    void each_kind_of_election_emits_its_own_completion_event() {
         assertThat(StepUnderTest.of(promoted(FailoverKind.FAILOVER)).events())
                 .contains(Reason.FAILOVER_COMPLETED)
                 .doesNotContain(Reason.SWITCHOVER_COMPLETED);
@@ -145,14 +145,14 @@ final class CompletionTest {
     }
 
     @Test
-    void a_switchover_that_ends_where_it_began_has_failed() {
+    void a_switchover_that_reelects_the_old_master_is_reported_as_failed() {
         assertThat(StepUnderTest.of(promoted(FailoverKind.SWITCHOVER, SetFixture.COORDINATOR, 0))
                         .events())
                 .contains(Reason.SWITCHOVER_FAILED);
     }
 
     @Test
-    void a_change_of_voters_is_no_failover() {
+    void a_voter_change_does_not_count_as_a_failover() {
         StepUnderTest step = StepUnderTest.of(promoted(FailoverKind.VOTERS, SetFixture.COORDINATOR, 0));
 
         assertThat(step.requireSaved().failovers()).isZero();
@@ -161,7 +161,7 @@ final class CompletionTest {
     }
 
     @Test
-    void the_first_master_is_no_failover() {
+    void a_bootstrap_does_not_count_as_a_failover() {
         StepUnderTest step = StepUnderTest.of(promoted(FailoverKind.BOOTSTRAP));
 
         assertThat(step.requireSaved().failovers()).isZero();
@@ -169,7 +169,7 @@ final class CompletionTest {
     }
 
     @Test
-    void a_success_resets_the_backoff() {
+    void a_successful_election_resets_the_backoff() {
         SetFixture set = promoted(FailoverKind.FAILOVER);
         CoordinatorState failed = StepUnderTest.watching(set).afterFailure(SetFixture.NOW);
 

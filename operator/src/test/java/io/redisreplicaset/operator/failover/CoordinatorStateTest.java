@@ -24,7 +24,7 @@ final class CoordinatorStateTest {
     }
 
     @Test
-    void remembers_since_when_an_attempt_is_at_its_stage() {
+    void records_when_an_election_entered_its_current_stage() {
         CoordinatorState first = fresh.observing(attempting(2, FailoverStage.FENCING), NOW);
         CoordinatorState second = first.observing(attempting(2, FailoverStage.FENCING), NOW.plusSeconds(3));
 
@@ -32,7 +32,7 @@ final class CoordinatorStateTest {
     }
 
     @Test
-    void a_new_stage_and_a_new_epoch_begin_anew() {
+    void a_new_stage_or_epoch_resets_the_election_stage_timer() {
         CoordinatorState first = fresh.observing(attempting(2, FailoverStage.FENCING), NOW);
         Instant later = NOW.plusSeconds(3);
 
@@ -50,7 +50,7 @@ final class CoordinatorStateTest {
     }
 
     @Test
-    void remembers_since_when_voters_wait_for_their_marker() {
+    void records_since_when_a_voter_change_is_uncommitted() {
         SetRecord waiting = set.record.withVoters(set.record.config(), Optional.of(set.groupOf(0, 1)));
 
         CoordinatorState memory = fresh.observing(waiting, NOW).observing(waiting, NOW.plusSeconds(3));
@@ -61,7 +61,7 @@ final class CoordinatorStateTest {
     }
 
     @Test
-    void the_marker_timeout_restarts_with_each_mastership() {
+    void the_voter_change_timeout_restarts_with_each_new_master_epoch() {
         SetRecord waiting = set.record.withVoters(set.record.config(), Optional.of(set.groupOf(0, 1)));
         SetRecord next = waiting.withMaster(new MasterRecord(set.voter(0), 2), 2);
 
@@ -71,7 +71,7 @@ final class CoordinatorStateTest {
     }
 
     @Test
-    void knows_how_old_a_mastership_is_since_it_first_saw_it() {
+    void the_age_of_a_master_counts_from_when_it_was_first_observed() {
         CoordinatorState memory = fresh.observing(set.record, NOW).observing(set.record, NOW.plusSeconds(3));
         assertThat(memory.mastershipAge(NOW.plusSeconds(5))).isEqualTo(Duration.ofSeconds(5));
 
@@ -95,7 +95,7 @@ final class CoordinatorStateTest {
     }
 
     @Test
-    void backs_off_until_the_wait_is_over() {
+    void the_backoff_ends_at_its_deadline() {
         CoordinatorState memory = fresh.afterFailure(NOW);
 
         assertThat(memory.isBackingOff(NOW.plus(Deadlines.BACKOFF).minusMillis(1)))
@@ -104,7 +104,7 @@ final class CoordinatorStateTest {
     }
 
     @Test
-    void a_success_forgets_the_failures() {
+    void a_successful_election_resets_the_failure_count() {
         CoordinatorState memory = fresh.afterFailure(NOW).afterFailure(NOW).afterSuccess();
 
         assertThat(memory.failures()).isZero();
@@ -112,7 +112,7 @@ final class CoordinatorStateTest {
     }
 
     @Test
-    void owns_what_this_incarnation_reserved_and_nothing_else() {
+    void an_operator_process_owns_only_the_elections_that_it_started() {
         assertThat(fresh.owns(set.attempt(2, FailoverKind.FAILOVER, FailoverStage.FENCING)))
                 .isTrue();
         assertThat(CoordinatorState.fresh("operator/2", NOW)

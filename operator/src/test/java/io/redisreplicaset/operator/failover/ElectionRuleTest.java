@@ -33,7 +33,7 @@ final class ElectionRuleTest {
     }
 
     @Test
-    void in_mode_quorum_as_many_as_share_a_node_with_every_write_quorum() {
+    void quorum_mode_needs_enough_votes_to_overlap_every_write_quorum() {
         assertThat(isEnough(promisedBy(Durability.QUORUM, 1), group(2, 0, 1, 2)))
                 .isFalse();
         assertThat(isEnough(promisedBy(Durability.QUORUM, 1, 2), group(2, 0, 1, 2)))
@@ -52,27 +52,27 @@ final class ElectionRuleTest {
     }
 
     @Test
-    void a_promise_of_a_node_that_may_have_forgotten_something_does_not_count() {
+    void the_vote_of_a_node_that_may_have_lost_writes_does_not_count() {
         ElectionRule rule = new ElectionRule(Durability.QUORUM, disks(1), disks(1, 2), Set.of(), false);
 
         assertThat(isEnough(rule, group(2, 0, 1, 2))).isFalse();
     }
 
     @Test
-    void in_mode_quorum_it_is_not_enough_that_everybody_is_accounted_for() {
+    void quorum_mode_elects_no_master_if_every_voter_may_have_lost_writes() {
         ElectionRule rule = new ElectionRule(Durability.QUORUM, Set.of(), disks(0, 1), disks(2), false);
 
         assertThat(isEnough(rule, group(2, 0, 1, 2))).isFalse();
     }
 
     @Test
-    void a_promise_of_a_non_voter_does_not_count() {
+    void the_vote_of_a_non_voter_does_not_count() {
         assertThat(isEnough(promisedBy(Durability.QUORUM, 1, 7), group(2, 0, 1, 2)))
                 .isFalse();
     }
 
     @Test
-    void every_group_has_to_have_enough() {
+    void a_voter_change_needs_a_quorum_of_both_the_old_and_the_new_voters() {
         VoterGroup before = group(2, 0, 1, 2);
         VoterGroup after = group(2, 1, 2);
 
@@ -82,14 +82,14 @@ final class ElectionRuleTest {
     }
 
     @Test
-    void the_unbroken_latest_master_is_enough_by_itself() {
+    void the_vote_of_the_latest_master_suffices_if_it_never_restarted() {
         ElectionRule rule = new ElectionRule(Durability.QUORUM, disks(0), disks(0), Set.of(), true);
 
         assertThat(isEnough(rule, group(2, 0, 1, 2), group(3, 0, 1, 2, 3))).isTrue();
     }
 
     @Test
-    void in_mode_async_a_majority() {
+    void async_mode_needs_a_majority_of_votes() {
         assertThat(isEnough(promisedBy(Durability.ASYNC, 1), group(2, 0, 1, 2))).isFalse();
         assertThat(isEnough(promisedBy(Durability.ASYNC, 1, 2), group(2, 0, 1, 2)))
                 .isTrue();
@@ -98,14 +98,14 @@ final class ElectionRuleTest {
     }
 
     @Test
-    void in_mode_async_one_of_two() {
+    void async_mode_needs_only_one_vote_of_two() {
         assertThat(isEnough(promisedBy(Durability.ASYNC, 1), group(2, 0, 1))).isTrue();
         assertThat(isEnough(promisedBy(Durability.ASYNC), group(2, 0, 1))).isFalse();
         assertThat(isEnough(promisedBy(Durability.ASYNC, 0), group(1, 0))).isTrue();
     }
 
     @Test
-    void in_mode_async_it_is_enough_that_waiting_would_bring_nothing() {
+    void async_mode_elects_once_every_voter_has_voted_or_lost_its_disk() {
         ElectionRule allThere = new ElectionRule(Durability.ASYNC, Set.of(), disks(0, 1, 2), Set.of(), false);
         ElectionRule oneGone = new ElectionRule(Durability.ASYNC, Set.of(), disks(1, 2), disks(0), false);
         ElectionRule oneAway = new ElectionRule(Durability.ASYNC, Set.of(), disks(1, 2), Set.of(), false);
@@ -116,7 +116,7 @@ final class ElectionRuleTest {
     }
 
     @Test
-    void the_rule_is_not_met_if_all_disks_are_gone() {
+    void no_master_is_elected_if_all_disks_are_lost() {
         ElectionRule rule = new ElectionRule(Durability.ASYNC, Set.of(), Set.of(), disks(0, 1, 2), false);
 
         assertThat(isEnough(rule, group(2, 0, 1, 2))).isFalse();

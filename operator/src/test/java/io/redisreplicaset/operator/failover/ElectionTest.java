@@ -31,7 +31,7 @@ final class ElectionTest {
     // ------------------------------------------------------------------ winner and quorum
 
     @Test
-    void the_one_that_holds_the_most_wins() {
+    void the_node_with_the_highest_offset_wins() {
         assertThat(winner(failover(twoPromised().with(2, node -> node.holds(1, 101)))))
                 .isEqualTo("cache-2");
     }
@@ -59,7 +59,7 @@ final class ElectionTest {
     }
 
     @Test
-    void its_promise_does_not_count() {
+    void the_vote_of_a_node_that_failed_to_apply_a_write_does_not_count() {
         SetFixture set = twoPromised().with(2, ElectionTest::holdsNothingThatCounts);
 
         assertThat(lacking(failover(set)))
@@ -67,7 +67,7 @@ final class ElectionTest {
     }
 
     @Test
-    void the_voters_stay_as_they_are() {
+    void a_failover_does_not_change_the_voters() {
         ElectionResult result = failover(twoPromised());
 
         assertThat(votersToBe(result).isSameAs(twoPromised().record.config())).isTrue();
@@ -76,7 +76,7 @@ final class ElectionTest {
     }
 
     @Test
-    void too_few_promises_elect_nobody() {
+    void too_few_votes_elect_no_master() {
         SetFixture set = twoPromised().with(2, NodeFixture::silent);
 
         assertThat(lacking(failover(set)))
@@ -84,40 +84,40 @@ final class ElectionTest {
     }
 
     @Test
-    void a_promise_to_another_coordinator_is_none() {
+    void a_vote_granted_to_another_operator_does_not_count() {
         SetFixture set = twoPromised().with(2, node -> node.promisedTo = "operator/2");
 
         assertThat(failover(set)).isInstanceOf(ElectionResult.Lacking.class);
     }
 
     @Test
-    void a_promise_of_a_later_epoch_ends_this_one() {
+    void a_vote_in_a_later_epoch_supersedes_the_election() {
         SetFixture set = twoPromised().with(2, node -> node.promised(5));
 
         assertThat(failover(set)).isEqualTo(new ElectionResult.Superseded(5));
     }
 
     @Test
-    void a_promise_counts_however_old_its_status_is() {
+    void a_vote_counts_even_if_the_node_status_is_stale() {
         assertThat(winner(failover(twoPromised().later(Duration.ofMinutes(1))))).isEqualTo("cache-1");
     }
 
     @Test
-    void where_everybody_answers_and_it_is_not_enough_waiting_cannot_help() {
+    void a_missing_quorum_with_all_nodes_reachable_is_a_data_loss_risk() {
         SetFixture set = twoPromised().with(0, NodeFixture::onNewDisk).with(2, node -> node.intact = false);
 
         assertThat(lacking(failover(set)).isRisk()).isTrue();
     }
 
     @Test
-    void a_voter_that_is_away_may_help_when_it_comes_back() {
+    void a_missing_quorum_is_no_data_loss_risk_while_an_unreachable_voter_may_return() {
         SetFixture set = twoPromised().with(2, node -> node.intact = false);
 
         assertThat(lacking(failover(set)).isRisk()).isFalse();
     }
 
     @Test
-    void a_node_that_may_have_forgotten_something_can_win_where_others_vouch_for_the_rest() {
+    void a_node_that_may_have_lost_writes_can_win_if_the_other_voters_form_a_quorum() {
         SetFixture set = SetFixture.running(5);
         for (int i = 1; i < 5; i++) {
             set.node(i).promised(EPOCH);
@@ -130,7 +130,7 @@ final class ElectionTest {
     }
 
     @Test
-    void a_learner_neither_votes_nor_wins() {
+    void a_non_voter_neither_votes_nor_wins() {
         SetFixture set = twoPromised().learner(3).with(2, NodeFixture::silent);
         set.node(3).promised(EPOCH).holds(1, 900);
 
@@ -138,7 +138,7 @@ final class ElectionTest {
     }
 
     @Test
-    void a_new_disk_does_not_vote_for_the_old_one() {
+    void a_node_on_a_new_disk_does_not_inherit_the_vote_of_its_old_disk() {
         SetFixture set = twoPromised().with(2, NodeFixture::onNewDisk);
         set.node(2).promised(EPOCH);
 
@@ -146,7 +146,7 @@ final class ElectionTest {
     }
 
     @Test
-    void the_master_of_before_wins_again_where_it_is_unbroken_and_alone() {
+    void a_master_that_never_restarted_is_reelected_by_its_own_vote() {
         SetFixture set = SetFixture.running(3)
                 .with(0, node -> node.promised(EPOCH))
                 .with(1, NodeFixture::silent)
@@ -158,7 +158,7 @@ final class ElectionTest {
 
     /// An unreserved epoch means that the record is lost or stale, so another node may have been master since.
     @Test
-    void a_master_that_heard_of_an_epoch_which_was_never_reserved_does_not_win_alone() {
+    void a_master_that_saw_an_unrecorded_epoch_is_not_reelected_by_its_own_vote() {
         SetFixture set = SetFixture.running(3)
                 .with(
                         0,
@@ -174,7 +174,7 @@ final class ElectionTest {
     }
 
     @Test
-    void a_broken_master_is_one_voter_among_others() {
+    void a_restarted_master_is_not_reelected_by_its_own_vote() {
         SetFixture set = SetFixture.running(3)
                 .with(0, NodeFixture::startedAgain)
                 .with(1, NodeFixture::silent)
@@ -185,7 +185,7 @@ final class ElectionTest {
     }
 
     @Test
-    void a_master_of_an_epoch_before_the_last_target_is_not_the_latest() {
+    void a_master_is_not_reelected_by_its_own_vote_after_a_later_election_chose_a_winner() {
         SetFixture set = SetFixture.running(3)
                 .with(0, node -> node.promised(EPOCH))
                 .with(1, NodeFixture::silent)
@@ -198,7 +198,7 @@ final class ElectionTest {
     }
 
     @Test
-    void a_history_beyond_the_last_target_shows_that_the_record_is_an_old_one() {
+    void a_master_is_not_reelected_by_its_own_vote_if_a_replica_has_data_of_a_later_epoch() {
         SetFixture set = SetFixture.running(3)
                 .with(0, node -> node.promised(EPOCH))
                 .with(1, node -> node.holds(4, 500))
@@ -210,7 +210,7 @@ final class ElectionTest {
     // ------------------------------------------------------------------ ineligible candidates
 
     @Test
-    void a_node_of_another_lineage_is_never_a_candidate() {
+    void a_node_with_an_unrelated_data_set_is_never_a_candidate() {
         SetFixture set = twoPromised().with(2, node -> {
             node.holds(9, 900);
             node.rootEpoch = 9;
@@ -237,7 +237,7 @@ final class ElectionTest {
     }
 
     @Test
-    void an_isolated_master_is_not_skipped_if_its_promise_is_needed() {
+    void an_isolated_master_is_not_skipped_if_its_vote_is_needed() {
         SetFixture set = twoPromised();
         set.node(0).answers = true;
         set.node(0).promised(EPOCH);
@@ -249,7 +249,7 @@ final class ElectionTest {
     }
 
     @Test
-    void a_process_that_was_started_again_is_not_passed_over_for_the_silence_of_before() {
+    void a_restarted_master_is_not_skipped_for_heartbeats_missed_before_the_restart() {
         SetFixture set = twoPromised().with(0, node -> node.startedAgain().promised(EPOCH));
         set.node(0).holds(1, 900);
         set.node(1).reportsPeer(0, true, 9_000);
@@ -271,7 +271,7 @@ final class ElectionTest {
     }
 
     @Test
-    void where_all_voters_answer_and_none_has_data_there_is_none() {
+    void an_empty_node_wins_if_all_voters_are_reachable_and_empty() {
         SetFixture set =
                 twoPromised().async().with(0, node -> node.startedAgain().promised(EPOCH));
         for (int i = 0; i < 3; i++) {
@@ -282,7 +282,7 @@ final class ElectionTest {
     }
 
     @Test
-    void not_so_where_a_learner_holds_what_the_voters_lost() {
+    void electing_an_empty_voter_is_a_data_loss_risk_if_a_non_voter_has_data() {
         SetFixture set = twoPromised()
                 .async()
                 .with(0, node -> node.startedAgain().promised(EPOCH))
@@ -301,14 +301,14 @@ final class ElectionTest {
     }
 
     @Test
-    void an_unfinished_change_needs_promises_of_both_groups() {
+    void a_pending_voter_change_needs_votes_from_the_old_and_the_new_voters() {
         SetFixture set = unfinished(twoPromised().with(2, NodeFixture::silent), 0, 1);
 
         assertThat(failover(set)).isInstanceOf(ElectionResult.Lacking.class);
     }
 
     @Test
-    void an_unfinished_change_goes_on_where_it_can_be_committed() {
+    void a_failover_keeps_a_pending_voter_change_that_can_be_committed() {
         SetFixture set = twoPromised().learner(3);
         set.node(3).promised(EPOCH);
         unfinished(set, 0, 1, 2, 3);
@@ -317,7 +317,7 @@ final class ElectionTest {
     }
 
     @Test
-    void an_unfinished_change_is_taken_back_where_it_cannot_be_committed() {
+    void a_failover_reverts_a_pending_voter_change_that_cannot_be_committed() {
         SetFixture set = unfinished(twoPromised().learner(3), 0, 1, 2, 3);
         set.node(3).silent();
 
@@ -325,7 +325,7 @@ final class ElectionTest {
     }
 
     @Test
-    void a_winner_that_the_change_leaves_out_takes_it_back() {
+    void a_failover_reverts_a_pending_voter_change_that_excludes_the_winner() {
         SetFixture set = unfinished(twoPromised().with(2, node -> node.holds(1, 101)), 0, 1);
 
         ElectionResult result = failover(set);
@@ -348,7 +348,7 @@ final class ElectionTest {
     }
 
     @Test
-    void a_change_of_voters_asks_the_master_only() {
+    void a_voter_change_requests_only_the_vote_of_the_master() {
         SetFixture set = SetFixture.running(3);
 
         List<String> asked = new Election(
@@ -364,14 +364,14 @@ final class ElectionTest {
     }
 
     @Test
-    void the_masters_own_promise_changes_the_voters() {
+    void the_vote_of_the_master_suffices_for_a_voter_change() {
         SetFixture set = SetFixture.running(3).learner(3).with(0, node -> node.promised(EPOCH));
 
         assertThat(votersToBe(change(set, set.groupOf(0, 1, 2, 3))).size()).isEqualTo(4);
     }
 
     @Test
-    void a_third_group_has_to_hold_what_the_master_holds_before_it_counts() {
+    void fallback_voters_must_catch_up_with_the_master_before_they_take_over() {
         SetFixture set = SetFixture.running(3).with(0, node -> node.promised(EPOCH));
         VoterGroup lost = new VoterGroup(
                 List.of(set.voter(0), new Voter("lost-1", "cache-1"), new Voter("lost-2", "cache-2")), 2);
@@ -394,7 +394,7 @@ final class ElectionTest {
     // ------------------------------------------------------------------ forecast before fencing
 
     @Test
-    void a_forecast_counts_the_nodes_that_respond_now() {
+    void the_predicted_result_counts_only_reachable_nodes() {
         SetFixture set = SetFixture.running(3).with(0, NodeFixture::silent);
         assertThat(winner(election(set, FailoverKind.FAILOVER).forecast())).isEqualTo("cache-1");
 
@@ -403,14 +403,14 @@ final class ElectionTest {
     }
 
     @Test
-    void a_forecast_does_not_count_on_an_old_status() {
+    void the_predicted_result_ignores_stale_node_statuses() {
         SetFixture set = SetFixture.running(3).later(Duration.ofSeconds(3));
 
         assertThat(election(set, FailoverKind.FAILOVER).forecast()).isInstanceOf(ElectionResult.Lacking.class);
     }
 
     @Test
-    void a_failover_asks_all_voters_of_both_groups() {
+    void a_failover_during_a_voter_change_requests_votes_from_old_and_new_voters() {
         SetFixture set = unfinished(SetFixture.running(3).learner(3).learner(4), 0, 1, 2, 3);
 
         assertThat(election(set, FailoverKind.FAILOVER).electorate().stream().map(ObservedNode::name))

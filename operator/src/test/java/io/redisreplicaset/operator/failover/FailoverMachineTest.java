@@ -38,7 +38,7 @@ final class FailoverMachineTest {
     // ------------------------------------------------------------------ steady state
 
     @Test
-    void a_set_that_runs_well_is_left_alone() {
+    void a_healthy_set_needs_no_action() {
         StepUnderTest step = StepUnderTest.of(SetFixture.running(3));
 
         assertThat(step.step().actions()).isEmpty();
@@ -47,7 +47,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void the_same_view_gives_the_same_step() {
+    void the_same_observed_state_gives_the_same_decision() {
         assertThat(StepUnderTest.of(masterGone())).isEqualTo(StepUnderTest.of(masterGone()));
     }
 
@@ -56,7 +56,7 @@ final class FailoverMachineTest {
     /// The annotation was left in the manifest by an earlier set of the same name. With a master in that epoch,
     /// this set would accept data loss without approval whenever too few voters respond.
     @Test
-    void an_epoch_that_was_allowed_to_lose_data_before_it_began_gets_no_master() {
+    void an_election_skips_an_epoch_for_which_data_loss_was_approved_in_advance() {
         SetFixture set = masterGone();
         set.allowDataLoss = OptionalLong.of(2);
 
@@ -64,7 +64,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void a_dead_master_begins_an_attempt_in_an_epoch_above_all() {
+    void a_dead_master_starts_an_election_in_an_epoch_above_all_known_ones() {
         SetFixture set = masterGone().with(2, node -> node.promisedEpoch = 8).reserved(8);
 
         StepUnderTest step = StepUnderTest.of(set);
@@ -79,7 +79,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void nobody_is_fenced_where_too_few_could_promise() {
+    void no_node_is_fenced_if_too_few_voters_are_reachable() {
         SetFixture set = masterGone().with(2, node -> node.intact = false);
 
         StepUnderTest step = StepUnderTest.of(set);
@@ -91,7 +91,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void if_waiting_cannot_help_the_event_names_the_annotation() {
+    void a_permanently_blocked_failover_names_the_allow_data_loss_annotation_in_its_event() {
         SetFixture set = masterGone().with(0, NodeFixture::onNewDisk).with(2, node -> node.intact = false);
 
         StepUnderTest step = StepUnderTest.of(set);
@@ -104,7 +104,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void without_failover_a_dead_master_is_reported_and_left_alone() {
+    void with_failover_disabled_a_dead_master_is_only_reported() {
         SetFixture set = masterGone();
         set.failoverEnabled = false;
 
@@ -116,7 +116,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void without_failover_a_master_that_was_started_again_may_still_become_master_again() {
+    void with_failover_disabled_a_restarted_master_still_triggers_an_election() {
         SetFixture set = SetFixture.running(3).with(0, NodeFixture::startedAgain);
         set.failoverEnabled = false;
 
@@ -124,7 +124,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void after_a_failed_attempt_the_next_one_waits() {
+    void a_failed_election_is_retried_after_a_backoff() {
         SetFixture set = masterGone();
         CoordinatorState failed = StepUnderTest.watching(set).afterFailure(set.now);
 
@@ -137,7 +137,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void a_suspected_master_is_watched_more_closely_and_keeps_its_post() {
+    void a_suspected_master_is_checked_more_often_and_stays_master() {
         SetFixture set = SetFixture.running(3).with(0, NodeFixture::silent);
 
         StepUnderTest step = StepUnderTest.of(set);
@@ -151,7 +151,7 @@ final class FailoverMachineTest {
     // ------------------------------------------------------------------ planned changes
 
     @Test
-    void a_planned_switchover_pauses_first() {
+    void a_switchover_pauses_writes_first() {
         SetFixture set = SetFixture.running(3);
         set.switchoverTo = Optional.of("cache-2");
 
@@ -164,7 +164,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void only_the_switchover_backs_off_after_a_failed_attempt() {
+    void the_backoff_after_a_failed_election_delays_a_switchover_but_not_other_actions() {
         SetFixture set = SetFixture.running(3).with(1, node -> node.peers.clear());
         set.switchoverTo = Optional.of("cache-2");
         CoordinatorState failed = StepUnderTest.watching(set).afterFailure(set.now);
@@ -177,7 +177,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void a_change_of_voters_stays_on_the_master() {
+    void a_voter_change_keeps_the_current_master() {
         SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 4;
 
@@ -189,7 +189,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void a_switchover_waits_until_enough_can_promise_and_says_so() {
+    void a_switchover_waits_for_enough_voters_and_reports_why() {
         SetFixture set =
                 SetFixture.running(3).with(0, NodeFixture::onReadOnlyDisk).with(2, NodeFixture::silent);
 
@@ -219,7 +219,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void a_change_of_voters_waits_for_a_master_that_cannot_promise() {
+    void a_voter_change_waits_while_the_master_cannot_persist_its_vote() {
         SetFixture set = SetFixture.running(1).learner(1).with(0, NodeFixture::onReadOnlyDisk);
         set.replicas = 2;
 
@@ -230,7 +230,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void a_master_that_cannot_promise_is_relieved_before_its_promise_is_needed() {
+    void a_master_that_cannot_persist_a_vote_is_switched_over_before_a_voter_change() {
         SetFixture set =
                 SetFixture.running(3).with(0, NodeFixture::onReadOnlyDisk).learner(3);
         set.replicas = 4;
@@ -240,7 +240,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void a_fenced_master_that_could_not_promise_is_unpaused() {
+    void a_fenced_master_that_could_not_persist_its_vote_is_unpaused() {
         SetFixture set = SetFixture.running(3)
                 .with(0, node -> node.onReadOnlyDisk().role = NodeRole.FENCED)
                 .with(2, NodeFixture::silent);
@@ -261,7 +261,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void where_a_later_epoch_has_a_target_the_masters_own_promise_would_not_do() {
+    void after_an_aborted_promotion_the_old_master_needs_a_full_election() {
         SetFixture set = withAbortedTarget();
 
         Attempt attempt = begun(StepUnderTest.of(set));
@@ -272,7 +272,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void there_the_master_is_not_fenced_before_enough_others_answer() {
+    void after_an_aborted_promotion_the_old_master_is_not_fenced_until_a_quorum_is_reachable() {
         SetFixture set = withAbortedTarget().with(2, NodeFixture::silent).with(1, node -> node.intact = false);
 
         assertThat(StepUnderTest.of(set).saved()).isEmpty();
@@ -287,7 +287,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void a_committed_marker_completes_the_voter_change() {
+    void a_voter_change_completes_once_the_master_has_committed_it() {
         StepUnderTest step = StepUnderTest.of(withUnfinishedVoters());
 
         SetRecord saved = step.requireSaved();
@@ -297,7 +297,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void an_uncommitted_marker_does_not_complete_the_voter_change() {
+    void a_voter_change_stays_pending_until_the_master_has_committed_it() {
         SetFixture set = withUnfinishedVoters().with(0, node -> node.committedEpoch = 0);
 
         StepUnderTest step = StepUnderTest.of(set, CoordinatorState.fresh(SetFixture.COORDINATOR, set.now));
@@ -307,7 +307,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void a_committed_marker_of_the_group_of_before_takes_the_change_back() {
+    void a_voter_change_is_reverted_if_the_master_committed_the_old_voters() {
         SetFixture set = SetFixture.running(3);
         set.record(record -> record.withVoters(record.config(), Optional.of(set.groupOf(0, 1))));
 
@@ -316,7 +316,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void voters_that_cannot_commit_their_marker_give_way_to_the_group_of_before() {
+    void a_voter_change_that_cannot_commit_falls_back_to_the_old_voters() {
         SetFixture set = SetFixture.running(3).with(2, NodeFixture::silent);
         VoterGroup withLost = new VoterGroup(List.of(set.voter(0), new Voter("lost-1", "cache-1"), set.voter(2)), 2);
         set.record(record -> record.withVoters(set.groupOf(0, 1), Optional.of(withLost)));
@@ -334,7 +334,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void where_neither_group_can_commit_a_third_one_is_tried() {
+    void fallback_voters_are_chosen_if_neither_the_old_nor_the_new_voters_can_commit() {
         SetFixture set = SetFixture.running(3);
         VoterGroup lost = new VoterGroup(
                 List.of(set.voter(0), new Voter("lost-1", "cache-1"), new Voter("lost-2", "cache-2")), 2);
@@ -348,7 +348,7 @@ final class FailoverMachineTest {
     // ------------------------------------------------------------------ bootstrap
 
     @Test
-    void a_first_start_begins_when_all_nodes_are_there() {
+    void bootstrap_starts_when_all_nodes_are_reachable() {
         StepUnderTest step = StepUnderTest.of(SetFixture.newlyCreated(3));
 
         assertThat(begun(step).kind()).isEqualTo(FailoverKind.BOOTSTRAP);
@@ -357,7 +357,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void a_first_start_makes_nodes_and_waits_for_them() {
+    void bootstrap_creates_the_nodes_and_waits_for_them() {
         SetFixture set = SetFixture.newlyCreated(3).without(1).without(2);
         StepUnderTest step = StepUnderTest.of(set, CoordinatorState.fresh(SetFixture.COORDINATOR, set.now));
 
@@ -366,7 +366,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void a_first_start_without_the_last_node_waits_for_a_while() {
+    void bootstrap_waits_a_limited_time_for_a_missing_node() {
         SetFixture set = SetFixture.newlyCreated(3).with(2, NodeFixture::silent);
         CoordinatorState fresh = CoordinatorState.fresh(SetFixture.COORDINATOR, set.now);
         assertThat(StepUnderTest.of(set, fresh).saved()).isEmpty();
@@ -413,7 +413,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void a_set_that_is_updated_says_to_what() {
+    void an_updating_set_reports_its_target_revision() {
         SetFixture set = SetFixture.running(3).with(2, NodeFixture::silent);
         set.revision = "r2";
         set.record(record -> record.withUpdatingTo(Optional.of("r2")));

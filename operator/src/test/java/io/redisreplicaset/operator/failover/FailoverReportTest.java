@@ -28,7 +28,7 @@ final class FailoverReportTest {
     private final CoordinatorState justStarted = CoordinatorState.fresh(SetFixture.COORDINATOR, SetFixture.NOW);
 
     @Test
-    void a_waking_set_is_neither_degraded_nor_blocked_while_its_data_nodes_start() {
+    void a_set_resuming_from_hibernation_is_neither_degraded_nor_blocked_while_its_nodes_start() {
         SetFixture asleep = SetFixture.running(3).without(0).without(1).without(2);
         asleep.hibernated = true;
         CoordinatorState memory = StepUnderTest.of(asleep).step().memory();
@@ -50,14 +50,14 @@ final class FailoverReportTest {
     }
 
     @Test
-    void a_new_coordinator_takes_the_silence_of_a_restarted_master_from_the_replicas() {
+    void a_new_operator_gets_the_downtime_of_a_restarted_master_from_the_replicas() {
         restartMaster(new NodeStatus.Timing(1, 18_000, -1));
 
         assertThat(begun(justStarted).detectMillis()).isEqualTo(18_000);
     }
 
     @Test
-    void without_a_replica_that_heard_the_master_the_last_poll_of_the_coordinator_counts() {
+    void downtime_counts_from_the_operators_last_poll_if_no_replica_saw_the_master() {
         restartMaster(NodeStatus.Timing.NONE);
         MasterSign polled = new MasterSign(1, SetFixture.NOW.minusSeconds(7));
 
@@ -66,7 +66,7 @@ final class FailoverReportTest {
     }
 
     @Test
-    void replicas_that_started_after_the_death_of_the_master_give_no_time() {
+    void the_failover_duration_is_unknown_if_all_replicas_started_after_the_master_died() {
         set.with(0, NodeFixture::silent);
         set.node(1).reportsPeer(0, false, -1).linkStatus = LinkStatus.DOWN;
         set.node(2).reportsPeer(0, false, -1).linkStatus = LinkStatus.DOWN;
@@ -86,7 +86,7 @@ final class FailoverReportTest {
     }
 
     @Test
-    void waking_from_hibernation_is_no_failover() {
+    void resuming_from_hibernation_does_not_count_as_a_failover() {
         SetFixture asleep = SetFixture.running(3).without(0).without(1).without(2);
         asleep.hibernated = true;
         CoordinatorState memory = StepUnderTest.of(asleep).step().memory();
@@ -103,7 +103,7 @@ final class FailoverReportTest {
     }
 
     @Test
-    void a_promotion_after_its_attempt_was_closed_counts_once() {
+    void a_promotion_after_its_election_was_aborted_counts_as_one_failover() {
         CoordinatorState witness = closeAndPromote(FailoverKind.FAILOVER, 1);
 
         for (CoordinatorState memory : List.of(witness, justStarted)) {
@@ -116,14 +116,14 @@ final class FailoverReportTest {
     }
 
     @Test
-    void a_late_switchover_stays_a_switchover() {
+    void a_switchover_that_completes_after_its_abort_is_still_reported_as_a_switchover() {
         CoordinatorState witness = closeAndPromote(FailoverKind.SWITCHOVER, 1);
 
         assertThat(StepUnderTest.of(set, witness).events()).containsExactly(Reason.SWITCHOVER_COMPLETED);
     }
 
     @Test
-    void a_late_change_of_voters_does_not_count() {
+    void a_voter_change_that_completes_after_its_abort_does_not_count_as_a_failover() {
         CoordinatorState witness = closeAndPromote(FailoverKind.VOTERS, 0);
 
         assertThat(StepUnderTest.of(set, witness).requireSaved().failovers()).isZero();

@@ -24,7 +24,7 @@ final class HibernationTest {
     }
 
     @Test
-    void the_replicas_outlive_the_master() {
+    void hibernation_stops_the_master_before_the_replicas() {
         assertThat(step().actions()).contains(new Action.Peers("cache-0", List.of()));
         assertThat(deleted()).isEmpty();
 
@@ -43,14 +43,14 @@ final class HibernationTest {
     }
 
     @Test
-    void waits_while_only_the_master_holds_all() {
+    void hibernation_waits_for_a_synced_majority() {
         set.with(1, node -> node.synced = false).with(2, node -> node.synced = false);
 
         assertThat(step().phaseReason()).endsWith("hibernation waits: it requires a master and a synced majority");
     }
 
     @Test
-    void waits_while_the_master_cannot_save() {
+    void hibernation_waits_while_the_disk_of_the_master_is_failing() {
         set.node(0).peers.clear();
         set.node(0).diskError = "No space left on device";
 
@@ -59,7 +59,7 @@ final class HibernationTest {
     }
 
     @Test
-    void goes_on_only_while_a_majority_can_save() {
+    void hibernation_proceeds_only_while_a_majority_has_working_disks() {
         set.node(0).peers.clear();
         set.node(1).diskError = "No space left on device";
         assertThat(deleted()).containsExactly("cache-0");
@@ -70,7 +70,7 @@ final class HibernationTest {
     }
 
     @Test
-    void waits_for_a_scale_down() {
+    void hibernation_waits_for_a_scale_down() {
         set.replicas = 2;
 
         assertThat(step().phaseReason()).endsWith("hibernation waits: a scale-down is still removing voters");

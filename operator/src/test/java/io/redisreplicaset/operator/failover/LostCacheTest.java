@@ -31,7 +31,7 @@ final class LostCacheTest {
     }
 
     @Test
-    void bootstraps_again_without_approval() {
+    void a_cache_that_lost_all_data_bootstraps_again_without_approval() {
         SetFixture set = onNewDisks(cache());
 
         StepUnderTest step = StepUnderTest.of(set);
@@ -43,7 +43,7 @@ final class LostCacheTest {
     }
 
     @Test
-    void reports_the_data_loss() {
+    void a_cache_that_restarts_empty_reports_the_data_loss() {
         SetFixture set = onNewDisks(cache());
         set.record(record ->
                 record.withAttempt(StepUnderTest.of(set).requireSaved().attempt()));
@@ -87,7 +87,7 @@ final class LostCacheTest {
     }
 
     @Test
-    void waits_where_there_are_volumes() {
+    void a_set_with_persistent_volumes_does_not_restart_empty() {
         SetFixture set = onNewDisks(SetFixture.running(3));
 
         assertThat(StepUnderTest.of(set).step().phase()).isEqualTo(Phase.BLOCKED);
@@ -95,7 +95,7 @@ final class LostCacheTest {
 
     /// The voter's Kubernetes node may only be unreachable.
     @Test
-    void waits_for_a_voter_that_merely_does_not_answer() {
+    void a_cache_does_not_restart_empty_while_a_voter_is_only_unreachable() {
         SetFixture set = onNewDisks(cache()).with(2, NodeFixture::silent);
 
         assertThat(StepUnderTest.of(set).saved()).isEmpty();
@@ -104,7 +104,7 @@ final class LostCacheTest {
 
     /// A restarted container still has its pod's disk and the data saved there.
     @Test
-    void waits_for_a_voter_that_was_only_started_again() {
+    void a_cache_waits_for_a_voter_whose_process_only_restarted() {
         SetFixture set = onNewDisks(cache());
         set.node(2).disk = SetFixture.disk(2);
         set.node(2).holds(1, 50);
@@ -129,7 +129,7 @@ final class LostCacheTest {
     @Test
     void a_directory_counts_as_lost_only_when_its_node_reports_another_disk() {
         SetFixture set = onNewDisks(cache());
-        set.ephemeralStorage = StorageKind.FOLDERS;
+        set.ephemeralStorage = StorageKind.LOCAL_DIRECTORIES;
         assertThat(StepUnderTest.of(set).requireSaved().attempt()).isPresent();
 
         set.without(2);

@@ -57,12 +57,12 @@ final class MasterHealthTest {
     }
 
     @Test
-    void a_set_that_never_had_a_master_has_a_vacancy() {
+    void a_new_set_is_reported_as_having_no_master() {
         assertThat(judge(SetFixture.newlyCreated(3))).isEqualTo(new Verdict.Vacant("the set has no master yet"));
     }
 
     @Test
-    void a_master_that_reports_the_joining_role_needs_no_votes() {
+    void a_master_that_restarted_in_the_joining_role_counts_as_absent_without_down_reports() {
         SetFixture set = SetFixture.running(3).with(0, NodeFixture::startedAgain);
 
         assertThat(judge(set))
@@ -70,18 +70,18 @@ final class MasterHealthTest {
     }
 
     @Test
-    void a_fenced_master_leaves_a_vacancy() {
+    void a_fenced_master_counts_as_absent() {
         assertThat(judge(SetFixture.running(3).with(0, node -> node.promised(2))))
                 .isInstanceOf(Verdict.Vacant.class);
     }
 
     @Test
-    void a_master_of_another_epoch_is_not_the_recorded_one() {
+    void a_master_in_another_epoch_than_the_recorded_one_counts_as_absent() {
         assertThat(judge(SetFixture.running(3).with(0, node -> node.epoch = 3))).isInstanceOf(Verdict.Vacant.class);
     }
 
     @Test
-    void a_name_that_answers_for_another_disk_leaves_a_vacancy() {
+    void a_master_that_returns_on_a_new_disk_counts_as_absent() {
         assertThat(judge(SetFixture.running(3).with(0, NodeFixture::onNewDisk)))
                 .isEqualTo(new Verdict.Vacant("cache-0 restarted with a different disk"));
     }
@@ -89,7 +89,7 @@ final class MasterHealthTest {
     // ------------------------------------------------------------------ three or more voters
 
     @Test
-    void readiness_alone_never_deposes_a_master_that_its_replicas_reach() {
+    void an_unready_master_that_its_replicas_reach_is_only_suspected() {
         assertThat(isSuspected(unready(SetFixture.running(3)))).isTrue();
         assertThat(isSuspected(SetFixture.running(3).with(0, node -> node.deleting = true)))
                 .isTrue();
@@ -98,13 +98,13 @@ final class MasterHealthTest {
     }
 
     @Test
-    void the_probe_alone_deposes_nobody() {
+    void a_master_that_only_the_operator_cannot_reach_is_only_suspected() {
         assertThat(isSuspected(SetFixture.running(3).with(0, NodeFixture::silent)))
                 .isTrue();
     }
 
     @Test
-    void readiness_and_probe_do_not_depose_a_master_that_a_majority_reaches() {
+    void an_unready_unresponsive_master_that_a_majority_reaches_is_only_suspected() {
         assertThat(isSuspected(unready(SetFixture.running(3)).with(0, NodeFixture::silent)))
                 .isTrue();
         assertThat(isSuspected(
@@ -113,19 +113,19 @@ final class MasterHealthTest {
     }
 
     @Test
-    void a_majority_of_the_others_and_bad_readiness_depose() {
+    void an_unready_master_is_dead_if_most_other_voters_report_it_down() {
         assertThat(isDead(losesConnection(unready(SetFixture.running(3)), 1, 2)))
                 .isTrue();
     }
 
     @Test
-    void a_majority_of_the_others_and_a_failing_probe_depose() {
+    void an_unresponsive_master_is_dead_if_most_other_voters_report_it_down() {
         assertThat(isDead(losesConnection(SetFixture.running(3), 1, 2).with(0, NodeFixture::silent)))
                 .isTrue();
     }
 
     @Test
-    void a_closed_connection_counts_at_once_and_a_silent_one_after_the_timeout() {
+    void missed_heartbeats_count_as_a_down_report_only_after_the_detection_timeout() {
         SetFixture silent = SetFixture.running(3).with(0, NodeFixture::silent);
 
         assertThat(isDead(missesHeartbeatsFor(silent, 2_000, 1, 2))).isFalse();
@@ -133,7 +133,7 @@ final class MasterHealthTest {
     }
 
     @Test
-    void of_five_voters_three_of_the_other_four_are_needed() {
+    void with_five_voters_three_must_report_the_master_down() {
         assertThat(isDead(losesConnection(SetFixture.running(5), 1, 2).with(0, NodeFixture::silent)))
                 .isFalse();
         assertThat(isDead(losesConnection(SetFixture.running(5), 1, 2, 3).with(0, NodeFixture::silent)))
@@ -141,7 +141,7 @@ final class MasterHealthTest {
     }
 
     @Test
-    void voters_that_do_not_answer_cannot_vote_and_are_counted_all_the_same() {
+    void unreachable_voters_do_not_lower_the_number_of_down_reports_needed() {
         SetFixture set = losesConnection(SetFixture.running(5), 1, 2, 3).with(0, NodeFixture::silent);
         set.node(2).silent();
         set.node(3).silent();
@@ -150,7 +150,7 @@ final class MasterHealthTest {
     }
 
     @Test
-    void a_node_without_a_vote_does_not_vote() {
+    void a_down_report_from_a_non_voter_is_ignored() {
         SetFixture set = losesConnection(SetFixture.running(3).learner(3), 1).with(0, NodeFixture::silent);
         set.node(3).reportsPeer(0, false, 5_000);
 
@@ -158,7 +158,7 @@ final class MasterHealthTest {
     }
 
     @Test
-    void the_votes_alone_depose_after_twice_the_timeout() {
+    void down_reports_alone_mark_the_master_dead_after_twice_the_detection_timeout() {
         assertThat(isSuspected(missesHeartbeatsFor(SetFixture.running(3), 3_999, 1, 2)))
                 .isTrue();
         assertThat(isDead(missesHeartbeatsFor(SetFixture.running(3), 4_000, 1, 2)))
@@ -166,7 +166,7 @@ final class MasterHealthTest {
     }
 
     @Test
-    void a_silence_from_before_the_mastership_does_not_count_for_the_votes_alone() {
+    void heartbeats_missed_before_the_promotion_do_not_count_against_a_responsive_master() {
         SetFixture set = missesHeartbeatsFor(SetFixture.running(3), 60_000, 1, 2);
 
         assertThat(MasterHealth.judge(set.view(), Duration.ofMillis(3_999), Set.of()))
@@ -176,7 +176,7 @@ final class MasterHealthTest {
     }
 
     @Test
-    void a_replication_link_that_is_down_for_the_timeout_is_a_vote() {
+    void a_replication_link_that_is_down_for_the_detection_timeout_counts_as_a_down_report() {
         SetFixture set = SetFixture.running(3).with(0, NodeFixture::silent);
         for (int voter : new int[] {1, 2}) {
             set.node(voter).linkStatus = LinkStatus.DOWN;
@@ -191,7 +191,7 @@ final class MasterHealthTest {
     }
 
     @Test
-    void a_link_to_another_replica_says_nothing_of_the_master() {
+    void a_broken_link_to_another_replica_does_not_count_against_the_master() {
         SetFixture set = SetFixture.running(3).chain().with(0, NodeFixture::silent);
         set.node(1).linkStatus = LinkStatus.DOWN;
         set.node(1).linkDownMillis = 10_000;
@@ -214,7 +214,7 @@ final class MasterHealthTest {
     // ------------------------------------------------------------------ voters that never reached the master
 
     @Test
-    void a_voter_that_started_after_the_master_was_gone_votes_as_a_second_witness() {
+    void a_voter_that_started_after_the_master_died_can_confirm_that_it_is_down() {
         SetFixture set = losesConnection(SetFixture.running(3), 1).with(0, NodeFixture::silent);
         set.node(2).startedAgain();
         set.node(2).reportsPeer(0, false, -1);
@@ -223,7 +223,7 @@ final class MasterHealthTest {
     }
 
     @Test
-    void so_it_does_where_it_follows_a_replica_that_lives() {
+    void a_chained_replica_that_never_reached_the_master_can_confirm_that_it_is_down() {
         SetFixture set = losesConnection(SetFixture.running(3).chain(), 1).with(0, NodeFixture::silent);
         set.node(2).upstream = Optional.of(SetFixture.address(1).toString());
         set.node(2).reportsPeer(0, false, -1);
@@ -232,7 +232,7 @@ final class MasterHealthTest {
     }
 
     @Test
-    void a_voter_that_has_only_just_started_speaks_against_no_master_that_answers() {
+    void freshly_started_voters_do_not_count_against_a_responsive_master() {
         SetFixture set = SetFixture.running(3);
         for (int voter : new int[] {1, 2}) {
             set.node(voter).startedAgain();
@@ -243,7 +243,7 @@ final class MasterHealthTest {
     }
 
     @Test
-    void in_the_first_moments_nobody_has_met_the_master_and_it_is_not_ready() {
+    void an_unready_master_that_no_voter_has_contacted_yet_is_only_suspected() {
         SetFixture set = unready(SetFixture.running(3));
         for (int voter : new int[] {1, 2}) {
             set.node(voter).linkStatus = LinkStatus.DOWN;
@@ -263,7 +263,7 @@ final class MasterHealthTest {
     }
 
     @Test
-    void a_master_whose_node_does_not_exist_is_dead_although_all_were_told_to_forget_it() {
+    void a_master_whose_pod_does_not_exist_is_dead_without_down_reports() {
         assertThat(isDead(SetFixture.running(3).without(0))).isTrue();
         assertThat(isDead(SetFixture.running(2).without(0))).isTrue();
         assertThat(isDead(SetFixture.running(1).without(0))).isTrue();
@@ -272,7 +272,7 @@ final class MasterHealthTest {
     // ------------------------------------------------------------------ one or two voters
 
     @Test
-    void of_two_voters_the_other_one_decides_with_readiness_and_probe() {
+    void with_two_voters_a_master_is_dead_only_if_reported_down_unready_and_unresponsive() {
         SetFixture voted = losesConnection(SetFixture.running(2), 1);
         assertThat(isDead(voted)).isFalse();
         assertThat(isDead(unready(losesConnection(SetFixture.running(2), 1)))).isFalse();
@@ -284,19 +284,19 @@ final class MasterHealthTest {
     }
 
     @Test
-    void of_two_voters_the_votes_alone_depose_never() {
+    void with_two_voters_a_down_report_alone_never_marks_the_master_dead() {
         assertThat(isDead(missesHeartbeatsFor(SetFixture.running(2), 60_000, 1)))
                 .isFalse();
     }
 
     @Test
-    void of_two_voters_readiness_and_probe_are_not_enough_while_the_other_one_hears_it() {
+    void with_two_voters_a_master_is_not_dead_while_its_replica_reaches_it() {
         assertThat(isDead(unready(SetFixture.running(2)).with(0, NodeFixture::silent)))
                 .isFalse();
     }
 
     @Test
-    void a_lone_voter_is_dead_by_readiness_and_probe() {
+    void a_single_node_master_is_dead_if_it_is_both_unready_and_unresponsive() {
         assertThat(isDead(unready(SetFixture.running(1)))).isFalse();
         assertThat(isDead(SetFixture.running(1).with(0, NodeFixture::silent))).isFalse();
 
@@ -305,7 +305,7 @@ final class MasterHealthTest {
     }
 
     @Test
-    void the_first_voters_judge_the_first_master_before_their_marker_is_committed() {
+    void the_initial_voters_can_report_the_master_down_before_they_are_committed() {
         SetFixture set = losesConnection(SetFixture.running(3), 1, 2).with(0, NodeFixture::silent);
         set.record(record -> record.withVoters(VoterGroup.NONE, Optional.of(set.groupOf(0, 1, 2))));
 

@@ -58,7 +58,7 @@ final class MissedSwitchoversTest {
     }
 
     @Test
-    void the_targets_take_turns() {
+    void failed_switchovers_alternate_between_the_eligible_targets() {
         cordon("cache-0");
 
         assertThat(List.of(miss(), miss(), miss(), miss())).containsExactly("cache-1", "cache-2", "cache-1", "cache-2");
@@ -84,7 +84,7 @@ final class MissedSwitchoversTest {
     }
 
     @Test
-    void a_master_that_is_ending_takes_any_other_target_soon() {
+    void a_terminating_master_tries_another_target_after_the_minimum_backoff() {
         cordon("cache-0", "cache-2");
         miss();
         set.node(0).shuttingDown = true;
@@ -96,7 +96,7 @@ final class MissedSwitchoversTest {
     }
 
     @Test
-    void a_target_that_is_asked_for_again_is_tried_again_soon() {
+    void a_user_requested_target_is_retried_after_the_minimum_backoff() {
         set.switchoverTo = Optional.of("cache-2");
         miss();
         assertThat(step().saved()).isEmpty();
@@ -107,7 +107,7 @@ final class MissedSwitchoversTest {
     }
 
     @Test
-    void a_failover_does_not_wait_for_them() {
+    void the_switchover_backoff_does_not_delay_a_failover() {
         cordon("cache-0");
         miss();
         miss();
@@ -135,7 +135,7 @@ final class MissedSwitchoversTest {
     }
 
     @Test
-    void a_master_that_is_ending_holds_its_writes_however_far_behind_the_target_is() {
+    void a_terminating_master_pauses_writes_however_far_behind_the_target_is() {
         set.node(0).shuttingDown = true;
         set.node(0).offset = 50_000_000;
         step();

@@ -64,7 +64,7 @@ final class OpenAttemptTest {
     // ------------------------------------------------------------------ fencing
 
     @Test
-    void the_old_masters_label_goes_and_every_voter_is_asked_at_the_same_time() {
+    void a_failover_relabels_the_old_master_and_fences_all_voters_in_one_step() {
         StepUnderTest step = StepUnderTest.of(fencing().with(0, node -> node.answers = true));
 
         assertThat(step.effects())
@@ -96,7 +96,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void what_is_planned_begins_with_the_masters_promise() {
+    void a_switchover_fences_the_master_before_the_replicas() {
         SetFixture set = switchingOver();
         assertThat(StepUnderTest.of(set).all(Action.Fence.class)).containsExactly(new Action.Fence("cache-0", EPOCH));
 
@@ -107,7 +107,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void a_master_that_cannot_promise_is_fenced_only_when_the_others_have_just_answered() {
+    void a_master_that_cannot_persist_its_vote_is_fenced_only_after_a_fresh_poll_of_the_replicas() {
         SetFixture set = switchingOver().with(0, NodeFixture::onReadOnlyDisk);
         assertThat(StepUnderTest.of(set).effects())
                 .containsExactly(new Action.PollStatus("cache-1"), new Action.PollStatus("cache-2"));
@@ -122,7 +122,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void a_node_that_has_promised_is_not_fenced_again() {
+    void a_node_that_has_voted_is_not_fenced_again() {
         StepUnderTest step = StepUnderTest.of(fencing().with(1, node -> node.promised(EPOCH)));
 
         assertThat(step.all(Action.Fence.class)).doesNotContain(new Action.Fence("cache-1", EPOCH));
@@ -139,14 +139,14 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void the_answer_of_a_node_that_was_there_a_moment_ago_is_worth_the_wait() {
+    void the_election_waits_for_the_vote_of_a_recently_reachable_node() {
         SetFixture set = bothPromised().with(0, node -> node.answers = true);
 
         assertThat(StepUnderTest.of(set).saved()).isEmpty();
     }
 
     @Test
-    void enough_promises_write_the_target_and_nothing_else() {
+    void with_enough_votes_the_winner_is_recorded_before_any_other_action() {
         StepUnderTest step = StepUnderTest.of(bothPromised());
 
         SetRecord saved = step.requireSaved();
@@ -160,7 +160,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void a_node_that_refused_is_not_waited_for() {
+    void the_election_does_not_wait_for_a_node_that_refused_to_vote() {
         SetFixture set = bothPromised().with(0, node -> {
             node.answers = true;
             node.refusal = Optional.of(new RejectedCommand("FENCE", EPOCH, "ERR", SetFixture.NOW));
@@ -170,7 +170,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void a_later_promise_of_anybody_ends_the_attempt() {
+    void a_vote_in_a_later_epoch_aborts_the_election() {
         StepUnderTest step = StepUnderTest.of(bothPromised().with(2, node -> node.promised(9)));
 
         assertThat(step.requireSaved().attempt()).isEmpty();
@@ -179,7 +179,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void too_few_promises_are_waited_for_until_the_deadline() {
+    void an_election_with_too_few_votes_is_aborted_at_the_deadline() {
         SetFixture set = fencing().with(1, node -> node.promised(EPOCH)).with(2, NodeFixture::silent);
         passes(set, Deadlines.ATTEMPT.minusMillis(1));
         assertThat(StepUnderTest.of(set).saved()).isEmpty();
@@ -194,7 +194,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void at_the_deadline_what_is_enough_is_taken() {
+    void at_the_deadline_a_quorum_elects_without_the_outstanding_votes() {
         SetFixture set = bothPromised().with(0, node -> node.answers = true);
         passes(set, Deadlines.ATTEMPT);
 
@@ -223,7 +223,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void no_node_is_deleted_or_repointed_during_an_attempt() {
+    void no_node_is_deleted_or_repointed_during_an_election() {
         SetFixture set = bothPromised().learner(3).with(0, node -> node.answers = true);
         set.replicas = 3;
 
@@ -234,7 +234,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void a_node_that_is_missing_is_made_even_now() {
+    void a_missing_node_is_created_during_an_election() {
         assertThat(StepUnderTest.of(fencing().without(0)).all(Action.CreateNode.class))
                 .containsExactly(new Action.CreateNode("cache-0", "r1"));
     }
@@ -259,7 +259,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void a_change_of_voters_disturbs_nobody_but_the_master_whose_label_stays() {
+    void a_voter_change_fences_only_the_master_and_keeps_its_label() {
         SetFixture set = changing(0, 1, 2, 3).with(0, node -> {
             node.role = NodeRole.MASTER;
             node.promisedEpoch = 1;
@@ -277,7 +277,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void a_change_whose_master_broke_meanwhile_is_given_up_at_once() {
+    void a_voter_change_is_aborted_if_the_master_restarts() {
         SetFixture set = changing(0, 1, 2, 3).with(0, node -> node.role = NodeRole.JOINING);
 
         StepUnderTest step = StepUnderTest.of(set);
@@ -287,7 +287,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void the_way_out_waits_for_the_new_voters_to_catch_up_with_a_master_that_stands_still() {
+    void a_fallback_voter_change_waits_for_the_new_voters_to_catch_up() {
         SetFixture set = changing(0, 1, 2).with(1, node -> node.holds(1, 90)).with(2, node -> node.holds(1, 90));
         set.record(record -> record.withVoters(set.groupOf(0, 3), Optional.of(set.groupOf(0, 1, 3))));
         StepUnderTest waiting = StepUnderTest.of(set);
@@ -307,7 +307,7 @@ final class OpenAttemptTest {
     // ------------------------------------------------------------------ promoting
 
     @Test
-    void the_written_target_is_promoted_with_the_written_voters() {
+    void the_recorded_winner_is_promoted_with_the_recorded_voters() {
         assertThat(StepUnderTest.of(promoting()).effects())
                 .containsExactly(new Action.Promote("cache-1", EPOCH, 2, List.of("disk-0", "disk-1", "disk-2"), false));
     }
@@ -324,7 +324,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void a_target_that_refuses_ends_the_attempt() {
+    void the_election_is_aborted_if_the_winner_rejects_its_promotion() {
         SetFixture set = promoting()
                 .with(
                         1,
@@ -339,7 +339,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void a_target_that_promised_a_later_epoch_ends_the_attempt() {
+    void the_election_is_aborted_if_the_winner_voted_in_a_later_epoch() {
         assertThat(StepUnderTest.of(promoting().with(1, node -> node.promised(7)))
                         .requireSaved()
                         .attempt())
@@ -347,7 +347,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void a_target_that_came_back_on_another_disk_ends_the_attempt() {
+    void the_election_is_aborted_if_the_winner_returns_on_a_new_disk() {
         assertThat(StepUnderTest.of(promoting().with(1, NodeFixture::onNewDisk))
                         .requireSaved()
                         .attempt())
@@ -355,7 +355,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void a_target_that_does_not_answer_is_tried_until_the_deadline() {
+    void promoting_an_unresponsive_winner_is_retried_until_the_deadline() {
         SetFixture set = promoting().with(1, NodeFixture::silent);
         passes(set, Deadlines.ATTEMPT.minusMillis(1));
         assertThat(StepUnderTest.of(set).saved()).isEmpty();
@@ -366,7 +366,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void an_aborted_attempt_keeps_its_epoch_and_targeted_epoch() {
+    void aborting_an_election_does_not_roll_back_the_recorded_epochs() {
         SetFixture set = promoting().with(1, node -> node.promised(7));
 
         SetRecord saved = StepUnderTest.of(set).requireSaved();
@@ -394,7 +394,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void the_attempt_of_another_coordinator_is_left_alone_for_a_while_and_then_closed() {
+    void the_election_of_another_operator_is_aborted_after_the_detection_timeout() {
         SetFixture set = others(bothPromised());
         CoordinatorState memory = CoordinatorState.fresh(SetFixture.COORDINATOR, set.now);
         StepUnderTest first = StepUnderTest.of(set, memory);
@@ -409,7 +409,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void what_another_coordinator_promoted_is_finished_for_it() {
+    void a_master_promoted_by_another_operator_is_recorded() {
         SetFixture set = others(promoting());
         set.node(1).asMaster(EPOCH, set.record.config());
 
@@ -417,7 +417,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void the_promises_of_another_coordinator_are_never_used() {
+    void votes_collected_by_another_operator_are_never_used() {
         StepUnderTest step = StepUnderTest.of(others(promoting()));
 
         assertThat(step.all(Action.Promote.class)).isEmpty();

@@ -46,7 +46,7 @@ final class PausingStateTest {
     }
 
     @Test
-    void the_master_holds_its_writes_first_and_no_longer_than_the_switchover_may_take() {
+    void a_switchover_first_pauses_writes_for_at_most_the_switchover_timeout() {
         StepUnderTest step = StepUnderTest.of(pausing());
 
         assertThat(step.effects()).containsExactly(new Action.Pause("cache-0", Deadlines.SWITCHOVER.toMillis()));
@@ -54,7 +54,7 @@ final class PausingStateTest {
     }
 
     @Test
-    void clients_are_routed_to_the_target_and_the_nodes_expect_it_before_writes_are_paused() {
+    void the_switchover_target_is_announced_to_clients_and_nodes_before_writes_are_paused() {
         SetFixture set = pausing().clientsRoutedTo("cache-0", Duration.ofHours(1));
 
         StepUnderTest step = StepUnderTest.of(set);
@@ -68,7 +68,7 @@ final class PausingStateTest {
     }
 
     @Test
-    void the_proxies_have_a_while_to_follow() {
+    void writes_are_paused_only_after_the_endpoint_change_had_time_to_propagate() {
         SetFixture set = pausing().clientsRoutedTo("cache-2", Deadlines.ENDPOINT_PROPAGATION.minusMillis(30));
 
         StepUnderTest early = StepUnderTest.of(set);
@@ -100,7 +100,7 @@ final class PausingStateTest {
     }
 
     @Test
-    void a_target_that_comes_close_late_is_still_led_to_and_expected_before_a_write_is_held() {
+    void a_target_that_catches_up_late_is_still_announced_before_writes_are_paused() {
         SetFixture set = pausing().clientsRoutedTo("cache-0", Duration.ofHours(1));
         CoordinatorState memory = nearlyCatchesUpAfter(set, Duration.ofSeconds(3));
 
@@ -112,7 +112,7 @@ final class PausingStateTest {
     }
 
     @Test
-    void a_target_that_comes_close_at_the_last_moment_has_time_to_catch_up_and_leaves_time_for_the_fencing() {
+    void a_target_that_nearly_catches_up_just_before_the_timeout_gets_a_bounded_extension() {
         SetFixture set = pausing();
         CoordinatorState memory = nearlyCatchesUpAfter(set, Deadlines.SWITCHOVER.minusMillis(10));
         assertThat(StepUnderTest.of(set, memory).all(Action.Pause.class)).hasSize(1);
@@ -126,8 +126,7 @@ final class PausingStateTest {
     }
 
     @Test
-    void
-            a_target_that_clients_were_led_to_keeps_its_time_when_it_falls_behind_again_but_not_beyond_the_last_deadline() {
+    void a_target_that_lags_again_after_clients_were_rerouted_has_until_the_extended_deadline() {
         SetFixture set = pausing().clientsRoutedTo("cache-0", Duration.ofHours(1));
         CoordinatorState memory = nearlyCatchesUpAfter(set, Duration.ofSeconds(4));
         advanceClock(set, Duration.ofMillis(1200));
@@ -142,7 +141,7 @@ final class PausingStateTest {
     }
 
     @Test
-    void a_pause_that_is_asked_for_later_is_shorter() {
+    void a_write_pause_lasts_only_for_the_remaining_switchover_time() {
         SetFixture set = pausing();
         advanceClock(set, Duration.ofSeconds(2));
 
@@ -150,7 +149,7 @@ final class PausingStateTest {
     }
 
     @Test
-    void both_are_asked_until_the_target_holds_everything() {
+    void master_and_target_are_polled_until_the_target_has_caught_up() {
         SetFixture set = paused().with(2, node -> node.holds(1, 99));
 
         StepUnderTest step = StepUnderTest.of(set);
@@ -185,7 +184,7 @@ final class PausingStateTest {
     }
 
     @Test
-    void a_master_whose_answer_is_late_is_asked_again() {
+    void an_unresponsive_master_is_polled_again() {
         StepUnderTest step = StepUnderTest.of(paused().with(0, NodeFixture::silent));
 
         assertThat(step.effects()).containsExactly(new Action.PollStatus("cache-0"));
@@ -200,7 +199,7 @@ final class PausingStateTest {
     }
 
     @Test
-    void a_master_that_never_answers_again_is_given_up_in_time_and_told_to_go_on() {
+    void the_switchover_times_out_and_unpauses_a_master_that_stays_unresponsive() {
         SetFixture set = paused().with(0, NodeFixture::silent);
         advanceClock(set, Deadlines.SWITCHOVER);
         set.with(0, NodeFixture::silent);
@@ -212,7 +211,7 @@ final class PausingStateTest {
     }
 
     @Test
-    void a_master_that_is_dead_is_a_case_for_the_ordinary_failover() {
+    void the_switchover_is_aborted_without_backoff_if_the_master_dies() {
         SetFixture dead = pausing().with(0, NodeFixture::silent);
         dead.node(1).reportsPeer(0, false, 100);
         dead.node(2).reportsPeer(0, false, 100);
@@ -224,7 +223,7 @@ final class PausingStateTest {
     }
 
     @Test
-    void a_master_that_has_lost_its_role_is_left_to_the_ordinary_failover() {
+    void the_switchover_is_aborted_without_backoff_if_the_master_restarts() {
         SetFixture fenced = pausing().with(0, node -> node.startedAgain());
 
         StepUnderTest step = StepUnderTest.of(fenced);
@@ -234,7 +233,7 @@ final class PausingStateTest {
     }
 
     @Test
-    void a_switchover_that_has_a_promise_does_not_turn_back() {
+    void a_switchover_continues_fencing_once_any_node_has_voted() {
         SetFixture set = pausing().with(1, node -> node.promised(2)).with(2, node -> node.holds(1, 50));
 
         StepUnderTest step = StepUnderTest.of(set);
@@ -244,7 +243,7 @@ final class PausingStateTest {
     }
 
     @Test
-    void among_equals_the_target_wins() {
+    void the_switchover_target_wins_an_election_tie() {
         SetFixture set = paused();
         for (int i = 0; i < 3; i++) {
             set.node(i).promised(2);

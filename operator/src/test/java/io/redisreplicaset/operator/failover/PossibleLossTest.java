@@ -67,7 +67,7 @@ final class PossibleLossTest {
     }
 
     @Test
-    void a_set_that_restarts_empty_after_all_were_killed_reports_it() {
+    void a_set_that_restarts_empty_after_all_nodes_were_killed_reports_data_loss() {
         SetFixture set = SetFixture.running(3).async();
         for (int i = 0; i < 3; i++) {
             set.node(i).startedAgain().holds(0, 0);
@@ -80,7 +80,7 @@ final class PossibleLossTest {
     }
 
     @Test
-    void no_loss_is_reported_where_none_is_possible() {
+    void no_data_loss_is_reported_if_no_write_can_have_been_lost() {
         SetFixture quorum = SetFixture.running(3).with(0, NodeFixture::silent);
         SetFixture standby = SetFixture.running(3).async().killed(0);
         standby.followsSource = true;
@@ -105,7 +105,7 @@ final class PossibleLossTest {
     }
 
     @Test
-    void the_wait_continues_if_the_replicas_reach_the_restarted_master_before_the_operator_does() {
+    void the_election_still_waits_if_replicas_reach_the_restarted_master_before_the_operator_does() {
         SetFixture set = restartedCleanly();
         set.record(record ->
                 record.withAttempt(StepUnderTest.of(set).requireSaved().attempt()));
@@ -124,7 +124,7 @@ final class PossibleLossTest {
     }
 
     @Test
-    void an_approval_ends_the_wait() {
+    void a_data_loss_approval_ends_the_wait_for_the_previous_master() {
         SetFixture set = withLateMaster();
         set.allowDataLoss = OptionalLong.of(1);
 
@@ -132,7 +132,7 @@ final class PossibleLossTest {
     }
 
     @Test
-    void the_wait_begins_when_the_replicas_are_back_and_asks_for_no_decision() {
+    void the_wait_for_the_previous_master_starts_when_the_replicas_return_and_needs_no_approval() {
         SetFixture set = withLateMaster().with(1, NodeFixture::silent).with(2, NodeFixture::silent);
         CoordinatorState allStopped = StepUnderTest.of(set).step().memory();
 
@@ -183,7 +183,7 @@ final class PossibleLossTest {
     }
 
     @Test
-    void a_master_that_an_unrecorded_election_deposed_is_not_elected_alone() {
+    void a_master_deposed_by_an_unrecorded_election_is_not_reelected_by_its_own_vote() {
         SetFixture set = SetFixture.running(3).with(1, NodeFixture::silent).with(2, NodeFixture::silent);
         set.node(0).role = NodeRole.FENCED;
 
@@ -191,7 +191,7 @@ final class PossibleLossTest {
     }
 
     @Test
-    void after_an_interrupted_promotion_only_its_target_can_hold_unknown_writes() {
+    void an_interrupted_promotion_is_reported_as_data_loss_only_if_its_target_is_unknown() {
         SetFixture set = restartedCleanly().with(2, NodeFixture::onNewDisk);
         Attempt interrupted = set.attempt(EPOCH - 1, FailoverKind.VOTERS, FailoverStage.FENCING)
                 .promoting(set.voter(0), set.record.config());
@@ -205,7 +205,7 @@ final class PossibleLossTest {
     }
 
     @Test
-    void an_empty_replica_of_a_forgotten_master_does_not_start_the_set_unasked() {
+    void an_empty_replica_of_an_unrecorded_master_needs_approval_to_bootstrap() {
         SetFixture set = SetFixture.newlyCreated(1).with(0, node -> node.promised(6));
         set.node(0).role = NodeRole.REPLICA;
         set.node(0).epoch = 6;
@@ -214,7 +214,7 @@ final class PossibleLossTest {
     }
 
     @Test
-    void a_bootstrap_that_found_data_is_not_forgotten_while_the_holder_is_away() {
+    void a_bootstrap_that_found_data_waits_while_the_node_with_that_data_is_missing() {
         SetFixture set = SetFixture.newlyCreated(3).with(2, node -> node.empty = false);
         set.record = StepUnderTest.of(set).requireSaved();
         set.without(2).later(Duration.ofMinutes(1));

@@ -44,7 +44,7 @@ final class PreferencesTest {
     }
 
     @Test
-    void among_equals_priority_0_comes_last() {
+    void replica_priority_0_loses_an_election_tie() {
         SetFixture set = twoPromised().with(1, node -> node.priority = 0);
         assertThat(winner(failover(set))).isEqualTo("cache-2");
 
@@ -61,7 +61,7 @@ final class PreferencesTest {
     }
 
     @Test
-    void a_master_of_priority_0_hands_over_only_to_a_better_one_that_can_stay() {
+    void a_master_with_priority_0_switches_over_only_to_a_healthy_replica_with_nonzero_priority() {
         assertThat(switchoverTarget(priorities(0, 0, 100))).contains("cache-2");
         assertThat(switchoverTarget(priorities(0, 0, 0))).isEmpty();
         assertThat(switchoverTarget(priorities(0, 0, 100).with(2, node -> node.diskError = "full")))
@@ -70,7 +70,7 @@ final class PreferencesTest {
     }
 
     @Test
-    void a_master_that_has_to_go_hands_over_to_priority_0_if_there_is_no_other() {
+    void a_master_that_must_step_down_picks_a_priority_0_replica_as_a_last_resort() {
         assertThat(switchoverTarget(priorities(100, 0, 100).with(0, node -> node.shuttingDown = true)))
                 .contains("cache-2");
         assertThat(switchoverTarget(priorities(100, 0, 0).with(0, node -> node.shuttingDown = true)))
@@ -88,7 +88,7 @@ final class PreferencesTest {
     }
 
     @Test
-    void a_requested_target_of_priority_0_is_taken_only_where_it_would_stay() {
+    void a_requested_switchover_to_priority_0_runs_only_if_no_node_has_a_nonzero_priority() {
         SetFixture set = priorities(100, 0, 0);
         set.switchoverTo = Optional.of("cache-2");
         assertThat(switchoverTarget(set)).isEmpty();
@@ -116,7 +116,7 @@ final class PreferencesTest {
     }
 
     @Test
-    void a_switchover_that_waits_does_not_keep_a_data_node_from_its_vote() {
+    void a_delayed_switchover_does_not_block_adding_a_voter() {
         SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 4;
         set.switchoverTo = Optional.of("cache-1");

@@ -55,7 +55,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void a_master_that_rejects_writes_is_not_running() {
+    void a_set_whose_master_rejects_writes_is_degraded() {
         FailoverStep step = StepUnderTest.of(SetFixture.running(3).with(0, node -> node.hasMajority = false))
                 .step();
 
@@ -64,7 +64,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void a_master_that_may_have_a_successor_does_not_end_a_voter_change() {
+    void a_possibly_deposed_master_does_not_complete_a_voter_change() {
         SetFixture set = SetFixture.running(3).with(1, NodeFixture::silent).with(2, NodeFixture::silent);
         set.node(0).withMarkerVoters(set.groupOf(0, 1));
         set.record(record -> record.withVoters(record.config(), Optional.of(set.groupOf(0, 1))));
@@ -86,7 +86,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void a_blocked_set_names_the_missing_voter_and_the_command_and_later_asks_for_a_decision() {
+    void a_blocked_set_reports_the_missing_voter_and_the_override_command_and_later_asks_for_approval() {
         SetFixture set = SetFixture.running(3)
                 .async()
                 .with(0, NodeFixture::startedAgain)
@@ -124,7 +124,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void a_corrected_spec_reaches_pods_whose_sidecars_all_fail_one_at_a_time() {
+    void pods_whose_sidecars_all_fail_get_a_corrected_spec_one_at_a_time() {
         SetFixture set = withCorrectedSpec(3);
         for (int i = 0; i < 3; i++) {
             set.node(i).failure = Optional.of(SIDECAR);
@@ -143,7 +143,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void a_spec_that_fails_does_not_spread_to_a_pod_that_has_run() {
+    void a_failing_spec_is_not_rolled_out_to_a_pod_that_has_run() {
         SetFixture set = withCorrectedSpec(3).with(1, node -> node.crashLooping("disk error"));
         set.node(2).crashLooping("bad value").revision = "r2";
 
@@ -168,7 +168,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void replicas_whose_disks_cannot_store_the_epoch_do_not_make_a_set_running() {
+    void a_set_is_not_running_while_its_replicas_cannot_persist_the_epoch() {
         SetFixture set = SetFixture.running(3);
         set.node(1).onReadOnlyDisk().promisedEpoch = 0;
         set.node(2).onReadOnlyDisk().promisedEpoch = 0;

@@ -28,21 +28,21 @@ final class RestoredVolumeTest {
     }
 
     @Test
-    void the_copy_wins_with_the_new_nodes_as_voters_and_nothing_counts_as_lost() {
+    void the_restored_node_is_elected_with_the_new_nodes_as_voters_and_no_data_loss() {
         assertThat(winner(forecast())).isEqualTo("cache-0");
         assertThat(votersToBe(forecast())).isEqualTo(set.groupOf(0, 1, 2));
         assertThat(won(forecast()).dataLoss()).isEmpty();
     }
 
     @Test
-    void the_empty_nodes_never_begin_without_it() {
+    void empty_nodes_do_not_bootstrap_without_the_restored_node() {
         set.with(0, NodeFixture::silent);
 
         assertThat(lacking(forecast()).why()).contains("cache-0 with the data of the VolumeSnapshot");
     }
 
     @Test
-    void it_does_not_begin_alone() {
+    void the_restored_node_does_not_bootstrap_without_a_majority() {
         set.with(1, NodeFixture::silent).with(2, NodeFixture::silent);
 
         assertThat(lacking(forecast()).why()).startsWith("bootstrap waits for 2 nodes");

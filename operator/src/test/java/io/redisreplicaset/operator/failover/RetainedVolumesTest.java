@@ -46,7 +46,7 @@ final class RetainedVolumesTest {
     }
 
     @Test
-    void nodes_that_may_have_forgotten_writes_wait_for_the_one_that_comes_late() {
+    void nodes_that_may_have_lost_writes_wait_for_a_late_voter() {
         SetFixture set = createdAgain(3, 3)
                 .with(0, RetainedVolumesTest::killed)
                 .with(1, RetainedVolumesTest::killed)
@@ -57,7 +57,7 @@ final class RetainedVolumesTest {
     }
 
     @Test
-    void intact_nodes_elect_without_the_one_that_comes_late_and_it_keeps_its_vote() {
+    void cleanly_stopped_nodes_elect_without_a_late_node_which_stays_a_voter() {
         SetFixture set = createdAgain(3, 3).with(1, node -> node.holds(4, 101)).with(2, NodeFixture::silent);
 
         ElectionResult result = forecast(set);
@@ -69,7 +69,7 @@ final class RetainedVolumesTest {
     }
 
     @Test
-    void all_nodes_get_their_time_to_come() {
+    void bootstrap_waits_for_all_nodes_until_its_timeout() {
         SetFixture set = createdAgain(3, 3).with(2, NodeFixture::silent);
 
         assertThat(lacking(new Election(
@@ -86,7 +86,7 @@ final class RetainedVolumesTest {
 
     /// One data node tries the configuration first, so the others can be created arbitrarily late.
     @Test
-    void a_node_that_was_made_late_gets_its_time_too() {
+    void a_node_created_late_gets_the_full_bootstrap_timeout() {
         SetFixture set = createdAgain(3, 3).with(2, NodeFixture::silent);
         set.node(2).seenSince = SetFixture.NOW.minusSeconds(1);
         assertThat(StepUnderTest.of(set).saved()).isEmpty();
@@ -96,7 +96,7 @@ final class RetainedVolumesTest {
     }
 
     @Test
-    void a_node_that_can_not_run_is_not_waited_for_each_time_it_is_started() {
+    void a_crash_looping_node_does_not_restart_the_bootstrap_timeout() {
         SetFixture set = createdAgain(3, 3).with(2, node -> node.crashLooping("no such value"));
         set.node(2).seenSince = SetFixture.NOW.minusSeconds(1);
 
@@ -104,7 +104,7 @@ final class RetainedVolumesTest {
     }
 
     @Test
-    void fewer_nodes_than_before_elect_where_they_are_enough_of_those_that_voted() {
+    void a_set_recreated_with_fewer_nodes_elects_if_they_are_a_quorum_of_the_old_voters() {
         ElectionResult result = forecast(createdAgain(3, 5));
 
         assertThat(winner(result)).isEqualTo("cache-0");
@@ -113,7 +113,7 @@ final class RetainedVolumesTest {
     }
 
     @Test
-    void fewer_nodes_than_an_election_needs_say_how_the_others_can_be_asked() {
+    void a_set_recreated_with_too_few_nodes_reports_the_replica_count_that_it_needs() {
         SetFixture set = createdAgain(2, 5);
 
         assertThat(lacking(forecast(set)))
@@ -127,7 +127,7 @@ final class RetainedVolumesTest {
     }
 
     @Test
-    void the_latest_marker_determines_the_voters() {
+    void the_voter_list_of_the_latest_epoch_on_any_volume_is_used() {
         SetFixture set = createdAgain(3, 3);
         VoterGroup later = new VoterGroup(
                 List.of(set.voter(2), new Voter("disk-3", "cache-3"), new Voter("disk-4", "cache-4")), 2);
@@ -139,14 +139,14 @@ final class RetainedVolumesTest {
     /// Two of four would be enough if these four were certainly the last voters. But a fifth may have joined and
     /// committed writes with the other two.
     @Test
-    void where_one_more_voter_may_have_come_its_write_quorum_is_reckoned_with() {
+    void the_election_quorum_allows_for_one_unrecorded_added_voter() {
         SetFixture set = createdAgain(4, 4).with(0, NodeFixture::silent).with(1, NodeFixture::silent);
 
         assertThat(lacking(forecast(set)).why()).isEqualTo("3 intact of 4 voters are needed, 2 available");
     }
 
     @Test
-    void data_of_two_lineages_still_needs_approval() {
+    void volumes_with_unrelated_data_sets_require_data_loss_approval() {
         SetFixture set = createdAgain(3, 3);
         set.node(2).rootEpoch = 3;
 
@@ -157,7 +157,7 @@ final class RetainedVolumesTest {
 
     /// All processes were killed before anything was saved, and then the status was lost too.
     @Test
-    void nodes_that_have_forgotten_all_do_not_pass_for_new_ones() {
+    void a_killed_empty_node_that_has_voted_before_is_not_treated_as_new() {
         SetFixture set = SetFixture.newlyCreated(3).with(1, RetainedVolumesTest::killed);
         assertThat(winner(forecast(set))).isEqualTo("cache-0");
 
@@ -172,7 +172,7 @@ final class RetainedVolumesTest {
 
     /// The stale record lists three voters. The set has since had five, and node 4 holds more recent data.
     @Test
-    void a_stale_record_does_not_determine_the_voters() {
+    void a_stale_resource_status_does_not_determine_the_voters() {
         SetFixture set = createdAgain(5, 5).with(3, NodeFixture::silent).with(4, NodeFixture::silent);
         set.record = SetRecord.initial("v7")
                 .withVoters(set.groupOf(0, 1, 2), Optional.empty())

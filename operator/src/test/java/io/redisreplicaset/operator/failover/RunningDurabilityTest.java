@@ -51,7 +51,7 @@ final class RunningDurabilityTest {
     }
 
     @Test
-    void among_equals_the_data_node_that_runs_the_wanted_mode_wins() {
+    void a_node_that_runs_the_desired_durability_mode_wins_an_election_tie() {
         SetFixture set = twoPromised()
                 .with(1, node -> node.runs(Durability.ASYNC))
                 .with(2, node -> node.runs(Durability.QUORUM));
@@ -83,7 +83,7 @@ final class RunningDurabilityTest {
     }
 
     @Test
-    void a_record_that_names_another_mode_than_the_master_runs_is_corrected() {
+    void the_recorded_durability_is_corrected_to_the_mode_that_the_master_runs() {
         SetFixture set =
                 recorded(SetFixture.running(3), Durability.QUORUM).with(0, node -> node.runs(Durability.ASYNC));
 

@@ -57,17 +57,17 @@ final class SafetyRulesTest {
     }
 
     @Test
-    void refuses_two_writes_of_the_record_in_one_step() {
+    void rejects_two_status_writes_in_one_step() {
         refuses("at most once", save(set.record), save(set.record.withUpdatingTo(Optional.of("r2"))));
     }
 
     @Test
-    void refuses_to_replace_a_record_that_was_not_read() {
+    void rejects_a_status_write_based_on_another_version_than_was_read() {
         refuses("replaces the one that was read", new Action.SaveRecord("v6", set.record, List.of()));
     }
 
     @Test
-    void refuses_a_record_that_forgets_an_epoch() {
+    void rejects_a_status_write_that_lowers_an_epoch() {
         promoting();
 
         refuses("the reserved epoch never goes down", save(SetFixture.running(3).record));
@@ -78,7 +78,7 @@ final class SafetyRulesTest {
     }
 
     @Test
-    void refuses_an_attempt_in_an_epoch_that_was_reserved_before() {
+    void rejects_an_election_that_reuses_an_epoch() {
         set.record(
                 record -> record.withAttempt(Optional.of(set.attempt(3, FailoverKind.FAILOVER, FailoverStage.FENCING)))
                         .withAttempt(Optional.empty()));
@@ -91,7 +91,7 @@ final class SafetyRulesTest {
     }
 
     @Test
-    void refuses_to_forget_that_a_set_was_begun() {
+    void rejects_marking_an_initialized_set_as_uninitialized() {
         SetRecord forgetful = new SetRecord(
                 set.record.version(),
                 set.record.epoch(),
@@ -111,7 +111,7 @@ final class SafetyRulesTest {
     }
 
     @Test
-    void refuses_to_fence_without_a_reservation_of_ones_own() {
+    void rejects_fencing_in_an_epoch_that_this_operator_did_not_reserve() {
         refuses("only the coordinator that reserved an epoch", new Action.Fence("cache-1", 2));
 
         promoting();
@@ -132,7 +132,7 @@ final class SafetyRulesTest {
     }
 
     @Test
-    void refuses_to_promote_two() {
+    void rejects_two_promotions_in_one_step() {
         promoting();
 
         refuses(
@@ -142,7 +142,7 @@ final class SafetyRulesTest {
     }
 
     @Test
-    void refuses_to_lead_clients_to_two_masters() {
+    void rejects_routing_clients_to_two_masters() {
         refuses(
                 "labels at most one node as master",
                 new Action.Label("cache-0", NodeRole.MASTER),
@@ -155,7 +155,7 @@ final class SafetyRulesTest {
     }
 
     @Test
-    void the_only_node_may_go_where_its_disk_stays() {
+    void the_only_node_may_be_deleted_only_if_its_disk_is_persistent() {
         SetFixture alone = SetFixture.running(1);
         FailoverStep step = new FailoverStep(
                 List.of(new Action.DeleteNode("cache-0", "a test")),
@@ -177,7 +177,7 @@ final class SafetyRulesTest {
     }
 
     @Test
-    void refuses_to_delete_anything_while_an_attempt_is_open() {
+    void rejects_deleting_a_node_during_an_election() {
         promoting();
 
         refuses("while an attempt is open", new Action.DeleteNode("cache-2", "replaced"));

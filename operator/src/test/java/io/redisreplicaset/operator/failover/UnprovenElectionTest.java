@@ -42,7 +42,7 @@ final class UnprovenElectionTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 5})
-    void the_loss_of_the_master_alone_leaves_an_async_election_proven(int nodes) {
+    void an_async_failover_that_loses_only_the_master_needs_no_slot_confirmation(int nodes) {
         SetFixture set = voted(nodes).async().killed(0);
 
         assertThat(promotion(set).isUnproven()).isFalse();
@@ -50,7 +50,7 @@ final class UnprovenElectionTest {
     }
 
     @Test
-    void an_async_election_without_enough_intact_voters_is_unproven() {
+    void an_async_election_with_too_few_voters_that_kept_their_data_needs_slot_confirmation() {
         SetFixture set = voted(3).async();
         killed(set.node(0));
         killed(set.node(1));
@@ -59,14 +59,14 @@ final class UnprovenElectionTest {
     }
 
     @Test
-    void a_single_voter_that_was_killed_is_unproven() {
+    void reelecting_a_killed_single_voter_needs_slot_confirmation() {
         SetFixture set = voted(1).async().with(0, UnprovenElectionTest::killed);
 
         assertThat(promotion(set).isUnproven()).isTrue();
     }
 
     @Test
-    void a_node_outside_cluster_mode_is_never_sent_the_word() {
+    void a_node_outside_cluster_mode_is_never_sent_the_unproven_flag() {
         SetFixture set = voted(1).async().with(0, UnprovenElectionTest::killed);
         set.node(0).shard = OptionalInt.empty();
 
@@ -75,7 +75,7 @@ final class UnprovenElectionTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
-    void a_data_loss_counts_until_the_winner_holds_its_marker(long lossEpoch) {
+    void a_data_loss_newer_than_the_winners_data_needs_slot_confirmation(long lossEpoch) {
         SetFixture set = voted(3).with(0, NodeFixture::silent);
         set.record(record -> record.withLastDataLoss(new DataLoss(lossEpoch, "approved", SetFixture.NOW)));
 

@@ -58,12 +58,12 @@ final class PlainReasonTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("failures")
-    void says_what_happened_and_never_the_name_of_a_class(Throwable failure, String words) {
+    void an_exception_is_described_without_its_class_name(Throwable failure, String words) {
         assertThat(PlainReason.of(failure)).isEqualTo(words);
     }
 
     @Test
-    void a_refusal_of_the_api_server_is_its_message_alone() {
+    void an_api_server_error_is_reduced_to_its_message() {
         String wrapped = "Failure executing: PUT at: https://10.96.0.1/api/v1/pods/a. Message: pods \"a\" is forbidden."
                 + " Received status: Status(apiVersion=v1, code=403).";
 

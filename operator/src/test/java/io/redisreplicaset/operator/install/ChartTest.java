@@ -38,7 +38,7 @@ final class ChartTest {
     }
 
     @Test
-    void is_of_the_version_of_the_project() throws IOException {
+    void the_chart_version_matches_the_project_version() throws IOException {
         Matcher version = Pattern.compile("<version>([^<]+)</version>").matcher(new CommittedFile("pom.xml").text());
         assertThat(version.find()).isTrue();
         JsonNode chart =
@@ -92,7 +92,7 @@ final class ChartTest {
     }
 
     @Test
-    void has_the_same_rights_in_each_namespace_that_it_is_given() throws IOException {
+    void grants_the_same_permissions_in_each_watched_namespace() throws IOException {
         Manifests manifests = Manifests.ofChart("{rbac: {scope: namespace}, watchNamespaces: [shop, bank]}");
         JsonNode everywhere = Manifests.ofChart("").one("ClusterRole", NAME).path("rules");
 
@@ -153,8 +153,8 @@ final class ChartTest {
             {endpointSlicePolicy: false}                        | false
             {crds: {install: false}}                            | false
             """)
-    void the_release_with_the_crds_installs_the_admission_policy(String values, boolean isInstalled, @TempDir Path copy)
-            throws IOException {
+    void the_helm_release_that_installs_the_crds_also_installs_the_admission_policy(
+            String values, boolean isInstalled, @TempDir Path copy) throws IOException {
         List<JsonNode> policy = Manifests.parse(Files.readString(Manifests.CHART.resolve("files/" + POLICY_FILE)))
                 .documents();
 
@@ -181,7 +181,7 @@ final class ChartTest {
     }
 
     @Test
-    void runs_two_replicas_apart_that_a_drain_or_an_autoscaler_may_evict() throws IOException {
+    void runs_two_evictable_operator_replicas_on_different_nodes() throws IOException {
         JsonNode deployment = Manifests.ofChart("podAnnotations: {team: shop}").one("Deployment", NAME);
         JsonNode pod = deployment.at("/spec/template");
 
@@ -194,7 +194,7 @@ final class ChartTest {
     }
 
     @Test
-    void keeps_its_short_tolerations_unless_the_user_names_their_keys() throws IOException {
+    void default_tolerations_are_kept_unless_the_user_overrides_their_keys() throws IOException {
         JsonNode tolerations = Manifests.ofChart("""
                         tolerations:
                           - {key: dedicated, operator: Exists}
@@ -237,7 +237,7 @@ final class ChartTest {
     }
 
     @Test
-    void serves_the_page_when_enabled_and_opens_no_port_for_it() throws IOException {
+    void serves_the_web_page_when_enabled_without_exposing_its_port() throws IOException {
         Manifests manifests = Manifests.ofChart("page: {enabled: true}");
 
         assertThat(arguments(manifests)).contains("--page-port=8081");
@@ -245,7 +245,7 @@ final class ChartTest {
     }
 
     @Test
-    void takes_a_digest_before_a_tag() throws IOException {
+    void an_image_digest_takes_precedence_over_a_tag() throws IOException {
         String digest = "sha256:" + "a".repeat(64);
 
         assertThat(container(Manifests.ofChart("image: {tag: '1.2', digest: '" + digest + "'}"))
@@ -259,7 +259,7 @@ final class ChartTest {
     }
 
     @Test
-    void a_users_label_never_hides_that_of_the_selector() throws IOException {
+    void user_pod_labels_do_not_replace_the_selector_labels() throws IOException {
         JsonNode labels = Manifests.ofChart("podLabels: {team: a}")
                 .one("Deployment", NAME)
                 .at("/spec/template/metadata/labels");
@@ -269,7 +269,7 @@ final class ChartTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> refuses() {
+    Stream<DynamicTest> the_values_schema_rejects_invalid_values() {
         return Stream.of(
                         new String[] {"imag: {tag: x}", "imag"},
                         new String[] {"image: {tags: x}", "tags"},
@@ -288,7 +288,7 @@ final class ChartTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> the_program_takes_what_the_chart_starts_it_with() {
+    Stream<DynamicTest> the_operator_accepts_the_arguments_that_the_chart_renders() {
         return Stream.of(
                         new String[] {"{}", NAME},
                         new String[] {"{rbac: {scope: namespace}, watchNamespaces: [shop, bank]}", NAME},

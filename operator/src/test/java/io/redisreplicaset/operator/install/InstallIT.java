@@ -49,7 +49,7 @@ final class InstallIT {
     }
 
     @TestFactory
-    Stream<DynamicTest> takes_the_chart_with() {
+    Stream<DynamicTest> the_api_server_accepts_the_rendered_helm_chart() {
         return Stream.of(
                         "{}",
                         "replicaCount: 2",
@@ -65,7 +65,7 @@ final class InstallIT {
     }
 
     @TestFactory
-    Stream<DynamicTest> takes_kustomizes() {
+    Stream<DynamicTest> the_api_server_accepts_the_kustomize_manifests() {
         return Stream.of("config/default", "config/samples", "config/samples/backup")
                 .map(directory -> dynamicTest(directory, () -> {
                     Optional<Manifests> manifests = Manifests.ofKustomize(directory);
@@ -75,7 +75,7 @@ final class InstallIT {
     }
 
     @TestFactory
-    Stream<DynamicTest> lets_the_operator() {
+    Stream<DynamicTest> rbac_allows_the_requests_that_the_operator_needs() {
         return Stream.of(
                         "watch redisreplicaset.io/redisreplicasets market",
                         "patch redisreplicaset.io/redisreplicasets market",
@@ -108,7 +108,7 @@ final class InstallIT {
     }
 
     @TestFactory
-    Stream<DynamicTest> does_not_let_the_operator() {
+    Stream<DynamicTest> rbac_denies_requests_that_the_operator_does_not_need() {
         return Stream.of(
                         "update redisreplicaset.io/redisreplicasets market",
                         "delete redisreplicaset.io/redisshardedsets market",

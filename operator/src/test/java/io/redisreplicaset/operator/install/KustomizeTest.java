@@ -15,7 +15,7 @@ import org.junit.jupiter.api.TestFactory;
 /// `config/default` installs what the chart installs.
 final class KustomizeTest {
     @TestFactory
-    Stream<DynamicTest> the_chart_and_kustomize_say_the_same_about() throws Exception {
+    Stream<DynamicTest> kustomize_and_the_helm_chart_render_the_same_objects() throws Exception {
         Manifests kustomize = kustomize("config/default");
         Manifests chart = Manifests.ofChart("crds: {keep: false}");
         return chart.documents().stream().map(document -> {
@@ -28,7 +28,7 @@ final class KustomizeTest {
     }
 
     @Test
-    void kustomize_installs_nothing_more_than_the_namespace() throws Exception {
+    void kustomize_adds_only_a_restricted_namespace_to_the_objects_of_the_chart() throws Exception {
         assertThat(kustomize("config/default").documents())
                 .hasSize(Manifests.ofChart("").documents().size() + 1);
         assertThat(kustomize("config/default").all("Namespace"))
@@ -40,7 +40,7 @@ final class KustomizeTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> builds() {
+    Stream<DynamicTest> every_kustomization_builds() {
         return Stream.of("crds", "config/crd", "config/rbac", "config/manager", "config/samples")
                 .map(directory -> dynamicTest(
                         directory,

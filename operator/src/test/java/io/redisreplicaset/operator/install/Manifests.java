@@ -87,7 +87,7 @@ record Manifests(List<JsonNode> documents) {
                 .filter(document -> document.at("/metadata/name").asText().equals(name))
                 .toList();
         if (found.size() != 1) {
-            throw new AssertionError("wanted one " + kind + " " + name + ", got " + found.size());
+            throw new AssertionError("expected one " + kind + " " + name + ", got " + found.size());
         }
         return found.getFirst();
     }

@@ -50,11 +50,11 @@ final class MonitoringIT {
         chart.one("PodMonitor", NAME + "-nodes")
                 .at("/spec/podTargetLabels")
                 .forEach(label -> ofNodes.add(label.asText().replaceAll("\\W", "_")));
-        EXPORTED.add(ofANode(directory), ofNodes);
-        EXPORTED.add(ofTheOperator(), ofEveryPod);
+        EXPORTED.add(nodeMetrics(directory), ofNodes);
+        EXPORTED.add(operatorMetrics(), ofEveryPod);
     }
 
-    private static String ofANode(Path directory) throws IOException {
+    private static String nodeMetrics(Path directory) throws IOException {
         int port = FreePorts.findConsecutive(2);
         String admin = String.valueOf(port + 1);
         RealNode node =
@@ -76,7 +76,7 @@ final class MonitoringIT {
 
     /// Scrapes an operator that has observed a set but no failover or event yet. The counters must already exist,
     /// so that the first increment shows as an increase.
-    private static String ofTheOperator() {
+    private static String operatorMetrics() {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         OperatorMetrics metrics = new OperatorMetrics(registry);
         SetReference cache = new SetReference("shop", "cache", "uid");
@@ -93,7 +93,7 @@ final class MonitoringIT {
     }
 
     @Test
-    void alerts_ask_only_for_what_is_exported() {
+    void alerts_query_only_exported_metrics() {
         assertThat(alerts())
                 .isNotEmpty()
                 .allSatisfy(alert -> assertThat(
@@ -104,13 +104,13 @@ final class MonitoringIT {
 
     /// RrsWritesClosed is silent for a set that is read-only on purpose.
     @Test
-    void a_set_that_has_yielded_raises_an_alert() {
+    void an_alert_covers_a_set_that_handed_its_writes_to_another_set() {
         assertThat(alerts())
                 .anySatisfy(alert -> assertThat(alert.path("expr").asText()).contains("rrs_node_source_yielded"));
     }
 
     @Test
-    void the_dashboard_asks_only_for_what_is_exported() throws IOException {
+    void the_dashboard_queries_only_exported_metrics() throws IOException {
         JsonNode dashboard = new JsonMapper()
                 .readTree(chart.one("ConfigMap", NAME + "-dashboard")
                         .at("/data/redisreplicaset.json")
@@ -137,7 +137,7 @@ final class MonitoringIT {
     }
 
     @Test
-    void each_alert_leads_to_its_section_of_the_runbook_and_there_are_no_others() throws IOException {
+    void alerts_and_runbook_sections_match_one_to_one() throws IOException {
         List<String> sections = Files.readAllLines(Manifests.CHART.resolve("RUNBOOK.md")).stream()
                 .filter(line -> line.startsWith("## "))
                 .map(line -> line.substring("## ".length()))
@@ -153,7 +153,7 @@ final class MonitoringIT {
 
     /// Without `honorLabels`, Prometheus replaces the `namespace` label with the operator's own namespace.
     @Test
-    void the_namespace_in_the_operators_metrics_stays_that_of_the_set() {
+    void the_pod_monitor_honors_the_namespace_label_of_operator_metrics() {
         assertThat(chart.one("PodMonitor", NAME)
                         .at("/spec/podMetricsEndpoints/0/honorLabels")
                         .asBoolean())

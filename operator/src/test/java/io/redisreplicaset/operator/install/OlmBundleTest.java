@@ -41,7 +41,7 @@ final class OlmBundleTest {
             """;
 
     @Test
-    void the_cluster_service_version_is_what_the_chart_says() throws IOException {
+    void the_cluster_service_version_matches_the_helm_chart() throws IOException {
         new CommittedFile("config/olm/manifests/" + NAME + ".clusterserviceversion.yaml")
                 .mustBe(
                         "# Made of the chart by OlmBundleTest. Do not edit.\n"
@@ -51,7 +51,7 @@ final class OlmBundleTest {
 
     /// The PodDisruptionBudget has no namespace, because OLM creates it in the operator's.
     @Test
-    void the_disruption_budget_is_what_the_chart_says() throws IOException {
+    void the_pdb_matches_the_helm_chart() throws IOException {
         ObjectNode budget =
                 Manifests.ofChart("").one("PodDisruptionBudget", NAME).deepCopy();
         budget.putObject("metadata").put("name", NAME);
@@ -70,7 +70,7 @@ final class OlmBundleTest {
 
     /// OpenShift admits only the user and group ids that it has assigned to the namespace.
     @Test
-    void the_operator_asks_for_no_particular_user() throws IOException {
+    void the_operator_pod_sets_no_fixed_user_id() throws IOException {
         assertThat(install(Manifests.ofChart("")).toString())
                 .contains("\"runAsNonRoot\":true")
                 .doesNotContain("runAsUser", "runAsGroup", "fsGroup");

@@ -27,7 +27,7 @@ final class ReleaseFilesIT {
     private record Result(int code, String printed) {}
 
     @Test
-    void the_chart_and_the_checksums_are_signed_and_a_change_is_noticed() throws Exception {
+    void the_chart_and_the_checksums_are_signed_and_tampering_is_detected() throws Exception {
         assumeTrue(run("command -v gpg && command -v helm").code() == 0, "no gpg, or no helm");
         try {
             succeed("""

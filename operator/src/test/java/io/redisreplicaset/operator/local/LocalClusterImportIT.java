@@ -34,7 +34,7 @@ final class LocalClusterImportIT {
     }
 
     @Test
-    void it_follows_a_change_of_master_on_both_sides_and_cuts_over_without_losing_a_write(@TempDir Path directory)
+    void an_import_survives_master_changes_on_both_sides_and_cuts_over_without_losing_a_write(@TempDir Path directory)
             throws Exception {
         source.start(directory, Map.of());
         List<FutureTask<String>> writers = KEYS.stream()

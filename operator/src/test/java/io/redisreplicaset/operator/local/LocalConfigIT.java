@@ -38,7 +38,7 @@ final class LocalConfigIT {
     }
 
     @Test
-    void one_node_of_a_new_set_finds_out_and_is_quoted() throws IOException {
+    void an_invalid_config_in_a_new_set_starts_only_one_node_and_reports_its_error() throws IOException {
         RunningSet set = start(RunningSet.spec(3, REFUSED));
 
         awaitQuoted(set, "cache-0 exited with code 1: ", "appendfsync");
@@ -50,7 +50,7 @@ final class LocalConfigIT {
     }
 
     @Test
-    void one_replica_of_a_running_set_finds_out_and_the_others_are_not_touched() throws IOException {
+    void an_invalid_config_in_a_running_set_restarts_only_one_replica() throws IOException {
         RunningSet set = start(RunningSet.spec(3)).awaitHealthy(3);
         String tried = set.master().equals("cache-2") ? "cache-1" : "cache-2";
         List<Long> before = set.nodePids();
@@ -77,7 +77,7 @@ final class LocalConfigIT {
     }
 
     @Test
-    void keyspace_events_and_scripts_outlast_every_process_and_other_changes_raise_a_warning() throws IOException {
+    void keyspace_event_settings_and_scripts_survive_restarts_and_other_runtime_changes_warn() throws IOException {
         RunningSet set = start(RunningSet.spec(3)).awaitHealthy(3);
         List<Long> before = set.nodePids();
         TestNodeClient.ask(set.port(), "CONFIG", "SET", "notify-keyspace-events", "Egx", "timeout", "4711");

@@ -18,14 +18,14 @@ final class LocalDirectoryTest {
     }
 
     @Test
-    void empty_disks_that_are_mounted_for_the_nodes_leave_it_new() throws Exception {
+    void a_directory_with_only_empty_mounted_disks_counts_as_new() throws Exception {
         Files.createDirectories(disk().resolve("lost+found"));
 
         assertThat(isNew()).isTrue();
     }
 
     @Test
-    void a_disk_that_holds_a_nodes_files_does_not() throws Exception {
+    void a_directory_with_node_files_does_not_count_as_new() throws Exception {
         Files.createDirectories(disk());
         Files.writeString(disk().resolve("node.state"), "epoch 3");
 

@@ -56,7 +56,7 @@ final class LocalDurabilityIT {
     }
 
     @Test
-    void no_acknowledged_write_is_lost_when_the_master_is_frozen_and_goes_on()
+    void no_acknowledged_write_is_lost_when_the_master_is_frozen_and_resumes()
             throws IOException, InterruptedException {
         Writer writer = new Writer(set.port(), "freeze");
         awaitWrites(writer);
@@ -77,8 +77,7 @@ final class LocalDurabilityIT {
     }
 
     @Test
-    void a_change_that_needs_other_processes_rolls_through_the_set_and_loses_no_write()
-            throws IOException, InterruptedException {
+    void a_rolling_restart_loses_no_write() throws IOException, InterruptedException {
         List<Long> before = set.nodePids();
         RedisReplicaSetStatus then = set.status();
         Writer writer = new Writer(set.port(), "roll");

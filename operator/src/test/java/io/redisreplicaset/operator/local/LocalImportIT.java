@@ -38,7 +38,7 @@ final class LocalImportIT {
     }
 
     @Test
-    void neither_a_source_that_is_added_nor_one_that_comes_back_empty_costs_the_set_its_data() throws IOException {
+    void adding_a_source_or_an_empty_restart_of_the_source_does_not_erase_the_sets_data() throws IOException {
         try (RealRedis redis = new RealRedis(directory.resolve("redis"), FreePorts.findConsecutive(1))) {
             redis.ask("SET", "theirs", "1");
             RunningSet set = start("set", RunningSet.spec(1)).awaitHealthy(1);
@@ -73,7 +73,7 @@ final class LocalImportIT {
     }
 
     @Test
-    void a_cut_over_that_is_changed_to_safe_closes_the_source_and_one_that_finds_it_closed_does_not_give_up()
+    void a_cutover_changed_to_safe_blocks_writes_on_the_source_and_keeps_retrying_once_they_are_blocked()
             throws IOException {
         try (RealRedis redis = new RealRedis(directory.resolve("redis"), FreePorts.findConsecutive(1))) {
             RunningSet set = start("set", spec(1, redis.port()));
@@ -102,7 +102,7 @@ final class LocalImportIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"no", "yes"})
-    void a_reported_cut_over_survives_a_kill_of_all_data_nodes(String appendOnly) throws IOException {
+    void a_reported_cutover_survives_a_kill_of_all_data_nodes(String appendOnly) throws IOException {
         try (RealRedis redis = new RealRedis(directory.resolve("redis"), FreePorts.findConsecutive(1))) {
             String config = "  config: {appendonly: '" + appendOnly + "'}\n";
             RunningSet set = start("set", spec(2, redis.port()) + config);
@@ -125,7 +125,7 @@ final class LocalImportIT {
     }
 
     @Test
-    void a_set_takes_over_from_another_one_and_gives_the_writes_back() throws IOException {
+    void writes_are_cut_over_from_one_set_to_another_and_back() throws IOException {
         RunningSet east = start("east", RunningSet.spec(2));
         RunningSet west = start("west", spec(1, east.port()));
         east.awaitHealthy(2);

@@ -39,7 +39,7 @@ final class LocalLifecycleIT {
     }
 
     @Test
-    void ctrl_c_ends_all_at_once_and_the_next_start_finds_the_data() throws IOException, InterruptedException {
+    void ctrl_c_stops_all_nodes_and_the_next_start_has_the_data() throws IOException, InterruptedException {
         RunningSet set = start(RunningSet.spec(3)).awaitHealthy(3);
         TestNodeClient.ask(set.port(), "SET", "greeting", "hello");
         List<Long> nodes = set.nodePids();
@@ -72,8 +72,7 @@ final class LocalLifecycleIT {
     }
 
     @Test
-    void one_that_is_killed_takes_its_nodes_along_and_can_be_started_again_at_once()
-            throws IOException, InterruptedException {
+    void killing_rrs_local_stops_its_nodes_and_allows_an_immediate_restart() throws IOException, InterruptedException {
         RunningSet set = start(RunningSet.spec(3, SHORT_SHUTDOWN)).awaitHealthy(3);
         TestNodeClient.ask(set.port(), "SET", "greeting", "hello");
         List<Long> nodes = set.nodePids();

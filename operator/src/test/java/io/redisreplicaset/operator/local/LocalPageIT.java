@@ -47,7 +47,7 @@ final class LocalPageIT {
     }
 
     @Test
-    void each_button_brings_a_failover_that_the_page_explains() throws IOException {
+    void each_fault_button_causes_a_failover_that_the_web_page_explains() throws IOException {
         set.awaitHealthy(3);
         browser.open(address());
         browser.awaitText(card(set.master()), "master", "open", "memory", "B of ");
@@ -64,7 +64,7 @@ final class LocalPageIT {
         assertThat(browser.errors()).isEmpty();
         assertThat(new PageClient(address()).frame("").toString()).doesNotContain(set.password());
         browser.open(address().replace("127.0.0.1", "rebound.test"));
-        browser.awaitText("body", "Host: wanted localhost");
+        browser.awaitText("body", "Host: expected localhost");
         noFrozenNodeOutlivesAKill();
     }
 

@@ -20,7 +20,7 @@ final class LocalPagePortIT {
     }
 
     @Test
-    void is_two_above_the_masters_and_any_free_one_where_that_is_taken() throws LocalRunException {
+    void the_default_is_the_master_port_plus_two_or_a_free_port_if_that_is_in_use() throws LocalRunException {
         try (PageServer first = open(port + 10, OptionalInt.empty());
                 PageServer second = open(port + 10, OptionalInt.empty())) {
             assertThat(first.address()).isEqualTo("http://127.0.0.1:" + (port + 2) + "/");
@@ -29,14 +29,14 @@ final class LocalPagePortIT {
     }
 
     @Test
-    void leaves_a_node_its_port() throws LocalRunException {
+    void the_default_port_avoids_the_ports_of_data_nodes() throws LocalRunException {
         try (PageServer page = open(port + 2, OptionalInt.empty())) {
             assertThat(page.address()).doesNotContain(":" + (port + 2) + "/");
         }
     }
 
     @Test
-    void one_that_the_user_names_is_taken_or_refused() throws LocalRunException {
+    void an_explicit_port_that_is_in_use_is_an_error() throws LocalRunException {
         try (PageServer _ = open(port + 10, OptionalInt.of(port + 2))) {
             assertThatThrownBy(() -> open(port + 10, OptionalInt.of(port + 2)))
                     .hasMessageStartingWith("port " + (port + 2) + " cannot be used")

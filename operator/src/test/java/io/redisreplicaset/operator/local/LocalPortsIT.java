@@ -29,7 +29,7 @@ final class LocalPortsIT {
             Path.of("f"), Path.of("d"), port, port + 1, port + 10, OptionalInt.empty(), Path.of("rrs-node")));
 
     @Test
-    void a_node_of_an_earlier_run_is_waited_for() throws IOException {
+    void startup_waits_for_a_node_of_an_earlier_run_to_release_its_port() throws IOException {
         try (ServerSocket node = answering(OURS)) {
             assertThat(node.isBound()).isTrue();
 
@@ -39,7 +39,7 @@ final class LocalPortsIT {
     }
 
     @Test
-    void one_that_says_nothing_for_a_moment_is_asked_again() throws IOException {
+    void a_briefly_unresponsive_listener_on_a_node_port_is_probed_again() throws IOException {
         try (ServerSocket node = answering("", OURS)) {
             assertThat(node.isBound()).isTrue();
 
@@ -49,7 +49,7 @@ final class LocalPortsIT {
     }
 
     @Test
-    void one_that_goes_on_saying_nothing_is_not() throws IOException {
+    void an_unresponsive_listener_on_a_node_port_is_a_port_conflict() throws IOException {
         try (ServerSocket mute = answering("")) {
             assertThat(problem()).contains(String.valueOf(mute.getLocalPort()));
         }
@@ -57,7 +57,7 @@ final class LocalPortsIT {
     }
 
     @Test
-    void a_node_of_another_set_is_not() throws IOException {
+    void a_node_of_another_set_on_a_node_port_is_a_port_conflict() throws IOException {
         try (ServerSocket node = answering("*2\r\n$5\r\nsetId\r\n$6\r\ntheirs\r\n")) {
             assertThat(problem()).contains(String.valueOf(node.getLocalPort()));
         }
@@ -65,14 +65,14 @@ final class LocalPortsIT {
     }
 
     @Test
-    void a_server_of_another_protocol_is_not_waited_for() throws IOException {
+    void a_non_redis_server_on_a_node_port_is_a_port_conflict() throws IOException {
         try (ServerSocket web = answering("HTTP/1.1 400 Bad Request\r\n\r\n")) {
             assertThat(problem()).contains(String.valueOf(web.getLocalPort()));
         }
     }
 
     @Test
-    void the_wait_ends_when_the_run_is_to_end() throws IOException {
+    void shutdown_ends_the_wait_for_a_port() throws IOException {
         stopping.countDown();
         try (ServerSocket node = answering(OURS)) {
             assertThat(node.isBound()).isTrue();
@@ -117,7 +117,7 @@ final class LocalPortsIT {
                 receive(client);
                 send(client, replies.get(Math.min(answered, replies.size() - 1)));
                 answered++;
-            } catch (IOException nobodyAsked) {
+            } catch (IOException noConnection) {
                 // No client has connected yet, or it has disconnected.
             }
         }

@@ -12,17 +12,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class LocalPortsTest {
     @Test
-    void the_usual_ports_are_good() {
+    void the_default_ports_are_valid() {
         assertThatCode(() -> ports(7000, 7001, 7010).check()).doesNotThrowAnyException();
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            0     | 7001  | 7010  | --port: wanted 1 to 65535, got 0
-            65536 | 7001  | 7010  | --port: wanted 1 to 65535, got 65536
-            7000  | -1    | 7010  | --replica-port: wanted 1 to 65535, got -1
-            7000  | 7001  | 65428 | --node-port: wanted 1 to 65427, got 65428
-            7000  | 7001  | 0     | --node-port: wanted 1 to 65427, got 0
+            0     | 7001  | 7010  | --port: expected 1 to 65535, got 0
+            65536 | 7001  | 7010  | --port: expected 1 to 65535, got 65536
+            7000  | -1    | 7010  | --replica-port: expected 1 to 65535, got -1
+            7000  | 7001  | 65428 | --node-port: expected 1 to 65427, got 65428
+            7000  | 7001  | 0     | --node-port: expected 1 to 65427, got 0
             7000  | 7000  | 7010  | --port and --replica-port are both 7000
             7000  | 7001  | 7001  | --node-port 7001: nodes use 7001 to 7009 and 7101 to 7109, which conflicts with port 7001
             7000  | 7001  | 6992  | --node-port 6992: nodes use 6992 to 7000 and 7092 to 7100, which conflicts with port 7000

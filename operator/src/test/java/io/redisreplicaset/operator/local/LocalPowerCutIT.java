@@ -35,7 +35,7 @@ final class LocalPowerCutIT {
     }
 
     @Test
-    void a_set_that_became_quorum_fsync_while_it_ran_loses_nothing_when_all_are_killed(@TempDir Path directory)
+    void a_set_switched_to_quorum_fsync_at_runtime_loses_nothing_when_all_nodes_are_killed(@TempDir Path directory)
             throws IOException, InterruptedException {
         RunningSet set = RunningSet.start(directory, spec("Quorum"));
         List<Writer> writers = new ArrayList<>();

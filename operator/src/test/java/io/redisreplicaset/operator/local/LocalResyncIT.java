@@ -18,7 +18,7 @@ final class LocalResyncIT {
     private static final String CHAIN = "topology: {type: Chain}";
 
     @Test
-    void a_rolling_restart_costs_neither_a_chain_nor_its_standby_a_full_sync(
+    void a_rolling_restart_causes_no_full_sync_in_a_replication_chain_or_its_standby_set(
             @TempDir Path directory, @TempDir Path standbyDirectory) throws IOException, InterruptedException {
         RunningSet set = RunningSet.start(directory, RunningSet.spec(NODES, CHAIN));
         try {

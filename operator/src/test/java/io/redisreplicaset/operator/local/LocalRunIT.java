@@ -55,7 +55,7 @@ final class LocalRunIT {
     }
 
     @Test
-    void what_is_written_at_the_masters_port_is_read_at_the_replicas() throws IOException {
+    void data_written_to_the_master_port_can_be_read_from_the_replica_port() throws IOException {
         writeToAll("greeting", "hello", 2);
 
         for (int connection = 0; connection < 4; connection++) {
@@ -79,7 +79,7 @@ final class LocalRunIT {
     }
 
     @Test
-    void it_is_shown_in_the_columns_of_kubectl_with_its_nodes() {
+    void the_set_and_its_nodes_are_displayed_as_a_kubectl_style_table() {
         set.rewindOutput();
         await().atMost(RunningSet.TIMEOUT)
                 .untilAsserted(() -> assertThat(set.printed())
@@ -118,7 +118,7 @@ final class LocalRunIT {
     }
 
     @Test
-    void a_master_that_is_frozen_is_replaced_and_follows_when_it_goes_on() throws IOException {
+    void a_frozen_master_is_failed_over_and_later_rejoins_as_a_replica() throws IOException {
         String frozen = set.master();
         long pid = set.pidOf(frozen);
 
@@ -159,7 +159,7 @@ final class LocalRunIT {
     }
 
     @Test
-    void nodes_are_added_and_taken_away_by_saving_the_file() throws IOException {
+    void editing_the_manifest_scales_the_set_up_and_down() throws IOException {
         set.save(RunningSet.spec(5));
         set.awaitHealthy(5);
         writeToAll("five", "nodes", 4);
@@ -176,7 +176,7 @@ final class LocalRunIT {
     }
 
     @Test
-    void a_master_whose_node_is_taken_away_hands_over_first() throws IOException {
+    void a_master_removed_by_scaling_down_hands_over_first() throws IOException {
         String last = "cache-2";
         set.save(RunningSet.spec(3, List.of("redisreplicaset.io/switchover-to: " + last)));
         set.awaitThat("the last one as master", () -> set.master().equals(last));
@@ -189,7 +189,7 @@ final class LocalRunIT {
     }
 
     @Test
-    void a_star_becomes_a_chain_by_saving_the_file() throws IOException {
+    void a_spec_change_switches_the_topology_from_star_to_chain() throws IOException {
         set.save(RunningSet.spec(3, "topology: {type: Chain}"));
 
         set.awaitThat(
@@ -205,7 +205,7 @@ final class LocalRunIT {
     }
 
     @Test
-    void a_switchover_is_asked_for_by_an_annotation() throws IOException {
+    void setting_an_annotation_changes_the_master() throws IOException {
         String wanted = replicas().getLast();
 
         set.save(RunningSet.spec(3, List.of("redisreplicaset.io/switchover-to: " + wanted)));
@@ -218,7 +218,7 @@ final class LocalRunIT {
     }
 
     @Test
-    void a_switchover_carries_the_connections_to_the_master_and_closes_those_to_its_node() throws IOException {
+    void switchover_keeps_master_port_connections_and_closes_direct_ones_to_the_old_master() throws IOException {
         String wanted = replicas().getFirst();
         try (FrameworkConnections ofFront = new FrameworkConnections(set.port(), "front");
                 FrameworkConnections ofSentinel = new FrameworkConnections(portFromSentinel(), "sentinel");
@@ -240,7 +240,7 @@ final class LocalRunIT {
     }
 
     @Test
-    void a_save_that_is_not_valid_is_refused_with_the_fields_name_and_changes_nothing() throws IOException {
+    void an_invalid_manifest_edit_is_reported_with_its_field_name_and_has_no_effect() throws IOException {
         List<?> before = stableSpecDependentState();
 
         set.save(RunningSet.spec(3, "durability: Sometimes"));
@@ -250,12 +250,12 @@ final class LocalRunIT {
                 .filteredOn(line -> line.contains("SpecRejected"))
                 .singleElement()
                 .asString()
-                .contains("spec.durability: wanted one of Async, Quorum, QuorumFsync, got \"Sometimes\"");
+                .contains("spec.durability: expected one of Async, Quorum, QuorumFsync, got \"Sometimes\"");
         assertThat(specDependentState()).isEqualTo(before);
     }
 
     @Test
-    void a_set_that_is_paused_is_left_alone_and_taken_up_again() throws IOException {
+    void a_paused_replica_set_is_left_unchanged_until_resumed() throws IOException {
         set.save(RunningSet.spec(3, "paused: true"));
         set.awaitPrinted("Paused");
         String master = set.master();
@@ -271,7 +271,7 @@ final class LocalRunIT {
     }
 
     @Test
-    void clients_are_not_led_to_a_process_that_was_never_master() throws IOException {
+    void clients_are_not_routed_to_a_restarted_master_with_stale_data() throws IOException {
         writeToAll("greeting", "hello", 2);
         set.save(RunningSet.spec(3, "paused: true"));
         set.awaitPrinted("Paused");
@@ -288,7 +288,7 @@ final class LocalRunIT {
     }
 
     @Test
-    void a_state_that_cannot_be_written_keeps_the_set_as_it_is_and_is_written_when_it_can() throws IOException {
+    void a_state_file_that_cannot_be_written_blocks_elections_until_it_is_writable_again() throws IOException {
         String master = set.master();
         Path inTheWay = set.dataDirectory().resolve("state.json.new");
         // A file of this name exists while the state is being written.

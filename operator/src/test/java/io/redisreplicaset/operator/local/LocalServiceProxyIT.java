@@ -73,7 +73,7 @@ final class LocalServiceProxyIT {
     }
 
     @Test
-    void a_connection_that_waited_for_long_is_closed() throws Exception {
+    void a_connection_is_closed_if_no_backend_appears_in_time() throws Exception {
         front.close();
         front = LocalServiceProxy.open(port, "--port", ofMillis(500));
         long began = System.nanoTime();
@@ -85,7 +85,7 @@ final class LocalServiceProxyIT {
     }
 
     @Test
-    void a_node_that_refuses_is_gone_and_its_successor_is_waited_for() throws IOException {
+    void a_connection_refused_by_the_only_backend_waits_for_a_new_backend() throws IOException {
         front.routeTo(List.of(FreePorts.findConsecutive(1)));
         Socket client = connect();
         client.getOutputStream().write("hello\n".getBytes(StandardCharsets.US_ASCII));
@@ -97,7 +97,7 @@ final class LocalServiceProxyIT {
     }
 
     @Test
-    void of_several_nodes_one_that_refuses_is_passed_over() throws IOException {
+    void a_backend_that_refuses_connections_is_skipped() throws IOException {
         int dead = FreePorts.findConsecutive(1);
         front.routeTo(List.of(dead, echo("b")));
 
@@ -107,7 +107,7 @@ final class LocalServiceProxyIT {
     }
 
     @Test
-    void a_node_that_serves_no_more_loses_its_connections_and_others_keep_theirs() throws IOException {
+    void removing_a_backend_closes_only_its_connections() throws IOException {
         int a = echo("a");
         int b = echo("b");
         front.routeTo(List.of(a));
@@ -126,7 +126,7 @@ final class LocalServiceProxyIT {
     }
 
     @Test
-    void a_node_that_carries_its_clients_keeps_their_connections_and_gets_no_new_ones() throws IOException {
+    void a_draining_backend_keeps_its_connections_and_gets_no_new_ones() throws IOException {
         int a = echo("a");
         int b = echo("b");
         front.routeTo(List.of(a));
@@ -153,7 +153,7 @@ final class LocalServiceProxyIT {
     }
 
     @Test
-    void a_node_that_ends_the_connection_ends_it_for_the_client() throws IOException {
+    void a_close_by_the_backend_closes_the_client_connection() throws IOException {
         ServerSocket node = listen(client -> {});
         front.routeTo(List.of(node.getLocalPort()));
 
@@ -161,7 +161,7 @@ final class LocalServiceProxyIT {
     }
 
     @Test
-    void bytes_pass_unread_and_unchanged() throws Exception {
+    void bytes_are_forwarded_unchanged() throws Exception {
         front.routeTo(List.of(mirror()));
         byte[] sent = new byte[3_000_000];
         new Random(7).nextBytes(sent);
@@ -180,7 +180,7 @@ final class LocalServiceProxyIT {
     }
 
     @Test
-    void a_thousand_connections_are_served_at_once_and_nothing_is_left_of_them() throws IOException {
+    void a_thousand_concurrent_connections_are_served_without_a_leak() throws IOException {
         front.routeTo(List.of(echo("a")));
         assertThat(ask(connect(), "warm")).isEqualTo("a:warm");
         int threads = ManagementFactory.getThreadMXBean().getThreadCount();
@@ -204,7 +204,7 @@ final class LocalServiceProxyIT {
     }
 
     @Test
-    void closing_closes_what_is_open() throws IOException {
+    void closing_the_proxy_closes_established_connections() throws IOException {
         front.routeTo(List.of(echo("a")));
         Socket served = connect();
         assertThat(ask(served, "x")).isEqualTo("a:x");
@@ -216,7 +216,7 @@ final class LocalServiceProxyIT {
     }
 
     @Test
-    void closing_closes_what_waits() throws IOException {
+    void closing_the_proxy_closes_connections_that_wait_for_a_backend() throws IOException {
         Socket waiting = connect();
         await("the connection").atMost(ofSeconds(20)).until(() -> front.connections() == 1);
 

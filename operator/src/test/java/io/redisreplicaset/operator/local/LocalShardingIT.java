@@ -24,7 +24,8 @@ final class LocalShardingIT {
     private static final int PORTS = 3 * LocalOptions.SHARD_OFFSET;
 
     @Test
-    void it_scales_out_and_in_under_writes_and_resumes_after_a_kill(@TempDir Path directory) throws Exception {
+    void a_sharded_set_scales_out_and_in_under_writes_and_resumes_after_a_kill(@TempDir Path directory)
+            throws Exception {
         int port = FreePorts.findConsecutive(PORTS);
         Map<String, String> acknowledged = new HashMap<>();
         RunningSet.save(directory, spec(1));

@@ -24,22 +24,22 @@ final class LocalStartupErrorsIT {
     private final RecordingDisplay display = new RecordingDisplay();
 
     @Test
-    void a_file_that_is_not_there() {
+    void a_missing_manifest_is_reported() {
         assertThat(refusal()).isEqualTo("there is no file " + file());
         assertThat(data()).doesNotExist();
     }
 
     @Test
-    void a_spec_that_is_not_valid() throws IOException {
+    void an_invalid_spec_is_reported() throws IOException {
         Files.writeString(file(), RunningSet.spec(2, "durability: Quorum"));
 
         assertThat(refusal())
-                .isEqualTo(file() + ": spec.durability: wanted Async, or 3 replicas or more, got Quorum with 2");
+                .isEqualTo(file() + ": spec.durability: expected Async, or 3 replicas or more, got Quorum with 2");
         assertThat(data()).doesNotExist();
     }
 
     @Test
-    void a_directory_that_cannot_be_created() throws IOException {
+    void a_directory_that_cannot_be_created_is_reported() throws IOException {
         Files.writeString(file(), RunningSet.spec(3));
         Files.writeString(data(), "in the way");
 
@@ -51,7 +51,7 @@ final class LocalStartupErrorsIT {
     }
 
     @Test
-    void a_node_port_that_is_in_use() throws IOException {
+    void a_node_port_in_use_is_reported() throws IOException {
         Files.writeString(file(), RunningSet.spec(3));
         try (ServerSocket _ = listen(port + 11);
                 ServerSocket _ = listen(port + 112)) {
@@ -63,7 +63,7 @@ final class LocalStartupErrorsIT {
     }
 
     @Test
-    void a_master_port_that_is_in_use() throws IOException {
+    void a_master_port_in_use_is_reported() throws IOException {
         Files.writeString(file(), RunningSet.spec(3));
         try (ServerSocket _ = listen(port)) {
             assertThat(refusal())
@@ -73,7 +73,7 @@ final class LocalStartupErrorsIT {
     }
 
     @Test
-    void a_replica_port_that_is_in_use() throws IOException {
+    void a_replica_port_in_use_is_reported() throws IOException {
         Files.writeString(file(), RunningSet.spec(3));
         try (ServerSocket _ = listen(port + 1)) {
             assertThat(refusal()).endsWith("; choose another one with --replica-port");
@@ -82,7 +82,7 @@ final class LocalStartupErrorsIT {
     }
 
     @Test
-    void a_state_that_makes_no_sense_is_left_as_it_is() throws IOException {
+    void a_corrupt_state_file_is_reported_and_left_unchanged() throws IOException {
         Files.writeString(file(), RunningSet.spec(3));
         Path state = Files.writeString(
                 Files.createDirectories(data().resolve("cache")).resolve("state.json"), "{\"setId\":");

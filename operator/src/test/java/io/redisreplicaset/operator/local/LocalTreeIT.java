@@ -28,7 +28,8 @@ final class LocalTreeIT {
     }
 
     @Test
-    void orphans_resume_and_the_tree_grows_back(@TempDir Path directory) throws IOException, InterruptedException {
+    void sub_replicas_of_a_killed_replica_resync_partially_and_the_tree_is_rebuilt(@TempDir Path directory)
+            throws IOException, InterruptedException {
         RunningSet set = RunningSet.start(directory, spec("Star"));
         Writer writer = new Writer(set.port(), "tree");
         try {

@@ -34,7 +34,7 @@ final class NodeLogTest {
     }
 
     @Test
-    void only_one_log_is_kept_aside() throws IOException {
+    void only_one_rotated_log_is_kept() throws IOException {
         NodeLog log = new NodeLog(Files.writeString(directory.resolve("cache-0.log"), "the first"));
         log.rotateIfLarger(5);
         Files.writeString(log.path(), "the second");
@@ -60,7 +60,7 @@ final class NodeLogTest {
     }
 
     @Test
-    void a_log_that_is_no_text_is_read_all_the_same() throws IOException {
+    void a_log_with_binary_content_is_still_read() throws IOException {
         NodeLog log = new NodeLog(Files.write(
                 directory.resolve("cache-0.log"), new byte[] {(byte) 0xff, '\n', 'e', 'n', 'd', (byte) 0xfe}));
 

@@ -32,7 +32,7 @@ final class PlainDisplayTest {
             new PlainDisplay(new PrintStream(printed, true, StandardCharsets.UTF_8), now::get, ZoneOffset.UTC);
 
     @Test
-    void events_stand_in_columns() {
+    void events_are_printed_in_aligned_columns() {
         display.event(Action.emit(Reason.FAILOVER_STARTED, "cache-0: it does not answer"));
         pass(131);
         display.event(Action.emit(Reason.FAILOVER_TARGET_SELECTED, "cache-1 holds 4:1234"));
@@ -46,8 +46,8 @@ final class PlainDisplayTest {
     }
 
     @Test
-    void a_set_that_has_come_to_rest_is_shown_with_its_nodes_once() {
-        for (int look = 0; look < 10; look++) {
+    void a_stable_set_is_printed_once_with_its_nodes() {
+        for (int refresh = 0; refresh < 10; refresh++) {
             show(DisplayFixture.running(TEN));
             pass(1000);
         }
@@ -63,7 +63,7 @@ final class PlainDisplayTest {
     }
 
     @Test
-    void a_source_brings_its_columns_and_a_row_for_each_change_of_them() {
+    void an_import_adds_source_columns_and_prints_a_row_when_they_change() {
         show(DisplayFixture.running(TEN));
 
         assertThat(linesOf(() -> show(with(new SourceStatus(SourceState.COPYING, null, "abc")))))
@@ -81,7 +81,7 @@ final class PlainDisplayTest {
     }
 
     @Test
-    void a_change_is_one_more_row_and_the_header_stands_once() {
+    void a_status_change_prints_one_row_without_repeating_the_header() {
         show(DisplayFixture.running(TEN));
         pass(5000);
         RedisReplicaSet set = DisplayFixture.running(TEN);
@@ -95,7 +95,7 @@ final class PlainDisplayTest {
     }
 
     @Test
-    void nodes_that_changed_their_places_are_shown_once_the_set_is_at_rest_again() {
+    void a_changed_topology_is_printed_once_the_set_is_stable_again() {
         show(DisplayFixture.running(TEN));
         RedisReplicaSet moved = DisplayFixture.running(TEN);
         moved.setStatus(moved.getStatus().toBuilder()
@@ -104,15 +104,15 @@ final class PlainDisplayTest {
                         DisplayFixture.node("cache-1", NodeRole.REPLICA, "cache-0", LinkStatus.UP),
                         DisplayFixture.node("cache-2", NodeRole.REPLICA, "cache-0", LinkStatus.UP)))
                 .build());
-        RedisReplicaSet onItsWay = DisplayFixture.running(TEN);
-        onItsWay.setStatus(moved.getStatus().toBuilder().phase(Phase.DEGRADED).build());
+        RedisReplicaSet changing = DisplayFixture.running(TEN);
+        changing.setStatus(moved.getStatus().toBuilder().phase(Phase.DEGRADED).build());
 
-        assertThat(linesOf(() -> show(onItsWay))).hasSize(1).allMatch(line -> line.startsWith("cache "));
+        assertThat(linesOf(() -> show(changing))).hasSize(1).allMatch(line -> line.startsWith("cache "));
         assertThat(linesOf(() -> show(moved))).contains("  cache-2   replica   cache-0    true    up     7012   102");
     }
 
     @Test
-    void nodes_that_were_looked_at_before_the_master_changed_are_not_shown_beside_it() {
+    void node_rows_that_predate_a_master_change_are_not_printed() {
         RedisReplicaSet set = DisplayFixture.running(TEN);
         set.setStatus(set.getStatus().toBuilder().master("cache-1").build());
 
@@ -120,7 +120,7 @@ final class PlainDisplayTest {
     }
 
     @Test
-    void a_set_of_which_nothing_is_known_yet_is_not_shown() {
+    void a_set_without_a_status_is_not_printed() {
         RedisReplicaSet set = DisplayFixture.running(TEN);
         set.setStatus(RedisReplicaSetStatus.empty());
 
@@ -128,7 +128,7 @@ final class PlainDisplayTest {
     }
 
     @Test
-    void another_process_under_the_same_name_is_not_another_place() {
+    void a_process_restart_alone_prints_no_new_rows() {
         show(DisplayFixture.running(TEN));
         RedisReplicaSet restarted = DisplayFixture.running(TEN);
         restarted.setStatus(restarted.getStatus().toBuilder()

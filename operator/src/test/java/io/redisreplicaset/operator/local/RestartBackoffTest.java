@@ -11,7 +11,7 @@ final class RestartBackoffTest {
     private static final Duration AT_ONCE = Duration.ofMillis(300);
 
     @Test
-    void a_node_that_ended_is_started_again_soon() {
+    void the_first_restart_has_a_short_delay() {
         assertThat(RestartBackoff.NONE.after(Duration.ofDays(1)).length()).isEqualTo(Duration.ofMillis(200));
     }
 
@@ -28,7 +28,7 @@ final class RestartBackoffTest {
     }
 
     @Test
-    void one_that_ran_for_a_while_has_not_failed_at_its_start() {
+    void the_backoff_resets_after_a_node_has_run_for_a_while() {
         RestartBackoff pause = RestartBackoff.NONE.after(AT_ONCE).after(AT_ONCE).after(AT_ONCE);
 
         assertThat(pause.after(Duration.ofSeconds(11)).length()).isEqualTo(Duration.ofMillis(200));

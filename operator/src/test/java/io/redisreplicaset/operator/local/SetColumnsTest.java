@@ -19,7 +19,7 @@ final class SetColumnsTest {
     private static final Instant TEN = Instant.parse("2026-11-21T10:00:00Z");
 
     @Test
-    void a_set_stands_in_the_columns_of_kubectl() {
+    void a_set_is_printed_with_the_same_columns_as_in_kubectl() {
         RedisReplicaSet set = DisplayFixture.running(TEN.minusSeconds(3661));
         set.setStatus(set.getStatus().toBuilder()
                 .lastFailover(new LastFailoverStatus("cache-0", "cache-1", "dead", 12, 140, TEN.minusSeconds(61)))
@@ -32,7 +32,7 @@ final class SetColumnsTest {
     }
 
     @Test
-    void what_is_not_known_yet_is_left_blank() {
+    void unknown_values_are_left_blank() {
         RedisReplicaSet set = DisplayFixture.running(TEN);
         set.setStatus(RedisReplicaSetStatus.empty());
 
@@ -41,7 +41,7 @@ final class SetColumnsTest {
     }
 
     @Test
-    void nodes_stand_with_whom_they_follow_and_where_they_are() {
+    void node_rows_show_the_upstream_and_the_port() {
         assertThat(DisplayFixture.nodeLines(DisplayFixture.running(TEN)))
                 .containsExactly(
                         "NODE      ROLE      UPSTREAM   READY   LINK   PORT   PID",
@@ -51,7 +51,7 @@ final class SetColumnsTest {
     }
 
     @Test
-    void a_node_that_says_nothing_is_unknown_and_one_without_a_process_has_no_number() {
+    void an_unresponsive_node_has_an_unknown_role_and_a_stopped_one_has_no_pid() {
         RedisReplicaSet set = DisplayFixture.running(TEN);
         set.setStatus(set.getStatus().toBuilder()
                 .nodes(List.of(
@@ -94,12 +94,12 @@ final class SetColumnsTest {
         "252287999, 7y364d",
         "252288000, 8y"
     })
-    void an_age_is_put_as_kubectl_does(long seconds, String age) {
+    void ages_are_formatted_as_in_kubectl(long seconds, String age) {
         assertThat(SetColumns.age(TEN.minusSeconds(seconds), TEN)).isEqualTo(age);
     }
 
     @Test
-    void what_lies_ahead_by_another_clock_is_now() {
+    void a_timestamp_in_the_future_has_age_zero() {
         assertThat(SetColumns.age(TEN.plus(Duration.ofHours(1)), TEN)).isEqualTo("0s");
     }
 }

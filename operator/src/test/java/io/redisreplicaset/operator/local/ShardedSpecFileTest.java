@@ -30,7 +30,7 @@ final class ShardedSpecFileTest {
     }
 
     @Test
-    void what_needs_kubernetes_is_refused_once_under_its_own_field() throws IOException {
+    void a_field_that_needs_kubernetes_is_rejected_once_with_its_path() throws IOException {
         save("", "adopt: old, template: {tls: {}}");
 
         assertThatThrownBy(file::first).message().containsOnlyOnce("spec.adopt").containsOnlyOnce("spec.template.tls");
@@ -47,7 +47,7 @@ final class ShardedSpecFileTest {
     }
 
     @Test
-    void a_running_set_keeps_its_kind() throws Exception {
+    void changing_the_kind_of_a_running_set_is_rejected() throws Exception {
         Files.writeString(path, RunningSet.spec(3));
         file.first();
 

@@ -21,7 +21,7 @@ final class SpecFileTest {
     private final List<String> notices = new ArrayList<>();
 
     @Test
-    void the_first_reading_is_the_set_with_its_defaults() throws LocalRunException, IOException {
+    void the_first_read_returns_the_set_with_defaults_applied() throws LocalRunException, IOException {
         save(spec(3, ""));
 
         RedisReplicaSet set = (RedisReplicaSet) file().first();
@@ -55,14 +55,14 @@ final class SpecFileTest {
     void an_empty_file_is_reported() throws IOException {
         save("");
 
-        assertThat(problem()).hasMessage(path() + ": the file: wanted one RedisReplicaSet, got 0 documents");
+        assertThat(problem()).hasMessage(path() + ": the file: expected one RedisReplicaSet, got 0 documents");
     }
 
     @Test
-    void tls_is_refused_by_name() throws IOException {
+    void tls_is_rejected_with_the_field_name() throws IOException {
         save(spec(3, "tls: {}"));
 
-        assertThat(problem()).hasMessageContaining("spec.tls: wanted no value (rrs local does not support Secrets)");
+        assertThat(problem()).hasMessageContaining("spec.tls: expected no value (rrs local does not support Secrets)");
     }
 
     @Test
@@ -78,7 +78,7 @@ final class SpecFileTest {
 
         assertThat(problem())
                 .hasMessage(path()
-                        + ": line 3, column 1: wanted YAML, got an error: while parsing a flow mapping from line 2:"
+                        + ": line 3, column 1: expected YAML, got an error: while parsing a flow mapping from line 2:"
                         + " expected ',' or '}', but got <stream end>");
     }
 
@@ -94,13 +94,14 @@ final class SpecFileTest {
                 """);
 
         assertThat(problem())
-                .hasMessage(path() + ": metadata.annotations[redisreplicaset.io/allow-data-loss]: wanted an epoch, got"
-                        + " please; metadata.annotations[redisreplicaset.io/switchover-to]: wanted one of cache-0,"
-                        + " cache-1, got cash-1");
+                .hasMessage(
+                        path() + ": metadata.annotations[redisreplicaset.io/allow-data-loss]: expected an epoch, got"
+                                + " please; metadata.annotations[redisreplicaset.io/switchover-to]: expected one of cache-0,"
+                                + " cache-1, got cash-1");
     }
 
     @Test
-    void a_file_that_was_not_saved_says_the_same() throws LocalRunException, IOException {
+    void unchanged_file_content_is_not_reported_as_a_change() throws LocalRunException, IOException {
         save(spec(3, ""));
         SpecFile file = file();
         file.first();
@@ -112,7 +113,7 @@ final class SpecFileTest {
     }
 
     @Test
-    void a_change_is_applied_on_the_second_read() throws LocalRunException, IOException {
+    void an_edit_is_applied_once_two_consecutive_reads_agree() throws LocalRunException, IOException {
         save(spec(3, ""));
         SpecFile file = file();
         file.first();
@@ -125,7 +126,7 @@ final class SpecFileTest {
     }
 
     @Test
-    void a_file_in_the_midst_of_being_written_is_no_fault() throws LocalRunException, IOException {
+    void a_partly_written_file_is_not_reported_as_an_error() throws LocalRunException, IOException {
         save(spec(3, ""));
         SpecFile file = file();
         file.first();
@@ -143,7 +144,7 @@ final class SpecFileTest {
     }
 
     @Test
-    void every_accepted_save_is_a_generation() throws LocalRunException, IOException {
+    void every_accepted_edit_increments_the_generation() throws LocalRunException, IOException {
         save(spec(3, ""));
         SpecFile file = file();
         file.first();
@@ -159,7 +160,7 @@ final class SpecFileTest {
     }
 
     @Test
-    void a_save_that_is_not_valid_is_refused_once_with_the_field() throws LocalRunException, IOException {
+    void an_invalid_edit_is_rejected_once_with_the_field_name() throws LocalRunException, IOException {
         save(spec(3, ""));
         SpecFile file = file();
         file.first();
@@ -168,12 +169,12 @@ final class SpecFileTest {
 
         file.read();
         assertThat(refusal(file))
-                .isEqualTo(path() + ": spec.durability: wanted one of Async, Quorum, QuorumFsync, got \"Sometimes\"");
+                .isEqualTo(path() + ": spec.durability: expected one of Async, Quorum, QuorumFsync, got \"Sometimes\"");
         assertThat(file.read()).isEqualTo(new Reading.Same());
     }
 
     @Test
-    void what_must_not_change_is_refused_as_an_api_server_would() throws LocalRunException, IOException {
+    void changing_an_immutable_field_is_rejected() throws LocalRunException, IOException {
         save(spec(3, ""));
         SpecFile file = file();
         file.first();
@@ -182,11 +183,11 @@ final class SpecFileTest {
 
         file.read();
         assertThat(refusal(file))
-                .isEqualTo(path() + ": spec.persistence.enabled: wanted false as it was created, got true");
+                .isEqualTo(path() + ": spec.persistence.enabled: expected false as it was created, got true");
     }
 
     @Test
-    void another_name_is_another_set_and_is_refused() throws LocalRunException, IOException {
+    void renaming_a_running_set_is_rejected() throws LocalRunException, IOException {
         save(spec(3, ""));
         SpecFile file = file();
         file.first();
@@ -195,7 +196,7 @@ final class SpecFileTest {
 
         file.read();
         assertThat(refusal(file))
-                .isEqualTo(path() + ": metadata.name: wanted cache (a running set cannot be renamed), got cash");
+                .isEqualTo(path() + ": metadata.name: expected cache (a running set cannot be renamed), got cash");
     }
 
     @Test
@@ -215,7 +216,7 @@ final class SpecFileTest {
     }
 
     @Test
-    void other_objects_are_named_once() throws LocalRunException, IOException {
+    void ignored_objects_in_the_manifest_are_reported_once() throws LocalRunException, IOException {
         String secret = "{apiVersion: v1, kind: Secret, metadata: {name: login}}\n---\n";
         save(secret + spec(3, ""));
         SpecFile file = file();

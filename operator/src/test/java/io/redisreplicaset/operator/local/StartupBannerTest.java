@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class StartupBannerTest {
     @Test
-    void says_where_the_set_is_and_what_to_try() {
+    void shows_the_ports_and_example_commands() {
         LocalOptions options = new LocalOptions(
                 Path.of("cache.yaml"),
                 Path.of("local-data"),

@@ -23,7 +23,7 @@ final class StateFileTest {
     private Path directory = Path.of("");
 
     @Test
-    void a_lost_file_is_not_made_anew_beside_the_nodes_that_it_knew() {
+    void a_missing_state_file_is_an_error_if_node_data_exists() {
         assertThatThrownBy(() -> StateFile.open(path(), false))
                 .isInstanceOf(LocalRunException.class)
                 .hasMessageContaining("state.json is missing");
@@ -39,7 +39,7 @@ final class StateFileTest {
     }
 
     @Test
-    void what_was_replaced_is_there_at_the_next_start() throws LocalRunException {
+    void saved_state_is_read_at_the_next_start() throws LocalRunException {
         StateFile file = StateFile.open(path(), true);
 
         assertThat(file.replace(file.state().version(), EPOCH_FOUR)).isTrue();
@@ -49,7 +49,7 @@ final class StateFileTest {
     }
 
     @Test
-    void a_replacement_of_another_version_changes_nothing() throws LocalRunException {
+    void a_write_with_a_stale_version_changes_nothing() throws LocalRunException {
         StateFile file = StateFile.open(path(), true);
         long version = file.state().version();
         file.replace(version, EPOCH_FOUR);
@@ -60,7 +60,7 @@ final class StateFileTest {
     }
 
     @Test
-    void one_that_cannot_be_written_changes_nothing_and_says_where() throws LocalRunException, IOException {
+    void a_failed_write_changes_nothing_and_reports_the_path() throws LocalRunException, IOException {
         StateFile file = StateFile.open(path(), true);
         long version = file.state().version();
         Path inTheWay = Files.createDirectory(directory.resolve("state.json.new"));
@@ -94,7 +94,7 @@ final class StateFileTest {
                         + "{\"epoch\":8,\"kind\":\"Dreaming\",\"stage\":\"Fencing\",\"coordinator\":\"x\","
                         + "\"reason\":\"dead\",\"detectMillis\":0,\"startedAt\":\"2026-11-21T10:00:00Z\"}}}"
             })
-    void a_file_that_makes_no_sense_is_refused_in_one_line_and_left_as_it_is(String text) throws IOException {
+    void a_corrupt_file_gives_a_one_line_error_and_is_left_unchanged(String text) throws IOException {
         Files.writeString(path(), text);
 
         LocalRunException problem = catchThrowableOfType(LocalRunException.class, () -> StateFile.open(path(), true));
@@ -110,7 +110,7 @@ final class StateFileTest {
     }
 
     @Test
-    void a_file_that_was_cut_off_anywhere_is_refused() throws LocalRunException, IOException {
+    void a_file_truncated_at_any_byte_is_rejected() throws LocalRunException, IOException {
         StateFile file = StateFile.open(path(), true);
         file.replace(file.state().version(), EPOCH_FOUR);
         String whole = Files.readString(path());

@@ -38,20 +38,22 @@ final class StoredDataIT {
     /// A `Quorum` set elects only among intact nodes, so this also shows that the clean shutdown records still count.
     @ParameterizedTest
     @MethodSource("releases")
-    void a_stopped_local_set_starts_with_its_voters_and_its_digest(String release) throws Exception {
+    void a_stopped_local_set_of_an_earlier_release_starts_with_the_same_voters_and_data(String release)
+            throws Exception {
         assertThat(startLocalSet(release, "stopped").lastDataLoss()).isNull();
     }
 
     /// Killed nodes cannot prove that their disks hold every write, so the status must report a possible loss.
     @ParameterizedTest
     @MethodSource("releases")
-    void a_killed_local_set_starts_with_its_voters_and_its_digest(String release) throws Exception {
+    void a_killed_local_set_of_an_earlier_release_starts_with_the_same_voters_and_data(String release)
+            throws Exception {
         assertThat(startLocalSet(release, "killed").lastDataLoss()).isNotNull();
     }
 
     @ParameterizedTest
     @MethodSource("releases")
-    void a_standalone_node_starts_with_its_digest(String release) throws IOException {
+    void a_standalone_node_loads_the_data_of_an_earlier_release_unchanged(String release) throws IOException {
         String digest = copyFixture(release, "standalone");
         int port = FreePorts.findConsecutive(1);
         Process node = new ProcessBuilder(

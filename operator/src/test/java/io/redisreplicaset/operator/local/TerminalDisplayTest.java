@@ -23,7 +23,7 @@ final class TerminalDisplayTest {
     private TerminalDisplay display = displayOn(screen);
 
     @Test
-    void the_set_stands_below_its_events() {
+    void the_status_table_is_drawn_below_the_events() {
         display.printBanner(List.of("Set cache: port 7000 leads to the master."));
         event("Creating node cache-0");
         show();
@@ -45,7 +45,7 @@ final class TerminalDisplayTest {
     }
 
     @Test
-    void ages_tick_in_place() {
+    void ages_are_updated_in_place() {
         for (int second = 0; second < 90; second++) {
             show();
             now.updateAndGet(instant -> instant.plusSeconds(1));
@@ -58,7 +58,7 @@ final class TerminalDisplayTest {
     }
 
     @Test
-    void what_did_not_change_is_not_drawn_again() {
+    void an_unchanged_table_is_not_redrawn() {
         show();
         screen = new Screen(24, 100);
         show();
@@ -67,7 +67,7 @@ final class TerminalDisplayTest {
     }
 
     @Test
-    void events_that_have_scrolled_away_are_all_there_and_the_picture_is_there_once() {
+    void the_scrollback_has_every_event_and_only_one_status_table() {
         show();
         for (int number = 0; number < 100; number++) {
             event("event " + number);
@@ -92,9 +92,9 @@ final class TerminalDisplayTest {
     }
 
     @Test
-    void a_picture_that_is_wider_than_the_terminal_is_cut() {
+    void a_table_wider_than_the_terminal_is_truncated() {
         on(24, 40);
-        for (int look = 0; look < 5; look++) {
+        for (int refresh = 0; refresh < 5; refresh++) {
             show();
             now.updateAndGet(instant -> instant.plusSeconds(1));
         }
@@ -112,9 +112,9 @@ final class TerminalDisplayTest {
     }
 
     @Test
-    void a_picture_that_is_higher_than_the_terminal_is_cut_and_says_so() {
+    void a_table_taller_than_the_terminal_is_truncated_with_a_notice() {
         on(6, 100);
-        for (int look = 0; look < 5; look++) {
+        for (int refresh = 0; refresh < 5; refresh++) {
             show();
             now.updateAndGet(instant -> instant.plusSeconds(1));
         }
@@ -129,7 +129,7 @@ final class TerminalDisplayTest {
     }
 
     @Test
-    void a_window_that_has_changed_gets_a_new_picture_below_the_old_one() {
+    void resizing_the_terminal_draws_a_new_table_below_the_old_one() {
         show();
         size.set(new Size(24, 60));
         show();
@@ -140,7 +140,7 @@ final class TerminalDisplayTest {
     }
 
     @Test
-    void when_the_set_is_ended_only_lines_are_left() {
+    void shutdown_erases_the_table_and_prints_plain_lines() {
         show();
         display.end();
         display.printLine("Stopping 3 nodes");
@@ -150,7 +150,7 @@ final class TerminalDisplayTest {
     }
 
     @Test
-    void a_warning_has_a_colour_and_loses_it_at_the_end_of_its_line() {
+    void a_warning_is_coloured_and_the_colour_is_reset_at_the_end_of_the_line() {
         StringBuilder raw = new StringBuilder();
         TerminalDisplay colourful = new TerminalDisplay(
                 new PrintStream(

@@ -34,7 +34,7 @@ final class NodeLoginTest {
 
     @ParameterizedTest
     @MethodSource("vectors")
-    void proofs_are_those_of_the_protocol(String line) {
+    void login_proofs_match_the_protocol_test_vectors(String line) {
         String[] vector = line.split("\t", -1);
         NodeLogin login = new NodeLogin(SetUser.OPERATOR, vector[0], vector[1], vector[2]);
 
@@ -46,7 +46,7 @@ final class NodeLoginTest {
     }
 
     @Test
-    void the_password_of_backups_is_derived_as_a_node_does_it() {
+    void the_backup_password_is_derived_as_in_the_data_node() {
         assertThat(SetUser.BACKUP.password(PASSWORD))
                 .isEqualTo("b2290516218c7a8f7374f08c90e3eee9e9d8b9cf15bfa6fabf9303041c9dde0e");
     }

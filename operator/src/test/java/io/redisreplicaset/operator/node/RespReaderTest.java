@@ -19,14 +19,14 @@ final class RespReaderTest {
     }
 
     @Test
-    void says_that_the_node_has_gone() {
+    void end_of_stream_is_reported_as_a_closed_connection() {
         assertThatThrownBy(() -> read(""))
                 .isInstanceOf(EOFException.class)
                 .hasMessage("the node closed the connection");
     }
 
     @Test
-    void says_what_was_cut_off() {
+    void a_truncated_line_or_bulk_string_is_reported() {
         assertThatThrownBy(() -> read("+OK")).isInstanceOf(EOFException.class).hasMessage("a line was cut off");
         assertThatThrownBy(() -> read("$5\r\nabc"))
                 .isInstanceOf(EOFException.class)
@@ -34,16 +34,16 @@ final class RespReaderTest {
     }
 
     @Test
-    void says_what_was_wanted_and_what_came() {
+    void a_protocol_error_names_the_expected_and_the_actual_input() {
         assertThatThrownBy(() -> read("HTTP/1.1 200 OK")).hasMessage("expected a reply, got the byte 0x48");
-        assertThatThrownBy(() -> read(":ten\r\n")).hasMessage("an integer reply: wanted a number, got 'ten'");
-        assertThatThrownBy(() -> read("$ten\r\n")).hasMessage("the length of a bulk: wanted a number, got 'ten'");
+        assertThatThrownBy(() -> read(":ten\r\n")).hasMessage("an integer reply: expected a number, got 'ten'");
+        assertThatThrownBy(() -> read("$ten\r\n")).hasMessage("the length of a bulk: expected a number, got 'ten'");
         assertThatThrownBy(() -> read("+a\rb")).hasMessage("a line ends in CR without LF");
         assertThatThrownBy(() -> read("$1\r\nabcd")).hasMessage("a bulk reply of 1 bytes is not terminated by CRLF");
     }
 
     @Test
-    void reads_the_longest_line_and_no_longer_one() throws IOException {
+    void enforces_the_maximum_line_length() throws IOException {
         String longest = "x".repeat(RespReader.MAX_LINE_BYTES);
 
         assertThat(read("+" + longest + "\r\n")).isEqualTo(new RespReply.Text(longest));
@@ -51,31 +51,31 @@ final class RespReaderTest {
     }
 
     @Test
-    void reads_the_largest_bulk_and_no_larger_one() throws IOException {
+    void enforces_the_maximum_bulk_string_size() throws IOException {
         String largest = "x".repeat(RespReader.MAX_BULK_BYTES);
 
         assertThat(read("$1048576\r\n" + largest + "\r\n")).isEqualTo(new RespReply.Bulk(largest));
         assertThatThrownBy(() -> read("$1048577\r\n"))
-                .hasMessage("the length of a bulk: wanted -1 to 1048576, got 1048577");
+                .hasMessage("the length of a bulk: expected -1 to 1048576, got 1048577");
     }
 
     @Test
-    void reads_the_longest_array_and_no_longer_one() throws IOException {
+    void enforces_the_maximum_array_length() throws IOException {
         RespReply longest = read("*4096\r\n" + ":1\r\n".repeat(RespReader.MAX_ELEMENTS));
 
         assertThat(((RespReply.Sequence) longest).elements()).hasSize(4096);
-        assertThatThrownBy(() -> read("*4097\r\n")).hasMessage("the length of an array: wanted -1 to 4096, got 4097");
+        assertThatThrownBy(() -> read("*4097\r\n")).hasMessage("the length of an array: expected -1 to 4096, got 4097");
     }
 
     @Test
-    void reads_the_deepest_array_and_no_deeper_one() throws IOException {
+    void enforces_the_maximum_nesting_depth() throws IOException {
         assertThat(read("*1\r\n".repeat(RespReader.MAX_DEPTH) + ":1\r\n")).isInstanceOf(RespReply.Sequence.class);
         assertThatThrownBy(() -> read("*1\r\n".repeat(RespReader.MAX_DEPTH + 1) + ":1\r\n"))
                 .hasMessage("a reply is nested deeper than 8");
     }
 
     @Test
-    void replaces_bytes_that_are_no_text() throws IOException {
+    void invalid_utf8_is_decoded_as_the_replacement_character() throws IOException {
         byte[] bytes = "$1\r\n?\r\n".getBytes(StandardCharsets.US_ASCII);
         bytes[4] = (byte) 0xFF;
 
@@ -83,7 +83,7 @@ final class RespReaderTest {
     }
 
     @RepeatedTest(200)
-    void refuses_garbage_by_an_exception_of_input_and_no_other() {
+    void random_input_throws_only_io_exceptions() {
         long seed = TestSeed.next();
         SplittableRandom random = new SplittableRandom(seed);
         byte[] alphabet = "+-:$*>0123456789\r\n\r\n\r\nab_#".getBytes(StandardCharsets.US_ASCII);

@@ -82,19 +82,19 @@ final class RespReaderVectorsTest {
     }
 
     @Test
-    void are_there() throws IOException {
+    void the_test_vectors_are_loaded() throws IOException {
         assertThat(all()).hasSizeGreaterThan(80);
     }
 
     @ParameterizedTest
     @MethodSource("all")
-    void are_read(Vector vector) {
+    void each_vector_parses_to_its_expected_result(Vector vector) {
         assertThat(outcome(vector.bytes())).isEqualTo(vector.meaning());
     }
 
     @ParameterizedTest
     @MethodSource("whole")
-    void are_incomplete_until_their_last_byte(Vector vector) {
+    void every_proper_prefix_of_a_reply_is_incomplete(Vector vector) {
         byte[] bytes = vector.bytes();
 
         for (int length = 0; length < bytes.length; length++) {
@@ -106,7 +106,7 @@ final class RespReaderVectorsTest {
 
     @ParameterizedTest
     @MethodSource("whole")
-    void do_not_eat_into_what_follows(Vector vector) throws IOException {
+    void reading_a_reply_does_not_consume_the_next_one(Vector vector) throws IOException {
         ByteArrayOutputStream both = new ByteArrayOutputStream();
         both.writeBytes(vector.bytes());
         both.writeBytes(unescaped("+next\\r\\n"));

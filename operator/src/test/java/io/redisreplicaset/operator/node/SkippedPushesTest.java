@@ -64,7 +64,7 @@ final class SkippedPushesTest {
         }
 
         @Test
-        void the_first_declined_push_is_left_for_the_caller() throws IOException {
+        void the_first_push_that_the_filter_does_not_consume_is_returned_to_the_caller() throws IOException {
             for (int round = 0; round < 50; round++) {
                 Iterator<String> pushes = List.of("same", "same", "news").iterator();
                 push(pushes.next());
@@ -83,7 +83,7 @@ final class SkippedPushesTest {
         }
 
         @Test
-        void silence_before_or_after_a_push_ends_the_wait() throws IOException {
+        void skipping_pushes_times_out_on_a_silent_connection() throws IOException {
             connection.skipPushes((_, _, _) -> true, SOON, NEVER);
             push("same");
             connection.skipPushes((_, _, _) -> true, NEVER, SOON);
@@ -92,7 +92,7 @@ final class SkippedPushesTest {
         }
 
         @Test
-        void the_buffer_grows_until_a_push_fits() throws IOException {
+        void the_read_buffer_grows_to_fit_a_large_push_message() throws IOException {
             String large = "x".repeat(2200);
             push(large);
             connection.skipPushes((_, from, to) -> to - from > large.length(), NEVER, SOON);
@@ -104,7 +104,7 @@ final class SkippedPushesTest {
         }
 
         @Test
-        void a_disconnect_ends_the_wait() throws IOException {
+        void a_disconnect_ends_a_blocked_read() throws IOException {
             node.close();
 
             assertThatIOException().isThrownBy(() -> {
@@ -114,7 +114,7 @@ final class SkippedPushesTest {
         }
 
         @Test
-        void closing_the_connection_ends_the_wait() {
+        void closing_the_connection_ends_a_blocked_read() {
             push("same");
             PushFilter closing = (_, _, _) -> {
                 connection.close();
@@ -125,7 +125,7 @@ final class SkippedPushesTest {
         }
 
         @Test
-        void a_bug_in_the_filter_reaches_the_caller() {
+        void an_exception_in_the_push_filter_reaches_the_caller() {
             push("same");
             PushFilter faulty = (_, _, _) -> {
                 throw new IllegalStateException("a bug");

@@ -92,21 +92,21 @@ final class StatusMapTest {
     }
 
     @Test
-    void does_not_take_an_error_for_a_text() {
+    void an_error_reply_is_not_accepted_as_a_string_field() {
         assertThatThrownBy(() -> StatusMap.of(array(text("name"), new RespReply.Failure("ERR no")))
                         .text("name"))
                 .isInstanceOf(MissingField.class);
     }
 
     @Test
-    void takes_an_empty_array_for_a_map_of_nothing() throws MissingField {
+    void an_empty_array_is_an_empty_map() throws MissingField {
         StatusMap empty = StatusMap.of(array());
 
         assertThatThrownBy(() -> empty.text("name")).isInstanceOf(MissingField.class);
     }
 
     @Test
-    void refuses_a_reply_that_is_no_map() {
+    void rejects_a_reply_that_is_not_a_map() {
         for (RespReply reply : List.of(
                 text("OK"),
                 whole(1),

@@ -10,7 +10,7 @@ final class LagGaugeTest {
     private final LagGauge gauge = new LagGauge();
 
     @Test
-    void what_was_written_after_a_replica_answered_is_no_lag() {
+    void writes_after_the_replica_was_sampled_do_not_count_as_lag() {
         gauge.recordMasterPosition(new HistoryPosition(1, 1_000), Instant.ofEpochMilli(0));
         gauge.recordMasterPosition(new HistoryPosition(1, 9_000), Instant.ofEpochMilli(500));
 
@@ -21,7 +21,7 @@ final class LagGaugeTest {
     }
 
     @Test
-    void is_not_known_for_another_history_or_before_the_master_has_answered() {
+    void lag_is_unknown_across_epochs_or_before_the_master_is_sampled() {
         gauge.recordMasterPosition(new HistoryPosition(2, 1_000), Instant.ofEpochMilli(100));
 
         assertThat(gauge.bytesBehind(new HistoryPosition(1, 500), Instant.ofEpochMilli(200)))

@@ -30,7 +30,7 @@ final class PageContentIT {
             + " 1 No preemption victims found for incoming pod, 2 Preemption is not helpful for scheduling.";
 
     @Test
-    void it_shows_memory_placement_and_whole_reasons(@TempDir Path directory) throws IOException {
+    void the_web_page_shows_memory_placement_and_untruncated_reasons(@TempDir Path directory) throws IOException {
         Browser.assumeInstalled();
         try (PageServer server = new PageServer(0, () -> Instant.EPOCH);
                 Browser browser = Browser.start(directory, 1280, 900)) {
@@ -54,7 +54,7 @@ final class PageContentIT {
     }
 
     @Test
-    void it_shows_shards_slots_and_migrations(@TempDir Path directory) throws IOException {
+    void the_web_page_shows_shards_slots_and_migrations(@TempDir Path directory) throws IOException {
         Browser.assumeInstalled();
         RedisShardedSet resource = new KubernetesSerialization().unmarshal("""
             metadata: {name: catalog}

@@ -59,7 +59,7 @@ final class PageServerIT {
     }
 
     @Test
-    void a_frame_lists_all_sets_and_shows_the_one_that_was_asked_for() throws IOException {
+    void an_update_lists_all_sets_and_details_the_selected_one() throws IOException {
         JsonNode frame = visit.frame("shop%2Fcache");
 
         assertThat(frame.path("sets").findValuesAsText("id")).containsExactly("bank/ledger", "shop/cache");
@@ -72,7 +72,7 @@ final class PageServerIT {
     }
 
     @Test
-    void only_the_latest_events_are_kept_and_none_is_long() throws IOException {
+    void only_the_latest_events_are_kept_and_long_ones_are_truncated() throws IOException {
         for (int count = 1; count <= 100; count++) {
             journal.add(Action.emit(Reason.NODE_FAILED, count + "\n".repeat(2_000)), Instant.EPOCH);
         }
@@ -84,7 +84,7 @@ final class PageServerIT {
     }
 
     @Test
-    void without_controls_no_button_works() throws IOException {
+    void a_read_only_page_rejects_button_requests() throws IOException {
         assertThat(visit.answer("POST /nodes/cache-0/kill")).contains(" 403 ").endsWith("this dashboard is read-only");
     }
 
@@ -95,7 +95,7 @@ final class PageServerIT {
     }
 
     @Test
-    void viewers_are_bounded_and_one_that_reads_nothing_loses_its_place() throws IOException {
+    void viewers_are_limited_and_a_stalled_one_is_disconnected_for_a_new_one() throws IOException {
         hugeFrames.set(1);
         Socket deaf = enter("shop%2Fcache");
         await().atMost(Duration.ofMinutes(1)).until(() -> hugeFrames.get() == 0);

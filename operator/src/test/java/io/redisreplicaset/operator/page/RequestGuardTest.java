@@ -15,7 +15,7 @@ final class RequestGuardTest {
     }
 
     @Test
-    void serves_the_page_itself_under_each_name_of_loopback_and_at_any_port() {
+    void accepts_every_loopback_host_name_on_any_port() {
         for (String host : new String[] {HERE, "localhost:9000", "[::1]:8081", "localhost"}) {
             assertThat(refusal("GET", "/events", "Host", host)).isEmpty();
             assertThat(refusal("POST", KILL, "Host", host, "Origin", "http://" + host, "Sec-Fetch-Site", "same-origin"))
@@ -24,25 +24,25 @@ final class RequestGuardTest {
     }
 
     @Test
-    void refuses_a_name_that_was_rebound() {
+    void rejects_a_dns_rebinding_host_header() {
         for (String host : new String[] {"evil.test:7002", "localhost.evil.test", "127.0.0.1.evil.test:7002", ""}) {
-            assertThat(refusal("GET", "/", "Host", host)).get().asString().startsWith("Host: wanted");
+            assertThat(refusal("GET", "/", "Host", host)).get().asString().startsWith("Host: expected");
             assertThat(refusal("POST", KILL, "Host", host, "Origin", "http://" + host))
                     .isPresent();
         }
     }
 
     @Test
-    void refuses_a_button_that_another_site_presses_even_one_of_this_machine() {
+    void rejects_a_cross_origin_post_even_from_localhost() {
         for (String origin : new String[] {"https://evil.test", "http://127.0.0.1:3000", "null"}) {
             assertThat(refusal("POST", KILL, "Host", HERE, "Origin", origin))
-                    .contains("Origin: wanted http://127.0.0.1:7002, got '" + origin + "'");
+                    .contains("Origin: expected http://127.0.0.1:7002, got '" + origin + "'");
         }
         assertThat(refusal("POST", KILL, "Host", HERE)).isPresent();
     }
 
     @Test
-    void another_site_may_link_to_the_page_but_takes_no_stream() {
+    void another_site_may_link_to_the_page_but_not_read_its_event_stream() {
         assertThat(refusal("GET", "/", "Host", HERE, "Sec-Fetch-Site", "cross-site"))
                 .isEmpty();
         assertThat(refusal("GET", "/events", "Host", HERE, "Sec-Fetch-Site", "cross-site"))

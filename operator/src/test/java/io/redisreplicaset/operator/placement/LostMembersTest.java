@@ -35,7 +35,7 @@ final class LostMembersTest {
     }
 
     @Test
-    void the_wait_counts_from_the_last_heartbeat_and_is_longer_with_a_volume() {
+    void the_replacement_delay_counts_from_the_last_heartbeat_and_is_longer_with_a_volume() {
         Member cache = onLostHost(2, Optional.empty());
         Member durable = onLostHost(2, Optional.of("data-cache-2"));
 
@@ -48,7 +48,7 @@ final class LostMembersTest {
     }
 
     @Test
-    void a_member_that_answers_or_that_a_peer_hears_is_not_replaced() {
+    void a_member_that_the_operator_or_a_peer_can_reach_is_not_replaced() {
         Member member = onLostHost(2, Optional.empty());
         SetFixture heardByOne = withSilentReplica(900).with(1, node -> node.reportsPeer(2, true, 100));
 
@@ -90,14 +90,14 @@ final class LostMembersTest {
     }
 
     @Test
-    void a_wait_of_zero_turns_replacement_off() {
+    void a_delay_of_zero_disables_replacement() {
         assertThat(decide(withSilentReplica(900), onLostHost(2, Optional.empty()), new NodeFailureSpec(0, 600, true)))
                 .isInstanceOf(Decision.Wait.class)
                 .matches(wait -> wait.message().endsWith("replacePodAfterSeconds is 0"));
     }
 
     @Test
-    void the_only_member_is_replaced_without_a_volume_and_never_with_one() {
+    void the_only_member_is_replaced_only_if_it_has_no_volume() {
         SetFixture set = SetFixture.running(1).async().with(0, NodeFixture::silent);
         Member cache = onLostHost(0, Optional.empty());
 

@@ -62,14 +62,15 @@ final class SpreadTest {
             a1 a1,          false, VotersConcentrated
             a1,             false, SingleReplica
             """)
-    void the_condition_says_whether_one_loss_would_block_the_set(String hosts, boolean isMultiZone, String reason) {
+    void the_condition_reports_whether_losing_one_kubernetes_node_or_zone_would_block_the_set(
+            String hosts, boolean isMultiZone, String reason) {
         SetFixture sized = SetFixture.running(hosts.split(" ", -1).length);
 
         assertThat(domains(sized, hosts, isMultiZone).condition(1).reason()).isEqualTo(reason);
     }
 
     @Test
-    void a_set_with_a_silent_voter_survives_no_further_loss() {
+    void a_set_with_an_unreachable_voter_is_reported_as_not_fault_tolerant() {
         assertThat(domains(set.with(2, NodeFixture::silent), "a1 b1 c1", true)
                         .condition(1)
                         .reason())
@@ -77,7 +78,7 @@ final class SpreadTest {
     }
 
     @Test
-    void a_replica_moves_only_to_where_it_has_fewer_neighbours() {
+    void a_replica_moves_only_to_a_kubernetes_node_with_fewer_pods_of_the_set() {
         assertThat(next("a1 a1 b1", "a1 b1", false)).isEmpty();
         assertThat(next("a1 a1 b1", "a1 b1 c1", false).map(move -> move.member().name()))
                 .contains("cache-1");
@@ -110,7 +111,7 @@ final class SpreadTest {
     }
 
     @Test
-    void only_a_replacement_volume_is_given_up_and_only_after_it_has_held_its_pod_back() {
+    void a_move_discards_only_a_replacement_volume_and_only_after_moving_the_pod_alone_failed() {
         mobility = List.of(Mobility.POD, Mobility.POD, Mobility.POD_AND_VOLUME);
 
         assertThat(next("a1 b1 b1", "c1", false).map(Move::replacesVolume)).contains(false);
@@ -118,7 +119,7 @@ final class SpreadTest {
     }
 
     @Test
-    void the_volume_of_the_master_is_never_given_up() {
+    void the_volume_of_the_master_is_never_discarded() {
         mobility = List.of(Mobility.POD_AND_VOLUME, Mobility.POD, Mobility.POD);
 
         assertThat(next("a1 a1 b1", "c1", false).map(Move::replacesVolume)).contains(false);
@@ -126,7 +127,7 @@ final class SpreadTest {
     }
 
     @Test
-    void pods_of_an_earlier_release_stay_where_they_are() {
+    void pods_of_an_earlier_release_are_not_moved() {
         mobility = List.of(Mobility.NONE);
 
         assertThat(next("a1 a1 a1", "b1 c1", false)).isEmpty();

@@ -26,7 +26,7 @@ final class FailoverTextTest {
     }
 
     @Test
-    void puts_the_events_of_one_second_in_their_order_and_draws_the_stages() {
+    void orders_events_within_the_same_second_and_draws_the_failover_stages() {
         List<Span> spans = List.of(new Span(Stage.DETECT, 20), new Span(Stage.FENCE, 30), new Span(Stage.ROUTE, 0));
         String timed = new FailoverTimeline(
                         2,
@@ -57,7 +57,7 @@ final class FailoverTextTest {
     }
 
     @Test
-    void an_unknown_total_is_not_printed_as_a_number() {
+    void an_unknown_failover_duration_is_not_printed_as_a_number() {
         assertThat(StatusText.lastChange(new LastFailoverStatus("a", "b", "a is gone", -1, -1, Instant.EPOCH)))
                 .endsWith("to b, in an unknown time (a is gone)");
     }

@@ -11,13 +11,13 @@ final class KubectlCommandTest {
     }
 
     @Test
-    void options_may_stand_before_the_command() {
+    void options_may_precede_the_subcommand() {
         assertThat(ordered("-n status status cache")).isEqualTo("status -n status cache");
         assertThat(ordered("--context=a -nshop cli cache -- -n 1")).isEqualTo("cli --context=a -nshop cache -- -n 1");
     }
 
     @Test
-    void anything_else_stays_as_it_is() {
+    void other_argument_lists_are_not_reordered() {
         assertThat(List.of("status cache -n shop", "--help", "-n", "-n shop"))
                 .allMatch(line -> ordered(line).equals(line));
     }

@@ -15,7 +15,7 @@ final class StatusTextTest {
     }
 
     @Test
-    void draws_the_tree_with_each_lag_and_names_only_what_wants_a_look() {
+    void prints_the_replication_tree_with_lags_and_only_abnormal_conditions() {
         String status = """
                 {phase: Degraded, phaseReason: 4 of 5 nodes serve, epoch: 3, master: cache-1,
                  nodes: [
@@ -49,19 +49,19 @@ final class StatusTextTest {
     }
 
     @Test
-    void nodes_that_follow_in_a_circle_are_each_drawn_once() {
+    void nodes_in_a_replication_cycle_are_each_printed_once() {
         String status = "{phase: Blocked, nodes: [{name: a, upstream: b}, {name: b, upstream: a}]}";
 
         assertThat(text(status, Map.of())).containsOnlyOnce("\na ").containsOnlyOnce("└─ b");
     }
 
     @Test
-    void says_so_where_no_operator_has_looked() {
+    void reports_that_no_operator_has_reconciled_the_set() {
         assertThat(text("{}", Map.of())).contains("no operator has reconciled it");
     }
 
     @Test
-    void reads_an_offset_as_prometheus_writes_large_numbers() {
+    void parses_an_offset_in_prometheus_scientific_notation() {
         assertThat(StatusCommand.offset("# TYPE x\nrrs_node_replication_offset_bytes 1.2345678901E10\n"))
                 .contains(12_345_678_901L);
     }

@@ -86,7 +86,7 @@ final class ProfilePlannerTest {
     }
 
     @Test
-    void the_rules_of_the_default_user_are_tried_on_a_replica() {
+    void acl_rules_of_the_default_user_are_validated_on_a_replica_first() {
         desired = desired("auth: {defaultUser: {rules: '~* +@read'}}", "old", "old");
 
         assertThat(runUntilIdle().reason()).isEqualTo("ConfigApplied");
@@ -113,7 +113,7 @@ final class ProfilePlannerTest {
     }
 
     @Test
-    void the_password_is_required_again_without_a_trial() {
+    void requiring_a_password_again_skips_validation_on_a_replica() {
         desired = desired("auth: {defaultUser: {passwordless: true}}", "old", "old");
         runUntilIdle();
         assertThat(ProfileText.of(stored)).contains("nopass");
@@ -127,7 +127,7 @@ final class ProfilePlannerTest {
     }
 
     @Test
-    void proxied_connections_persist_in_a_set_with_a_service_over_all_nodes() {
+    void proxied_connections_stay_open_in_a_set_with_an_all_nodes_service() {
         assertThat(stored.config()).containsOnlyKeys(DesiredRuntimeConfig.ANNOUNCE_MASTER_PORT);
         desired = desired("services: {allNodes: {}}", "old", "old");
 
@@ -137,7 +137,7 @@ final class ProfilePlannerTest {
     }
 
     @Test
-    void a_new_set_announces_the_master_port_in_a_line_that_older_data_nodes_skip() {
+    void a_new_set_announces_the_master_port_in_a_config_line_that_older_nodes_ignore() {
         runUntilIdle();
 
         assertThat(calls).isEmpty();
@@ -160,7 +160,7 @@ final class ProfilePlannerTest {
     }
 
     @Test
-    void the_master_tries_nothing_while_a_replica_may_come_back() {
+    void a_setting_is_not_validated_on_the_master_while_a_replica_may_return() {
         states.putAll(Map.of("a", State.DOWN, "b", State.DOWN));
         desired = desired("config: {hz: x}", "old", "old");
 
@@ -170,7 +170,7 @@ final class ProfilePlannerTest {
     }
 
     @Test
-    void nodes_that_all_refuse_to_start_get_the_change_untried() {
+    void a_change_skips_validation_if_every_node_fails_to_start() {
         held.keySet().forEach(node -> states.put(node, State.REFUSES_TO_RUN));
         desired = desired("config: {hz: x}", "old", "old");
 
@@ -179,7 +179,7 @@ final class ProfilePlannerTest {
     }
 
     @Test
-    void a_refused_setting_is_not_stored_and_holds_up_no_user_and_no_password() {
+    void a_rejected_setting_is_not_stored_and_does_not_block_user_or_password_changes() {
         desired = desired(
                 "{config: {hz: wrong}, auth: {users: [{name: u, rules: +get, secretRef: {name: s}}]}}", "new", "new");
 
@@ -191,7 +191,7 @@ final class ProfilePlannerTest {
     }
 
     @Test
-    void a_key_that_needs_a_restart_is_named_until_all_nodes_are_new() {
+    void a_setting_that_needs_a_restart_is_reported_until_all_nodes_have_restarted() {
         desired = desired("config: {databases: '4', hz: x}", "old", "old");
         isUpToDate = false;
         assertThat(runUntilIdle().message()).startsWith("spec.config[databases]: takes effect only at startup");
@@ -201,7 +201,7 @@ final class ProfilePlannerTest {
     }
 
     @Test
-    void the_grace_of_an_old_password_begins_when_all_that_serve_take_the_new_one() {
+    void the_grace_period_of_an_old_password_starts_when_all_serving_nodes_accept_the_new_one() {
         states.put("a", State.OUT_OF_REACH);
         desired = desired("{}", "new", "old");
         assertThat(runUntilIdle().message()).isEqualTo("Not confirmed by a");
@@ -226,7 +226,7 @@ final class ProfilePlannerTest {
     }
 
     @Test
-    void a_store_that_came_back_from_a_backup_overtakes_the_nodes() {
+    void a_config_restored_from_a_backup_gets_a_higher_serial_than_the_nodes_have() {
         RuntimeConfig ahead = stored.after(stored.serial() + 5);
         held.put("a", ahead);
 
@@ -235,7 +235,7 @@ final class ProfilePlannerTest {
     }
 
     @Test
-    void nobody_is_locked_out_after_any_step_however_passwords_change_and_nodes_fail() {
+    void no_sequence_of_password_changes_and_node_failures_causes_a_lockout() {
         Random random = new Random(13);
         for (int i = 0; i < 5_000; i++) {
             switch (random.nextInt(12)) {
@@ -276,7 +276,7 @@ final class ProfilePlannerTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_rotation_is_finished_whichever_step_was_the_last_of_the_operator_before(Meanwhile meanwhile) {
+    void a_password_rotation_finishes_after_an_operator_restart_at_any_step(Meanwhile meanwhile) {
         int steps = new ProfilePlannerTest().rotate("new", Integer.MAX_VALUE);
         assertThat(steps).isGreaterThan(20);
         for (int last = 0; last <= steps; last++) {

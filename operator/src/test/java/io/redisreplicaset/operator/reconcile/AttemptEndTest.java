@@ -26,12 +26,12 @@ final class AttemptEndTest {
     private static final SetRecord AT_REST = SetRecord.initial("1");
 
     @Test
-    void nothing_ends_where_nothing_was_open() {
+    void starting_an_election_records_no_failover_metric() {
         assertThat(AttemptEnd.between(AT_REST, open(FailoverKind.FAILOVER))).isEmpty();
     }
 
     @Test
-    void a_stage_is_not_an_end() {
+    void a_status_write_during_an_election_records_no_failover_metric() {
         SetRecord open = open(FailoverKind.FAILOVER);
 
         assertThat(AttemptEnd.between(open, open.withUpdatingTo(Optional.of("abc"))))
@@ -39,7 +39,7 @@ final class AttemptEndTest {
     }
 
     @Test
-    void a_failover_that_made_a_master_has_its_times() {
+    void a_completed_failover_is_recorded_with_its_durations() {
         SetRecord done = open(FailoverKind.FAILOVER)
                 .withMaster(new MasterRecord(NEW, 7), 1)
                 .withLastFailover(new LastFailover(
@@ -50,7 +50,7 @@ final class AttemptEndTest {
     }
 
     @Test
-    void one_that_made_none_was_aborted() {
+    void an_election_that_ends_without_a_new_master_is_recorded_as_aborted() {
         SetRecord closed = open(FailoverKind.SWITCHOVER).withAttempt(Optional.empty());
 
         assertThat(AttemptEnd.between(open(FailoverKind.SWITCHOVER), closed))
@@ -58,7 +58,7 @@ final class AttemptEndTest {
     }
 
     @Test
-    void other_voters_are_no_failover_and_have_no_times() {
+    void a_voter_change_is_recorded_under_its_own_kind_without_durations() {
         SetRecord done = open(FailoverKind.VOTERS).withMaster(new MasterRecord(OLD, 7), 1);
 
         assertThat(AttemptEnd.between(open(FailoverKind.VOTERS), done))
@@ -66,7 +66,7 @@ final class AttemptEndTest {
     }
 
     @Test
-    void a_promotion_after_the_attempt_was_closed_is_completed_once() {
+    void a_promotion_after_an_aborted_election_is_recorded_as_completed_once() {
         SetRecord open = open(FailoverKind.FAILOVER);
         SetRecord closed = open.withAttempt(Optional.empty());
         SetRecord done = closed.withMaster(new MasterRecord(NEW, 7), 1)

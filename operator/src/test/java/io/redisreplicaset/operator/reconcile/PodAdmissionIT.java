@@ -63,7 +63,7 @@ final class PodAdmissionIT {
     }
 
     @Test
-    void the_ids_of_pods_and_jobs_are_left_to_openshift() {
+    void user_ids_of_pods_and_jobs_are_left_for_openshift_to_assign() {
         Pod pod = pod("1Gi");
         Job job = new JobBuilder()
                 .withNewSpec()

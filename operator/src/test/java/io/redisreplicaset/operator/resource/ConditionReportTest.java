@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 final class ConditionReportTest {
     @Test
-    void a_master_that_the_service_does_not_lead_to_is_not_available() {
+    void a_master_that_the_service_does_not_route_to_is_not_available() {
         ClusterView view = ViewFixture.atRest().view();
         for (String endpoint : List.of("", "cache-1", "cache-0")) {
             ObservedSet observed =
@@ -37,7 +37,7 @@ final class ConditionReportTest {
     }
 
     @Test
-    void of_a_set_at_rest_everything_good_holds_and_nothing_bad() {
+    void a_healthy_set_has_only_healthy_conditions() {
         assertThat(lines(ViewFixture.atRest())).containsExactly("""
                 Accepted True Valid: The spec is valid
                 Ready True AllNodesReady: 3 of 3 nodes are ready
@@ -51,7 +51,7 @@ final class ConditionReportTest {
     }
 
     @Test
-    void all_conditions_carry_the_generation_that_they_were_judged_by() {
+    void all_conditions_have_the_observed_generation() {
         ViewFixture scene = ViewFixture.atRest();
 
         assertThat(ConditionReport.of(scene.view(), scene.step(), 12))
@@ -59,7 +59,7 @@ final class ConditionReportTest {
     }
 
     @Test
-    void a_node_that_is_not_ready_is_counted() {
+    void the_ready_condition_reports_how_many_nodes_are_ready() {
         assertThat(line(
                         ViewFixture.of(
                                 ObservedNodeBuilder.master(0),
@@ -70,7 +70,7 @@ final class ConditionReportTest {
     }
 
     @Test
-    void a_set_whose_nodes_are_ready_and_whose_master_does_not_answer_is_not() {
+    void a_set_with_ready_pods_and_an_unresponsive_master_is_not_ready() {
         assertThat(line(
                         ViewFixture.of(
                                 ObservedNodeBuilder.master(0).silent(),
@@ -81,7 +81,7 @@ final class ConditionReportTest {
     }
 
     @Test
-    void a_set_that_never_had_a_master_has_none() {
+    void a_new_set_reports_that_it_has_no_master_yet() {
         assertThat(line(
                         ViewFixture.of(
                                         ObservedNodeBuilder.joining(0),
@@ -105,7 +105,7 @@ final class ConditionReportTest {
     }
 
     @Test
-    void a_disk_that_fails_is_named_with_what_that_costs() {
+    void a_failing_disk_is_reported_with_its_consequence() {
         ViewFixture scene = ViewFixture.of(
                 ObservedNodeBuilder.master(0).withDiskError("No space left on device"),
                 ObservedNodeBuilder.replica(1).withDiskError("Read-only file system"),
@@ -120,7 +120,7 @@ final class ConditionReportTest {
     }
 
     @Test
-    void a_master_that_cannot_promise_says_what_its_relief_waits_for() {
+    void a_master_with_a_read_only_disk_is_reported_as_unavailable() {
         ViewFixture scene = ViewFixture.of(
                 ObservedNodeBuilder.master(0).onReadOnlyDisk(),
                 ObservedNodeBuilder.replica(1),
@@ -144,7 +144,7 @@ final class ConditionReportTest {
     }
 
     @Test
-    void a_master_that_holds_writes_for_a_switchover_is_available() {
+    void a_master_that_pauses_writes_for_a_switchover_is_available() {
         assertThat(line(
                         ViewFixture.of(
                                 ObservedNodeBuilder.master(0).paused(),
@@ -155,7 +155,7 @@ final class ConditionReportTest {
     }
 
     @Test
-    void a_replica_that_could_not_apply_a_write_says_so_in_its_own_words_although_it_is_synced_again() {
+    void the_error_of_a_replica_that_failed_to_apply_a_write_is_reported_even_after_it_resyncs() {
         ViewFixture scene = ViewFixture.of(
                 ObservedNodeBuilder.master(0),
                 ObservedNodeBuilder.replica(1),
@@ -167,7 +167,7 @@ final class ConditionReportTest {
     }
 
     @Test
-    void each_replica_says_what_it_lacks() {
+    void each_unsynced_replica_is_reported_with_its_reason() {
         ViewFixture scene = ViewFixture.of(
                         ObservedNodeBuilder.master(0),
                         ObservedNodeBuilder.replica(1).absent(),
@@ -196,7 +196,7 @@ final class ConditionReportTest {
     }
 
     @Test
-    void both_groups_are_counted_while_a_change_of_voters_is_unfinished() {
+    void old_and_new_voters_are_both_counted_during_a_voter_change() {
         SetRecord record = ViewFixture.atRest().view().record();
         VoterGroup two = new VoterGroup(
                 List.of(
@@ -222,7 +222,7 @@ final class ConditionReportTest {
     }
 
     @Test
-    void a_set_that_is_being_changed_progresses() {
+    void a_set_that_is_being_changed_is_progressing() {
         ViewFixture scene = ViewFixture.of(
                 ObservedNodeBuilder.master(0),
                 ObservedNodeBuilder.replica(1),
@@ -234,7 +234,7 @@ final class ConditionReportTest {
     }
 
     @Test
-    void a_set_that_waits_for_a_person_does_not_progress_and_says_what_is_at_stake() {
+    void a_set_awaiting_approval_reports_data_loss_risk_and_is_not_progressing() {
         ViewFixture scene = ViewFixture.atRest();
         FailoverStep step = new FailoverStep(
                 List.of(
@@ -262,12 +262,13 @@ final class ConditionReportTest {
                 3);
 
         assertThat(line(refused))
-                .isEqualTo("Accepted False SpecRejected: spec.replicas: wanted 1 to 9, got 0; spec.config[port]: wanted"
-                        + " a key that the operator does not own, got 'port'");
+                .isEqualTo(
+                        "Accepted False SpecRejected: spec.replicas: expected 1 to 9, got 0; spec.config[port]: expected"
+                                + " a key that the operator does not own, got 'port'");
     }
 
     @Test
-    void a_paused_set_says_so() {
+    void a_paused_set_has_the_paused_condition() {
         assertThat(line(ConditionReport.paused(true, ViewFixture.NOW, 3)))
                 .isEqualTo("Paused True Paused: spec.paused is true: no failover, no repair, no change of any kind");
     }

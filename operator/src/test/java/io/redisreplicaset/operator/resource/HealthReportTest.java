@@ -38,12 +38,12 @@ final class HealthReportTest {
             ObjectInvalid      | strict decoding error: unknown field "spec.containers[1].comand"
             ActionFailed       | something else
             """)
-    void the_cause_is_read_from_the_failure(String reason, String failure) {
+    void the_condition_reason_is_derived_from_the_error(String reason, String failure) {
         assertThat(Obstacle.of(failure).cause().reason()).isEqualTo(reason);
     }
 
     @Test
-    void a_refusal_stalls_the_set_and_a_passing_failure_does_not() {
+    void a_rejected_request_stalls_the_set_and_a_transient_failure_does_not() {
         assertThat(summary(describe(running))).isEmpty();
         assertThat(summary(describe(running, WEBHOOK)))
                 .containsExactly("Obstructed WebhookFailing", "Reconciling WebhookFailing");
@@ -52,7 +52,7 @@ final class HealthReportTest {
     }
 
     @Test
-    void the_obstacle_in_the_phase_reason_is_replaced_and_removed() {
+    void the_error_in_the_phase_reason_is_updated_and_cleared() {
         RedisReplicaSetStatus obstructed = describe(describe(running, WEBHOOK), WEBHOOK, QUOTA);
 
         assertThat(obstructed.phaseReason())
@@ -63,7 +63,7 @@ final class HealthReportTest {
     }
 
     @Test
-    void the_remedy_survives_long_texts() {
+    void truncating_a_long_message_keeps_the_suggested_fix() {
         RedisReplicaSetStatus verbose =
                 running.toBuilder().phaseReason("x".repeat(2_000)).build();
 

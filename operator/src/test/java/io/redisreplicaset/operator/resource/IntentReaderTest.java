@@ -30,7 +30,7 @@ final class IntentReaderTest {
         """;
 
     @Test
-    void reads_all_that_a_spec_says() {
+    void spec_fields_are_mapped_to_the_desired_state() {
         assertThat(IntentReader.intent(SpecYaml.set("cache", SPEC), "0123456789"))
                 .isEqualTo(new SetIntent(
                         "cache",
@@ -54,7 +54,7 @@ final class IntentReaderTest {
     }
 
     @Test
-    void reads_the_annotations_that_are_commands() {
+    void command_annotations_are_mapped_to_the_desired_state() {
         RedisReplicaSet set = annotated(
                 Map.of("redisreplicaset.io/switchover-to", "cache-2 ", "redisreplicaset.io/allow-data-loss", " 17 "));
 
@@ -66,7 +66,7 @@ final class IntentReaderTest {
     }
 
     @Test
-    void a_set_without_annotations_asks_for_nothing() {
+    void a_set_without_annotations_requests_no_action() {
         RedisReplicaSet set = SpecYaml.set("cache", SPEC);
         set.getMetadata().setAnnotations(null);
 
@@ -75,7 +75,7 @@ final class IntentReaderTest {
     }
 
     @Test
-    void an_annotation_that_says_nothing_asks_for_nothing() {
+    void a_blank_annotation_requests_no_action() {
         RedisReplicaSet set =
                 annotated(Map.of("redisreplicaset.io/switchover-to", " ", "redisreplicaset.io/allow-data-loss", ""));
 

@@ -14,20 +14,20 @@ import org.junit.jupiter.api.Test;
 
 final class MaintenanceIntentReaderTest {
     @Test
-    void a_spec_that_says_nothing_has_the_default() {
-        assertThat(MaintenanceIntentReader.upkeep(SpecYaml.set("cache", "{}"), "r1"))
+    void an_empty_spec_gives_the_default_maintenance_settings() {
+        assertThat(MaintenanceIntentReader.read(SpecYaml.set("cache", "{}"), "r1"))
                 .isEqualTo(MaintenanceIntent.DEFAULT);
     }
 
     @Test
-    void an_approval_is_for_one_revision() {
+    void a_master_update_approval_applies_to_one_revision() {
         RedisReplicaSet set =
                 SpecYaml.set("cache", "update: {master: Supervised, stabilizationSeconds: 9, maxLagBytes: 5}");
         set.getMetadata().setAnnotations(Map.of("redisreplicaset.io/approve-master-update", "r1"));
 
-        assertThat(MaintenanceIntentReader.upkeep(set, "r1").rolloutGates())
+        assertThat(MaintenanceIntentReader.read(set, "r1").rolloutGates())
                 .isEqualTo(new RolloutGates(true, Duration.ofSeconds(9), 5, Optional.empty()));
-        assertThat(MaintenanceIntentReader.upkeep(set, "r2").rolloutGates().masterIsApproved())
+        assertThat(MaintenanceIntentReader.read(set, "r2").rolloutGates().masterIsApproved())
                 .isFalse();
     }
 

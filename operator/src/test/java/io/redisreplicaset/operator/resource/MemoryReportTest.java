@@ -18,7 +18,7 @@ final class MemoryReportTest {
     private static final RedisReplicaSetStatus EMPTY = RedisReplicaSetStatus.empty();
 
     @Test
-    void a_capped_maxmemory_names_both_values_and_the_limit_that_would_hold_it() {
+    void a_capped_maxmemory_is_reported_with_both_values_and_the_memory_limit_that_it_needs() {
         assertThat(condition(report(EMPTY, capped()), ConditionType.MAX_MEMORY_FITS))
                 .returns(ConditionStatus.FALSE, SetCondition::status)
                 .returns(
@@ -37,7 +37,8 @@ final class MemoryReportTest {
             80  | 80  | 256  | for example to 120mb, and spec.resources.limits.memory to 304Mi.
             720 | 0   | 0    | Use machines with 1456 MiB for each data node to hold 1080 MiB.
             """)
-    void a_full_set_names_the_setting_that_binds(long maxMib, long configuredMib, long limitMib, String remedy) {
+    void a_full_set_reports_which_setting_limits_its_memory(
+            long maxMib, long configuredMib, long limitMib, String remedy) {
         ObservedNodeBuilder master = ObservedNodeBuilder.master(0)
                 .withMemory(maxMib, configuredMib, limitMib)
                 .full();
@@ -48,7 +49,7 @@ final class MemoryReportTest {
     }
 
     @Test
-    void a_full_and_capped_set_is_healthy_for_gitops() {
+    void a_set_at_a_capped_maxmemory_is_healthy_for_gitops_tools() {
         RedisReplicaSetStatus status =
                 HealthReport.describe(report(EMPTY, capped().full()), List.of(), ViewFixture.NOW);
 
@@ -60,7 +61,7 @@ final class MemoryReportTest {
     }
 
     @Test
-    void a_set_that_stays_full_gets_no_further_write_or_event() {
+    void a_set_that_stays_full_causes_no_further_status_write_or_event() {
         RedisReplicaSetStatus first = report(EMPTY, capped().using(80).full());
         RedisReplicaSetStatus second = report(first, capped().using(81).full());
 
@@ -72,7 +73,7 @@ final class MemoryReportTest {
     }
 
     @Test
-    void the_suggested_limit_clears_both_conditions() {
+    void the_suggested_memory_limit_clears_the_full_and_capped_conditions() {
         RedisReplicaSetStatus status = report(
                 report(EMPTY, capped().full()), ObservedNodeBuilder.master(0).withMemory(200, 200, 400));
 
@@ -81,14 +82,14 @@ final class MemoryReportTest {
     }
 
     @Test
-    void a_time_without_a_master_repeats_no_event() {
+    void a_period_without_a_master_does_not_repeat_memory_events() {
         RedisReplicaSetStatus fenced = report(report(EMPTY, capped().full()), capped().fenced(2));
 
         assertThat(MemoryReport.events(fenced, report(fenced, capped().full()))).isEmpty();
     }
 
     @Test
-    void a_master_of_an_earlier_release_has_neither_condition() {
+    void a_master_of_an_earlier_release_gets_no_memory_conditions() {
         assertThat(report(report(EMPTY, capped()), ObservedNodeBuilder.master(0))
                         .conditions())
                 .extracting(SetCondition::type)
@@ -96,7 +97,7 @@ final class MemoryReportTest {
     }
 
     @Test
-    void a_full_sync_that_does_not_fit_is_quoted() {
+    void the_error_of_a_full_sync_that_exceeds_memory_is_reported() {
         String error = "could not load the full sync from its master: the data needs about 286.1 MB";
         ViewFixture scene = ViewFixture.of(
                 capped(),

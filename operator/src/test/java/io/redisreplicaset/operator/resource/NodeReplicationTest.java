@@ -23,7 +23,7 @@ final class NodeReplicationTest {
     }
 
     @Test
-    void the_newest_full_sync_outlasts_its_upstream_and_an_outage() {
+    void the_last_full_sync_stays_in_the_status_after_its_upstream_is_gone_or_the_node_is_down() {
         String disk = replica(1).status().nodeId();
         FullSyncStatus sync = new FullSyncStatus("cache-2", "BacklogExceeded", 2, ViewFixture.NOW);
 
@@ -39,7 +39,7 @@ final class NodeReplicationTest {
     }
 
     @Test
-    void the_reach_is_a_lower_bound_that_does_not_alternate_near_a_step() {
+    void the_reported_backlog_duration_is_rounded_down_and_does_not_flap() {
         assertThat(Stream.of(59, 61, 120, 61, 59, 61, 9000, 700)
                         .map(seconds -> report(master(0).withBacklog(seconds, "", ""))
                                 .getFirst()
@@ -49,7 +49,7 @@ final class NodeReplicationTest {
     }
 
     @Test
-    void a_replica_shows_its_backlog_only_if_it_fails() {
+    void the_backlog_of_a_replica_is_reported_only_if_it_is_failing() {
         assertThat(report(
                         master(0).withBacklog(0, "", "cache-1"),
                         replica(1).withBacklog(0, "", ""),

@@ -28,7 +28,7 @@ public final class ObservedNodeBuilder {
     private NodeRole role = NodeRole.REPLICA;
     private long epoch = 1;
     private long promisedEpoch = 1;
-    private Optional<NodeFailure> trouble = Optional.empty();
+    private Optional<NodeFailure> failure = Optional.empty();
     private long offset = 1000;
     private boolean intact = true;
     private boolean exists = true;
@@ -150,7 +150,7 @@ public final class ObservedNodeBuilder {
 
     /// Marks the node as exiting on every start.
     public ObservedNodeBuilder refusingToRun(String why) {
-        trouble = Optional.of(new NodeFailure(name() + " ended with code 1: " + why, true));
+        failure = Optional.of(new NodeFailure(name() + " ended with code 1: " + why, true));
         return notReady().silent();
     }
 
@@ -326,6 +326,6 @@ public final class ObservedNodeBuilder {
                         ? new Observation.Known<>(status(), now)
                         : new Observation.Unknown<>("no reply within 300 ms", now),
                 Optional.empty(),
-                trouble);
+                failure);
     }
 }

@@ -36,7 +36,7 @@ final class StatusRecordCodecTest {
     private final KubernetesSerialization serialization = new KubernetesSerialization();
 
     @Test
-    void any_record_comes_back_from_a_status_as_it_was_written() {
+    void any_failover_state_round_trips_through_the_status() {
         long seed = TestSeed.next();
         Random random = new Random(seed);
         for (int run = 0; run < 500; run++) {
@@ -53,7 +53,7 @@ final class StatusRecordCodecTest {
 
     @ParameterizedTest
     @EnumSource
-    void every_kind_of_attempt_comes_back(FailoverKind kind) {
+    void every_kind_of_election_round_trips_through_the_status(FailoverKind kind) {
         for (FailoverStage stage : FailoverStage.values()) {
             SetRecord record = ViewFixture.atRest().view().record().withAttempt(Optional.of(attempt(kind, stage)));
 
@@ -67,12 +67,12 @@ final class StatusRecordCodecTest {
     }
 
     @Test
-    void a_set_that_was_never_begun_is_the_record_of_an_empty_status() {
+    void an_empty_status_decodes_as_an_uninitialized_set() {
         assertThat(StatusRecordCodec.read("1", EMPTY)).isEqualTo(SetRecord.initial("1"));
     }
 
     @Test
-    void what_else_stands_in_the_status_stays() {
+    void unrelated_status_fields_are_preserved() {
         RedisReplicaSetStatus before = EMPTY.toBuilder()
                 .phase(Phase.RUNNING)
                 .phaseReason("3 of 3 nodes serve")
@@ -98,7 +98,7 @@ final class StatusRecordCodecTest {
     }
 
     @Test
-    void a_new_masters_time_begins_when_it_is_written() {
+    void master_since_is_set_when_a_new_master_is_written() {
         SetRecord record = ViewFixture.atRest().view().record();
         RedisReplicaSetStatus first =
                 StatusRecordCodec.write(EMPTY, record, TEN).build();
@@ -111,7 +111,7 @@ final class StatusRecordCodecTest {
     }
 
     @Test
-    void a_master_that_stays_keeps_its_time_also_in_a_later_epoch() {
+    void master_since_is_kept_when_the_same_master_is_reelected() {
         SetRecord record = ViewFixture.atRest().view().record();
         RedisReplicaSetStatus first =
                 StatusRecordCodec.write(EMPTY, record, TEN).build();
@@ -123,7 +123,7 @@ final class StatusRecordCodecTest {
     }
 
     @Test
-    void an_attempt_that_has_ended_leaves_nothing() {
+    void a_finished_election_is_removed_from_the_status() {
         SetRecord record = ViewFixture.atRest().view().record();
         RedisReplicaSetStatus during = StatusRecordCodec.write(
                         EMPTY,
@@ -159,7 +159,7 @@ final class StatusRecordCodecTest {
 
     @ParameterizedTest
     @CsvSource({"kind, Dreaming, Fencing", "stage, Failover, Dreaming"})
-    void an_attempt_of_a_newer_release_is_not_acted_upon(String field, String kind, String stage) {
+    void an_election_with_values_from_a_newer_release_is_not_acted_upon(String field, String kind, String stage) {
         RedisReplicaSetStatus status = serialization.unmarshal("""
             epoch: 8
             failover: {epoch: 8, kind: %s, stage: %s, coordinator: x, reason: dead, detectMillis: 0,
@@ -174,7 +174,7 @@ final class StatusRecordCodecTest {
     }
 
     @Test
-    void a_master_without_a_disk_is_none() {
+    void a_master_without_a_node_id_decodes_as_no_master() {
         RedisReplicaSetStatus status =
                 EMPTY.toBuilder().epoch(4).master("cache-0").masterEpoch(4).build();
 

@@ -36,21 +36,21 @@ final class StatusReportTest {
     }
 
     @Test
-    void a_node_that_does_not_run_is_quoted_where_people_look_first() {
+    void the_error_of_a_crashed_node_appears_in_the_phase_reason_and_the_ready_condition() {
         ViewFixture scene = ViewFixture.of(
                         ObservedNodeBuilder.master(0),
                         ObservedNodeBuilder.replica(1),
-                        ObservedNodeBuilder.replica(2).refusingToRun("tls-port: wanted 0"))
+                        ObservedNodeBuilder.replica(2).refusingToRun("tls-port: expected 0"))
                 .wanting(3);
 
         RedisReplicaSetStatus status = report(EMPTY, scene);
 
-        assertThat(status.phaseReason()).endsWith("; cache-2 ended with code 1: tls-port: wanted 0");
+        assertThat(status.phaseReason()).endsWith("; cache-2 ended with code 1: tls-port: expected 0");
         assertThat(status.conditions())
                 .filteredOn(condition -> condition.type() == ConditionType.READY)
                 .singleElement()
                 .satisfies(condition -> assertThat(condition.message())
-                        .isEqualTo("2 of 3 nodes are ready; cache-2 ended with code 1: tls-port: wanted 0"));
+                        .isEqualTo("2 of 3 nodes are ready; cache-2 ended with code 1: tls-port: expected 0"));
     }
 
     @Test
@@ -139,7 +139,7 @@ final class StatusReportTest {
     }
 
     @Test
-    void what_the_failover_protocol_remembers_is_not_touched() {
+    void the_failover_state_in_the_status_is_preserved() {
         RedisReplicaSetStatus before = StatusRecordCodec.write(
                         EMPTY, ViewFixture.atRest().view().record(), ViewFixture.NOW)
                 .build();
@@ -153,7 +153,7 @@ final class StatusReportTest {
     }
 
     @Test
-    void a_set_at_rest_has_nothing_to_write_however_much_its_offsets_and_ages_move() {
+    void changing_offsets_and_ages_do_not_change_the_status_of_a_healthy_set() {
         RedisReplicaSetStatus before = report(EMPTY, ViewFixture.atRest());
 
         ViewFixture later = ViewFixture.at(
@@ -167,7 +167,7 @@ final class StatusReportTest {
     }
 
     @Test
-    void a_set_that_lacks_something_has_nothing_to_write_either_while_that_stays_so() {
+    void the_status_of_a_set_that_stays_degraded_does_not_change() {
         ViewFixture scene = ViewFixture.of(
                 ObservedNodeBuilder.master(0),
                 ObservedNodeBuilder.replica(1).withoutLink(3000),
@@ -185,7 +185,7 @@ final class StatusReportTest {
     }
 
     @Test
-    void a_master_that_cannot_be_replaced_yet_is_written_once() {
+    void the_status_does_not_change_while_a_failover_stays_blocked() {
         ViewFixture scene = ViewFixture.of(
                 ObservedNodeBuilder.master(0).silent().notReady(),
                 ObservedNodeBuilder.replica(1).withoutLink(4000).withHeartbeatAge(4000),

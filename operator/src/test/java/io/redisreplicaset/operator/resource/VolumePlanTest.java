@@ -56,7 +56,7 @@ final class VolumePlanTest {
 
     /// A plan is computed from the PVCs alone, so they are the only state that a killed operator leaves behind.
     @Test
-    void growth_goes_on_from_every_state_that_a_killed_operator_can_leave() {
+    void expansion_resumes_after_an_operator_crash_at_any_step() {
         List<String> names = List.of("master", "b", "c");
         for (int state = 0; state < 27; state++) {
             Map<String, VolumePlan.Volume> pvcs = new TreeMap<>();
@@ -83,7 +83,7 @@ final class VolumePlanTest {
     }
 
     @Test
-    void a_smaller_size_is_never_asked_for() {
+    void a_pvc_is_never_shrunk() {
         assertThat(plan("size: 1Mi", volume("b", 2, 2)).next()).isEmpty();
     }
 
@@ -132,7 +132,7 @@ final class VolumePlanTest {
     }
 
     @Test
-    void a_full_disk_is_foreseen_at_85_percent() {
+    void a_volume_is_reported_as_nearly_full_at_85_percent() {
         assertThat(plan("size: 100Mi", used(100, 100, 84))
                         .condition(Instant.EPOCH, 1)
                         .status())
@@ -144,7 +144,7 @@ final class VolumePlanTest {
     }
 
     @Test
-    void a_filling_volume_grows_first_by_half_and_up_to_the_limit() {
+    void a_nearly_full_volume_is_expanded_first_by_50_percent_up_to_the_maximum_size() {
         assertThat(plan(AUTO, volume("b", 100, 100), used(100, 100, 85)).next())
                 .contains(new VolumePlan.Growth("used", "150Mi"));
         assertThat(plan(AUTO, used(150, 150, 85)).next()).contains(new VolumePlan.Growth("used", "200Mi"));
@@ -152,13 +152,13 @@ final class VolumePlanTest {
     }
 
     @Test
-    void the_others_follow_one_that_grew() {
+    void other_volumes_are_expanded_to_match_one_that_grew() {
         assertThat(plan(AUTO, volume("b", 100, 100), used(150, 150, 57)).next())
                 .contains(new VolumePlan.Growth("b", "150Mi"));
     }
 
     @Test
-    void an_old_report_and_a_shared_file_system_make_nothing_grow() {
+    void a_stale_usage_report_or_a_shared_file_system_triggers_no_expansion() {
         assertThat(plan(AUTO, used(150, 100, 85)).next()).isEmpty();
         assertThat(plan(AUTO, used(100, 9000, 85)).next()).isEmpty();
     }

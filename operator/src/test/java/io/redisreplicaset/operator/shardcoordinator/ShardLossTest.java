@@ -61,7 +61,7 @@ final class ShardLossTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "2", "yes"})
-    void an_approval_of_another_term_is_not_one(String value) {
+    void a_data_loss_approval_for_another_sharding_term_is_ignored(String value) {
         start("shards: 2, " + VOLUMES);
         deleteWithVolumes(1);
 
@@ -80,11 +80,11 @@ final class ShardLossTest {
         set.annotate(IntentReader.ALLOW_DATA_LOSS, value);
         set.run(A_WHILE);
 
-        assertThat(set.status.phaseReason()).contains("allow-data-loss is ignored: wanted 1, got '" + value + "'");
+        assertThat(set.status.phaseReason()).contains("allow-data-loss is ignored: expected 1, got '" + value + "'");
     }
 
     @Test
-    void the_approval_of_a_blocked_shard_also_gives_it_its_slots() {
+    void approving_data_loss_on_a_blocked_shard_also_restores_its_slots() {
         start("shards: 2, " + VOLUMES);
         deleteWithVolumes(1);
 
@@ -107,7 +107,7 @@ final class ShardLossTest {
     }
 
     @Test
-    void an_approval_in_the_restored_status_of_a_shard_is_not_one() {
+    void an_approval_in_the_restored_status_of_a_shard_is_ignored() {
         start("shards: 2, " + VOLUMES);
         deleteWithVolumes(1);
 
@@ -146,7 +146,7 @@ final class ShardLossTest {
     }
 
     @Test
-    void a_loss_in_a_failover_is_reported_once_through_restarts_and_later_rounds() {
+    void data_loss_in_a_failover_is_reported_once_despite_restarts_and_later_slot_assignments() {
         start("shards: 2, " + VOLUMES);
 
         set.shard(1).loseWrites("all data nodes were killed");
@@ -160,7 +160,7 @@ final class ShardLossTest {
     }
 
     @Test
-    void an_ordinary_async_failover_is_reported_without_a_round_although_another_shard_is_down() {
+    void an_async_failover_is_reported_without_reassigning_slots_even_if_another_shard_is_down() {
         start("shards: 2");
         set.shard(0).fixture.with(0, NodeFixture::silent);
 

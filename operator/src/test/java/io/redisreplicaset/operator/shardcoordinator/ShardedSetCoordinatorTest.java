@@ -25,7 +25,7 @@ final class ShardedSetCoordinatorTest {
     private static final Duration A_WHILE = Duration.ofSeconds(10);
 
     @Test
-    void it_creates_64_shards_and_scales_them_in_and_out() {
+    void creates_64_shards_and_scales_them_in_and_out() {
         FakeShardedSet set = FakeShardedSet.running(64);
         assertBalanced(set, 64);
 
@@ -43,7 +43,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void a_new_master_reaches_the_nodes_of_64_shards_without_a_timer_although_one_node_hangs() {
+    void a_master_change_is_pushed_immediately_to_64_shards_even_if_one_node_hangs() {
         FakeShardedSet set = FakeShardedSet.running(64);
         set.hangsNextExchange = true;
         set.shard(0).restart(2);
@@ -59,7 +59,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void a_restarted_node_gets_the_map_at_once() {
+    void a_restarted_node_gets_the_routing_map_immediately() {
         FakeShardedSet set = FakeShardedSet.running(2);
         set.exchanges = 0;
 
@@ -71,7 +71,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void at_rest_it_only_polls_each_node_once_per_resync_and_a_restart_writes_nothing() {
+    void an_idle_set_polls_each_node_once_per_resync_and_an_operator_restart_writes_nothing() {
         FakeShardedSet set = FakeShardedSet.running(4);
         set.statusWrites = 0;
         set.events.clear();
@@ -88,7 +88,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void a_silent_master_ends_readiness_before_its_own_status_says_so() {
+    void an_unresponsive_master_makes_the_set_unready_before_its_shard_status_does() {
         FakeShardedSet set = FakeShardedSet.running(2);
 
         set.shard(1).fixture.with(0, NodeFixture::silent);
@@ -129,7 +129,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void the_first_round_and_a_scale_in_end_only_when_the_slots_are_saved() {
+    void the_initial_slot_assignment_and_a_scale_in_finish_only_when_the_slots_are_saved() {
         FakeShardedSet set = new FakeShardedSet();
         for (int shards : List.of(2, 1)) {
             set.masters.stallsSaves.add(0);
@@ -145,7 +145,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void after_an_unproven_election_the_slots_are_unserved_until_a_round_despite_conflicts() {
+    void after_a_possibly_lossy_election_slots_are_unserved_until_reconfirmed_despite_write_conflicts() {
         FakeShardedSet set = FakeShardedSet.running(2);
         set.conflicts = 5;
 
@@ -158,7 +158,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void it_recovers_from_a_deleted_shard_and_from_a_lost_status() {
+    void recovers_from_a_deleted_shard_and_from_a_lost_status() {
         FakeShardedSet set = FakeShardedSet.running(4);
 
         set.shards.remove(2);
@@ -242,7 +242,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void slots_that_do_not_fit_stall_the_set_and_stay_served() {
+    void slots_that_exceed_the_targets_memory_stall_the_set_and_stay_served() {
         FakeShardedSet set = FakeShardedSet.running(2);
         set.masters.freeBytes = 100;
 
@@ -272,7 +272,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void a_refusal_is_forgotten_after_scaling_back() {
+    void a_refused_migration_is_cleared_when_the_scaling_is_reverted() {
         FakeShardedSet set = FakeShardedSet.running(2);
         set.masters.freeBytes = 100;
         set.apply("shards: 1");
@@ -310,7 +310,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void an_emptied_shard_stays_in_the_map_for_the_grace_period_unless_it_is_wanted_again() {
+    void an_emptied_shard_stays_in_the_routing_map_for_the_grace_period_unless_it_is_needed_again() {
         FakeShardedSet set = FakeShardedSet.running(2);
         FakeShard emptied = set.shard(1);
 
@@ -328,7 +328,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void a_round_that_cannot_commit_delays_a_template_only_for_a_while() {
+    void a_stuck_slot_assignment_delays_a_template_rollout_only_for_a_limited_time() {
         FakeShardedSet set = FakeShardedSet.running(1);
         set.stallsCommits = true;
         set.apply("shards: 2");
@@ -372,7 +372,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void an_adopted_set_stays_alone_until_all_its_nodes_are_in_cluster_mode() {
+    void no_shard_is_added_until_all_nodes_of_the_adopted_set_are_in_cluster_mode() {
         FakeShardedSet set = new FakeShardedSet();
         set.refusesCreation = true;
         set.apply("shards: 2, adopt: cache");
@@ -390,7 +390,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void a_new_shard_that_has_yet_to_confirm_its_settings_is_not_an_update() {
+    void a_new_shard_with_unconfirmed_settings_does_not_mark_the_set_as_updating() {
         FakeShardedSet set = new FakeShardedSet();
         for (int shards : List.of(1, 2)) {
             set.apply("shards: " + shards);

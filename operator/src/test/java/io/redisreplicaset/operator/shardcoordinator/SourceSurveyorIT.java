@@ -40,7 +40,8 @@ final class SourceSurveyorIT {
     }
 
     @Test
-    void it_closes_every_node_of_the_right_cluster_and_names_what_fails(@TempDir Path directory) throws IOException {
+    void blocks_writes_on_every_node_of_the_expected_source_cluster_and_reports_failures(@TempDir Path directory)
+            throws IOException {
         cluster.start(directory, files);
         for (RealRedis node : cluster.nodes()) {
             node.ask(USER.split(" ", -1));

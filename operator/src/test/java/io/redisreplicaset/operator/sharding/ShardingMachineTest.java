@@ -75,7 +75,7 @@ final class ShardingMachineTest {
     }
 
     @Test
-    void the_state_of_an_earlier_release_gains_its_admitted_masters_without_a_round() {
+    void state_from_an_earlier_release_is_upgraded_without_reassigning_slots() {
         running(2, 2, 2);
         ShardingState current = state;
         state = ShardingState.parse("1 0,1 " + current.layout() + " - - 0 -");
@@ -85,7 +85,7 @@ final class ShardingMachineTest {
     }
 
     @Test
-    void disjoint_pairs_migrate_in_parallel() {
+    void disjoint_pairs_of_shards_migrate_slots_in_parallel() {
         running(2, 4, 4);
 
         assertThat(commands()).containsExactly("MOVE 1.0.1.1:2:1.1:4096-8191", "MOVE 1.1.1.1:3:1.1:12288-16383");
@@ -105,7 +105,7 @@ final class ShardingMachineTest {
     }
 
     @Test
-    void a_shard_that_never_joined_is_deleted_without_a_round_but_only_after_a_save() {
+    void a_shard_that_never_joined_is_deleted_after_a_status_write_without_reassigning_slots() {
         running(2, 2, 2);
         report(2).clear();
 
@@ -127,7 +127,7 @@ final class ShardingMachineTest {
     }
 
     @Test
-    void a_refusal_names_both_sizes_and_is_retried_with_a_growing_delay() {
+    void a_migration_refused_for_memory_reports_both_sizes_and_is_retried_with_backoff() {
         running(1, 2, 2);
         assertThat(commands()).hasSize(1);
         report(0).putAll(Map.of("failure", "too large", "neededBytes", "900", "freeBytes", "70"));
@@ -157,7 +157,7 @@ final class ShardingMachineTest {
     }
 
     @Test
-    void the_first_round_requires_a_layout_that_matches_the_restored_keys() {
+    void the_initial_slot_assignment_requires_a_layout_that_matches_the_restored_keys() {
         started(0);
         started(1);
         assertThat(step().activity()).isEqualTo(Activity.ASSIGNING);
@@ -174,7 +174,7 @@ final class ShardingMachineTest {
     }
 
     @Test
-    void without_a_status_a_missing_owner_is_created_and_awaited() {
+    void after_a_lost_status_a_missing_shard_that_owns_slots_is_recreated_and_awaited() {
         running(3, 2, 2);
         state = ShardingState.EMPTY;
 

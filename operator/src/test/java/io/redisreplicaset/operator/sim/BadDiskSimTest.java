@@ -71,7 +71,7 @@ final class BadDiskSimTest {
     }
 
     @Test
-    void a_set_with_one_bad_disk_has_a_master_as_long_as_a_majority_is_there() {
+    void a_set_with_one_failing_disk_has_a_master_while_a_majority_is_up() {
         for (long seed = 1; seed <= SEEDS; seed++) {
             run(seed);
         }

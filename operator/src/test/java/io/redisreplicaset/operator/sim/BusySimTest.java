@@ -35,7 +35,7 @@ final class BusySimTest {
     /// The busy master's probe fails, and its replication links time out and cannot reconnect.
     @ParameterizedTest
     @EnumSource(names = {"KILLABLE_SCRIPT", "WRITING_SCRIPT", "COMMAND"})
-    void a_busy_master_keeps_its_role_up_to_the_limit(Work work) {
+    void a_busy_master_keeps_its_role_until_the_busy_timeout(Work work) {
         Schedule at = begun(QUORUM.withLinkTimeout(2_000));
         at.advance(5_000);
 
@@ -48,7 +48,7 @@ final class BusySimTest {
 
     @ParameterizedTest
     @EnumSource(names = {"KILLABLE_SCRIPT", "WRITING_SCRIPT", "COMMAND"})
-    void a_switchover_waits_for_the_masters_command(Work work) {
+    void a_switchover_waits_for_a_long_command_on_the_master(Work work) {
         Schedule at = begun(QUORUM);
         occupy(at, "n-0", work, 8);
         at.advance(500);
@@ -88,7 +88,7 @@ final class BusySimTest {
 
     /// While two data nodes are busy, an election gets too few promises, until the first command ends.
     @Test
-    void commands_beyond_the_limit_on_one_master_after_another_cost_no_voter() {
+    void repeated_busy_timeouts_on_successive_masters_leave_a_majority_with_its_data() {
         Schedule at = begun(QUORUM);
         failIfNoMajorityIsIntact(at);
 

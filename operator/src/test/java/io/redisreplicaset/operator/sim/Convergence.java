@@ -43,7 +43,7 @@ final class Convergence {
         }
         Set<String> names = sim.cluster().pods().stream().map(Pod::name).collect(Collectors.toSet());
         if (!names.equals(Set.copyOf(sim.intent().names()))) {
-            return "wanted are " + sim.intent().names() + ", there are " + names;
+            return "expected the nodes " + sim.intent().names() + ", got " + names;
         }
         return missingFollower(record, process.get());
     }

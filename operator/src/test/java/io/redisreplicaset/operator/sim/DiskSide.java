@@ -197,7 +197,7 @@ final class DiskSide {
         return queue.canPromise();
     }
 
-    String trouble() {
+    String error() {
         return queue.lastError();
     }
 }

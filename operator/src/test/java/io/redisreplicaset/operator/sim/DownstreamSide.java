@@ -114,7 +114,7 @@ final class DownstreamSide {
 
         private void take(OfReplication message) {
             switch (message) {
-                case OfReplication.Hello(ReplicaHello said) -> greet(said);
+                case OfReplication.Hello(ReplicaHello received) -> greet(received);
                 case OfReplication.Psync(PsyncRequest request) -> sync(request);
                 case OfReplication.Acks(List<Ack> acks) -> acks.forEach(this::acked);
                 case OfReplication.Introduced _,
@@ -126,9 +126,9 @@ final class DownstreamSide {
             }
         }
 
-        private void greet(ReplicaHello said) {
-            hello = Optional.of(said);
-            Optional<String> refusal = node.applyOutcome(node.membership().onReplicaHello(said, node.now()));
+        private void greet(ReplicaHello received) {
+            hello = Optional.of(received);
+            Optional<String> refusal = node.applyOutcome(node.membership().onReplicaHello(received, node.now()));
             wire.sendAsServer(refusal.<OfReplication>map(OfReplication.Refused::new)
                     .orElseGet(
                             () -> new OfReplication.Introduced(node.membership().upstreamEpoch())));

@@ -96,7 +96,7 @@ final class FailoverSimTest {
     }
 
     @Test
-    void a_seed_gives_the_same_run_again() {
+    void a_seed_reproduces_its_run() {
         for (long seed = 1; seed <= 5; seed++) {
             assertThat(traceLines(seed, Duration.ZERO)).isEqualTo(traceLines(seed, Duration.ZERO));
         }

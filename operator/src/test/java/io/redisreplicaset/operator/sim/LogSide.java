@@ -16,7 +16,7 @@ final class LogSide {
     private final Sim sim;
     private final NodeProcess node;
     private Optional<Batch> stored = Optional.empty();
-    private Optional<String> trouble = Optional.empty();
+    private Optional<String> error = Optional.empty();
     private boolean isWriting;
     private final List<Runnable> waiting = new ArrayList<>();
 
@@ -25,8 +25,8 @@ final class LogSide {
         this.node = node;
     }
 
-    Optional<String> trouble() {
-        return trouble;
+    Optional<String> error() {
+        return error;
     }
 
     /// The epoch of the last batch that this process knows to be fsynced, or -1 if there is none.
@@ -59,7 +59,7 @@ final class LogSide {
         try {
             node.pod().disk().requireFreeSpace(sim.time().now());
         } catch (IOException refused) {
-            trouble = Optional.ofNullable(refused.getMessage());
+            error = Optional.ofNullable(refused.getMessage());
             node.runIterationAfter(VirtualTime.SECOND, () -> isWriting = false);
             return;
         }
@@ -67,7 +67,7 @@ final class LogSide {
         node.runIterationAfter(sim.diskNanos(), () -> {
             isWriting = false;
             stored = Optional.of(batch);
-            trouble = Optional.empty();
+            error = Optional.empty();
             node.carryOut(node.membership()
                     .stored(batch.saved.end().epoch(), batch.saved.end().endOffset()));
             node.upstream().ackSoon();

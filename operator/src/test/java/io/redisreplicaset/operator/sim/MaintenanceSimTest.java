@@ -52,7 +52,7 @@ final class MaintenanceSimTest {
     }
 
     @Test
-    void a_tree_loses_its_middle_30_times_and_changes_its_shape_without_a_full_sync() {
+    void a_replication_tree_survives_30_inner_node_evictions_and_a_reshape_without_a_full_sync() {
         Schedule at = begun(SimSettings.of(7, Durability.QUORUM)
                 .with(SimSettings.Persistence.LOG)
                 .asTree());
@@ -72,7 +72,7 @@ final class MaintenanceSimTest {
     }
 
     @Test
-    void the_replicas_of_a_node_that_is_cut_off_from_the_master_go_around_it_and_writes_go_on() {
+    void sub_replicas_bypass_an_upstream_that_is_partitioned_from_the_master_and_writes_continue() {
         Schedule at = begun(SimSettings.of(7, Durability.QUORUM).asTree());
 
         at.cut("n-0", "n-1", "n-2");
@@ -86,7 +86,7 @@ final class MaintenanceSimTest {
     }
 
     @Test
-    void no_seed_breaks_a_rule_in_a_tree() {
+    void random_faults_violate_no_invariant_in_a_tree_topology() {
         assertThat(LongStream.rangeClosed(1, SEEDS)
                         .mapToObj(seed -> new SimRun(seed, Mutation.NONE, SimSettings::asTree).run()))
                 .contains(SimRun.End.WHOLE);
@@ -107,7 +107,7 @@ final class MaintenanceSimTest {
     }
 
     @Test
-    void among_equals_an_election_passes_over_a_fenced_node() {
+    void a_node_fenced_by_annotation_loses_an_election_tie() {
         Schedule at = new Schedule(SimSettings.of(3, Durability.QUORUM), Mutation.NONE).started();
         wants(at, 2, false, "n-1");
         at.advance(3_000);
@@ -120,7 +120,7 @@ final class MaintenanceSimTest {
     /// The simulation's invariants check that no acknowledged write is lost.
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 5, 50, 500, 5_000, 6_000, 30_000})
-    void a_set_wakes_up_whenever_its_hibernation_is_taken_back(int afterMillis) {
+    void a_set_resumes_if_hibernation_is_cancelled_at_any_step(int afterMillis) {
         Schedule at = begun(SimSettings.of(3, Durability.QUORUM));
 
         wants(at, 2, true);

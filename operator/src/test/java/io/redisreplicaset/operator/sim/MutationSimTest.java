@@ -16,44 +16,44 @@ final class MutationSimTest {
     /// Invariants that an injected bug violates immediately. The scenarios ignore them and check only the
     /// consequence, a lost write.
     private static final Rule[] INTERMEDIATE_RULES = {
-        Rule.PROMISE_IS_ON_DISK_BEFORE_IT_IS_TOLD,
-        Rule.NOTHING_GOES_BACK,
-        Rule.THE_RECORD_GOES_FORWARD,
-        Rule.THE_RECORD_KEEPS_THE_LATEST_VOTERS
+        Rule.PROMISE_IS_PERSISTED_BEFORE_REPLY,
+        Rule.NODE_EPOCHS_NEVER_DECREASE,
+        Rule.RECORDED_EPOCHS_NEVER_DECREASE,
+        Rule.LATEST_VOTERS_STAY_RECORDED
     };
 
     private static final long MAX_SEEDS = 100;
 
     @ParameterizedTest
     @EnumSource(ProtocolBug.class)
-    void costs_a_write_that_was_answered(ProtocolBug wrong) {
+    void each_injected_protocol_bug_loses_an_acknowledged_write(ProtocolBug wrong) {
         assertThatThrownBy(() -> Schedules.run(wrong, wrong, INTERMEDIATE_RULES))
                 .isInstanceOfSatisfying(
                         Violation.class,
-                        violation -> assertThat(violation.rule()).isEqualTo(Rule.NO_OK_IS_LOST));
+                        violation -> assertThat(violation.rule()).isEqualTo(Rule.NO_ACKNOWLEDGED_WRITE_IS_LOST));
     }
 
     @ParameterizedTest
     @EnumSource(ProtocolBug.class)
-    void the_same_events_cost_nothing_where_it_is_done_right(ProtocolBug wrong) {
+    void each_bug_scenario_converges_without_the_injected_bug(ProtocolBug wrong) {
         Schedule schedule = Schedules.run(wrong, Mutation.NONE);
 
         assertThat(new Convergence(schedule.sim()).missing()).isEmpty();
     }
 
     @Test
-    void a_promise_that_is_not_on_disk_is_noticed_by_chance() {
-        assertThat(noticedBy(ProtocolBug.PROMISE_NOT_PERSISTED)).contains(Rule.PROMISE_IS_ON_DISK_BEFORE_IT_IS_TOLD);
+    void random_faults_detect_a_vote_that_is_not_persisted() {
+        assertThat(noticedBy(ProtocolBug.PROMISE_NOT_PERSISTED)).contains(Rule.PROMISE_IS_PERSISTED_BEFORE_REPLY);
     }
 
     @Test
-    void one_voter_too_few_for_a_write_is_noticed_by_chance() {
-        assertThat(noticedBy(ProtocolBug.WRITE_QUORUM_OFF_BY_ONE)).contains(Rule.NO_OK_IS_LOST);
+    void random_faults_detect_a_write_quorum_that_is_one_too_small() {
+        assertThat(noticedBy(ProtocolBug.WRITE_QUORUM_OFF_BY_ONE)).contains(Rule.NO_ACKNOWLEDGED_WRITE_IS_LOST);
     }
 
     @Test
-    void a_new_disk_under_the_old_ones_name_is_noticed_by_chance() {
-        assertThat(noticedBy(ProtocolBug.NEW_DISK_VOTES_FOR_THE_OLD)).contains(Rule.NOTHING_GOES_BACK);
+    void random_faults_detect_a_new_disk_that_reuses_the_old_node_id() {
+        assertThat(noticedBy(ProtocolBug.NEW_DISK_REUSES_NODE_ID)).contains(Rule.NODE_EPOCHS_NEVER_DECREASE);
     }
 
     @Test
@@ -63,7 +63,7 @@ final class MutationSimTest {
         assertThatThrownBy(broken::run)
                 .isInstanceOf(SimRun.Failure.class)
                 .hasMessageStartingWith("seed 1, step ")
-                .hasMessageContaining("PROMISE_IS_ON_DISK_BEFORE_IT_IS_TOLD")
+                .hasMessageContaining("PROMISE_IS_PERSISTED_BEFORE_REPLY")
                 .hasMessageContaining("SimSettings[")
                 .hasMessageContaining("FaultMix[")
                 .hasMessageEndingWith("Again: -Dsim.first=1 -Dsim.seeds=1");
@@ -80,7 +80,7 @@ final class MutationSimTest {
     private static Optional<Rule> brokenRule(long seed, ProtocolBug wrong) {
         SimRun run = new SimRun(seed, wrong);
         // A lost write may violate this invariant just before the expected one.
-        run.sim().rules().ignore(Rule.NO_MESSAGE_IS_UNDONE);
+        run.sim().rules().ignore(Rule.NO_PUBLISHED_WRITE_IS_LOST);
         return run.brokenRule();
     }
 }

@@ -24,7 +24,7 @@ final class NodeStatusOf {
         MembershipStatus status = node.membership().status(node.now());
         sim.rules().promiseReported(node, status.promisedEpoch());
         HeardMaster heard = node.membership().heardMaster(node.now());
-        NodeStatus told = new NodeStatus(
+        NodeStatus reported = new NodeStatus(
                 status.nodeId(),
                 node.runId(),
                 role(status.role()),
@@ -40,7 +40,7 @@ final class NodeStatusOf {
                         ""),
                 new NodeStatus.Disk(
                         node.disk().canPromise(),
-                        node.log().trouble().orElse(node.disk().trouble()),
+                        node.log().error().orElse(node.disk().error()),
                         node.membership().awaitsDisk(),
                         node.membership().copy().awaitsSave(),
                         false,
@@ -58,7 +58,7 @@ final class NodeStatusOf {
                 RuntimeChanges.NONE,
                 OptionalInt.empty(),
                 ReplicationReport.NONE);
-        return sim.mutation().reportedStatus(told, sim.intent());
+        return sim.mutation().reportedStatus(reported, sim.intent());
     }
 
     private static NodeStatus.History history(MembershipStatus status, NodeProcess node) {

@@ -24,7 +24,7 @@ final class PowerCutSimTest {
     }
 
     @Test
-    void no_seed_breaks_a_rule_with_power_cuts_among_its_faults() {
+    void random_faults_with_power_cuts_violate_no_invariant() {
         long whole = LongStream.range(FIRST, FIRST + SEEDS)
                 .parallel()
                 .filter(seed -> {
@@ -43,7 +43,7 @@ final class PowerCutSimTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"n-0", "n-1"})
-    void a_write_that_was_just_answered_outlasts_a_power_cut_and_either_of_its_two_disks(String lost) {
+    void an_acknowledged_write_survives_a_power_cut_and_the_loss_of_either_disk_that_has_it(String lost) {
         Schedule at = new Schedule(SimSettings.of(3, Durability.QUORUM_FSYNC), Mutation.NONE).started();
         at.cut("n-0", "n-2");
         ScriptedClient client = at.clientOf("n-0");

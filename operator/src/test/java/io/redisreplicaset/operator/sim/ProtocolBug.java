@@ -67,7 +67,7 @@ enum ProtocolBug implements Mutation {
     },
 
     /// A replica that is shutting down reports the fenced role with its link's epoch, as that epoch's master would.
-    STOPPED_REPLICA_TELLS_ITS_EPOCH {
+    STOPPED_REPLICA_REPORTS_ITS_EPOCH {
         @Override
         public NodeStatus reportedStatus(NodeStatus status, SetIntent intent) {
             boolean isStoppedReplica = status.shuttingDown() && status.role() == NodeRole.FENCED && status.epoch() == 0;
@@ -152,7 +152,7 @@ enum ProtocolBug implements Mutation {
     },
 
     /// A node that returns with an empty disk votes and acks under the id of its lost disk.
-    NEW_DISK_VOTES_FOR_THE_OLD {
+    NEW_DISK_REUSES_NODE_ID {
         @Override
         public Optional<String> idOfNewDisk(Optional<String> idOfTheDiskBefore) {
             return idOfTheDiskBefore.filter(id -> !id.isEmpty());

@@ -51,12 +51,12 @@ final class RandomFaults implements Faults {
 
     @Override
     public boolean killsBefore(NodeProcess process, Effect effect) {
-        boolean isItsTime = !isOver && doomed.filter(process::equals).isPresent() && effectsToLive-- <= 0;
-        if (isItsTime) {
+        boolean isDue = !isOver && doomed.filter(process::equals).isPresent() && effectsToLive-- <= 0;
+        if (isDue) {
             doomed = Optional.empty();
             process.addTrace("KILLED", "before", effect.getClass().getSimpleName());
         }
-        return isItsTime;
+        return isDue;
     }
 
     @Override

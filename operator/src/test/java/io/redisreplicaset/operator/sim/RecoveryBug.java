@@ -13,7 +13,7 @@ import java.util.Set;
 
 /// Faults of earlier releases, put back between the coordinator's state machine and its environment.
 enum RecoveryBug implements Mutation {
-    /// A change of voters ends on the word of the recorded master, although a later epoch has a target.
+    /// The recorded master completes a voter change, although a later election has chosen a winner.
     STALE_MASTER_ENDS_A_VOTER_CHANGE {
         @Override
         public FailoverStep decided(FailoverStep step, ClusterView view) {

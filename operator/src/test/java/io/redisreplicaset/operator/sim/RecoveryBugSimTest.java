@@ -18,10 +18,10 @@ final class RecoveryBugSimTest {
     private static final long MAX_RUNS = 400;
 
     @Test
-    void random_faults_find_a_stale_master_that_ends_a_voter_change() {
+    void random_faults_detect_a_stale_master_that_completes_a_voter_change() {
         assertFound(
                 RecoveryBug.STALE_MASTER_ENDS_A_VOTER_CHANGE,
-                Rule.THE_RECORD_KEEPS_THE_LATEST_VOTERS,
+                Rule.LATEST_VOTERS_STAY_RECORDED,
                 run -> run.mix().aimed().get(Transition.VOTER_CHANGE_COMMITTED) == FaultMix.Kind.SPLIT
                         && run.mix().aimed().get(Transition.SUCCESSOR_CHOSEN) == FaultMix.Kind.TAKEOVER);
     }
@@ -45,11 +45,11 @@ final class RecoveryBugSimTest {
     }
 
     @Test
-    void a_stale_master_that_ends_a_voter_change_loses_an_acknowledged_write() {
+    void a_stale_master_that_completes_a_voter_change_loses_an_acknowledged_write() {
         assertThatThrownBy(() -> takeOverDuringVoterChange(RecoveryBug.STALE_MASTER_ENDS_A_VOTER_CHANGE))
                 .isInstanceOfSatisfying(
                         Violation.class,
-                        violation -> assertThat(violation.rule()).isEqualTo(Rule.NO_OK_IS_LOST));
+                        violation -> assertThat(violation.rule()).isEqualTo(Rule.NO_ACKNOWLEDGED_WRITE_IS_LOST));
 
         assertThat(takeOverDuringVoterChange(Mutation.NONE).lastDataLoss()).isEmpty();
     }
@@ -59,7 +59,7 @@ final class RecoveryBugSimTest {
     private static SetRecord takeOverDuringVoterChange(Mutation mutation) {
         Schedule at = new Schedule(SimSettings.of(3, Durability.QUORUM).withCoordinators(2), mutation).started();
         Sim sim = at.sim();
-        sim.rules().ignore(Rule.THE_RECORD_KEEPS_THE_LATEST_VOTERS);
+        sim.rules().ignore(Rule.LATEST_VOTERS_STAY_RECORDED);
         at.immediatelyWhen(
                 () -> sim.store().record().master().orElseThrow().epoch() == 2,
                 () -> at.cut("alpha", "n-0"),

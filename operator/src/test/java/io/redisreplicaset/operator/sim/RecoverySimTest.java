@@ -32,7 +32,7 @@ final class RecoverySimTest {
     }
 
     @Test
-    void a_set_of_one_begins_and_comes_back() {
+    void a_single_node_set_starts_and_recovers_from_a_kill() {
         Schedule at = begun(SimSettings.of(1, Durability.ASYNC));
 
         at.kill("n-0");
@@ -63,17 +63,17 @@ final class RecoverySimTest {
     }
 
     @Test
-    void disks_that_refuse_a_promise_put_an_election_off_and_end_no_node() {
+    void read_only_disks_delay_an_election_and_crash_no_node() {
         succeedsAMasterInSpiteOf(Disk::isReadOnlyUntil, 1);
     }
 
     @Test
-    void full_disks_put_no_election_off() {
+    void full_disks_do_not_delay_an_election() {
         succeedsAMasterInSpiteOf(Disk::isFullUntil, 2);
     }
 
     @Test
-    void disks_that_take_longer_than_anybody_waits_end_no_node_and_promise_at_last() {
+    void disks_slower_than_the_timeouts_crash_no_node_and_the_election_completes() {
         succeedsAMasterInSpiteOf(Disk::isSlowUntil, 2);
     }
 
@@ -91,7 +91,7 @@ final class RecoverySimTest {
     }
 
     @Test
-    void a_master_whose_disk_takes_no_promise_is_relieved_as_soon_as_enough_others_can_promise() {
+    void a_master_with_a_read_only_disk_is_switched_over_once_enough_replicas_can_vote() {
         Schedule at = begun(ASYNC);
         at.pod("n-2").freeze();
         isReadOnly(at, "n-0", 300);
@@ -107,7 +107,7 @@ final class RecoverySimTest {
     }
 
     @Test
-    void a_master_whose_disk_fails_while_it_is_fenced_goes_on_where_nobody_can_take_over() {
+    void a_master_whose_disk_fails_during_a_switchover_resumes_if_no_replica_can_take_over() {
         Schedule at = begun(ASYNC);
         at.pod("n-2").freeze();
         at.advance(5_000);
@@ -125,7 +125,7 @@ final class RecoverySimTest {
     }
 
     @Test
-    void a_single_node_whose_disk_takes_no_promise_serves_on_until_another_can_get_a_vote() {
+    void a_single_node_with_a_read_only_disk_keeps_serving_during_a_scale_up() {
         Schedule at = begun(SimSettings.of(1, Durability.ASYNC));
         isReadOnly(at, "n-0", 40);
         at.advance(10_000);
@@ -150,7 +150,7 @@ final class RecoverySimTest {
     }
 
     @Test
-    void a_master_that_must_be_elected_again_although_nobody_hears_it_gets_its_time_each_time() {
+    void an_isolated_master_that_cannot_be_replaced_is_reelected_at_a_bounded_rate() {
         Schedule at = begun(QUORUM.withWriteQuorum(1));
 
         at.cut("n-0", "n-1", "n-2");
@@ -163,7 +163,7 @@ final class RecoverySimTest {
     }
 
     @Test
-    void a_master_that_is_scaled_away_and_lost_at_once_is_succeeded() {
+    void a_master_that_loses_its_disk_while_being_scaled_away_is_replaced() {
         Schedule at = begun(ASYNC);
         at.sim().changeIntent(intent -> IntentChange.switchover(intent, Optional.of("n-2")));
         at.until(() -> master(at).equals("n-2"));
@@ -188,7 +188,7 @@ final class RecoverySimTest {
     }
 
     @Test
-    void two_disks_lost_at_once_are_replaced_at_once_where_every_voter_commits() {
+    void two_disks_lost_together_are_replaced_when_the_write_quorum_is_all_voters() {
         Schedule at = begun(QUORUM.withWriteQuorum(3));
 
         at.loseDisk("n-1");
@@ -199,7 +199,7 @@ final class RecoverySimTest {
     }
 
     @Test
-    void an_update_that_meets_nodes_without_votes_gives_them_theirs_and_goes_on() {
+    void a_rolling_update_during_a_scale_up_converges() {
         Schedule at = begun(QUORUM);
 
         at.sim().changeIntent(intent -> IntentChange.replicas(intent, 5));
@@ -210,7 +210,7 @@ final class RecoverySimTest {
     }
 
     @Test
-    void an_update_comes_to_its_end_although_the_user_wants_a_certain_master() {
+    void a_rolling_update_finishes_while_a_switchover_annotation_pins_the_master() {
         Schedule at = begun(QUORUM.with(TopologyType.CHAIN));
 
         at.sim()
@@ -223,7 +223,7 @@ final class RecoverySimTest {
     }
 
     @Test
-    void an_update_that_is_taken_back_at_once_is_over() {
+    void a_rolling_update_that_is_reverted_immediately_converges() {
         Schedule at = begun(QUORUM);
 
         at.sim().changeIntent(intent -> IntentChange.revision(intent, "r2"));
@@ -234,7 +234,7 @@ final class RecoverySimTest {
     }
 
     @Test
-    void an_attempt_that_came_to_nothing_does_not_cost_the_master_that_still_serves_its_post() {
+    void a_failover_interrupted_before_promotion_recovers_without_a_data_loss_warning() {
         Schedule at = begun(QUORUM);
         at.cut("n-0", "alpha", "n-1", "n-2");
         at.immediatelyWhen(() -> at.isAt(FailoverStage.PROMOTING), () -> {

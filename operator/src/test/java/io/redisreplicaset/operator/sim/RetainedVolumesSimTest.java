@@ -36,7 +36,7 @@ final class RetainedVolumesSimTest {
     /// n-0 and n-2 hold a write. n-0 is killed and restarts with less data, n-1 never had the write, and the volume
     /// of n-2 attaches after the bootstrap timeout.
     @Test
-    void a_volume_that_comes_late_and_holds_the_most_is_waited_for() {
+    void the_election_waits_for_a_late_volume_with_the_latest_writes() {
         int write = write("n-0", "n-1");
         at.coordinator("alpha").crash();
         at.sim().cluster().delete("n-1");
@@ -57,8 +57,8 @@ final class RetainedVolumesSimTest {
     /// data began in epoch 1, like that of any set, but must be distinguished from the new data and stay on its
     /// disk.
     @Test
-    void new_volumes_do_not_replace_the_data_of_one_that_comes_late() {
-        at.sim().rules().ignore(Rules.Rule.NO_OK_IS_LOST);
+    void empty_volumes_do_not_overwrite_the_data_of_a_volume_that_attaches_late() {
+        at.sim().rules().ignore(Rules.Rule.NO_ACKNOWLEDGED_WRITE_IS_LOST);
         int write = write("n-0");
         at.coordinator("alpha").crash();
         at.sim().cluster().destroy(at.pod("n-1"), true);
@@ -77,7 +77,7 @@ final class RetainedVolumesSimTest {
 
     /// The master still serves when the status is lost, and one of the voters that it names will never answer.
     @Test
-    void a_status_that_was_lost_after_a_disk_is_made_again() {
+    void a_status_lost_after_a_disk_replacement_is_rebuilt() {
         at.loseDisk("n-2");
         at.immediatelyWhen(
                 () -> at.sim()
@@ -118,7 +118,7 @@ final class RetainedVolumesSimTest {
     /// n-0 and n-2 hold a write. n-2 is scaled away, and the status is lost before the other two commit the voter
     /// change. Then n-0 dies. One of two voters can normally elect a master, but here n-1 must not be enough.
     @Test
-    void a_change_of_voters_that_was_under_way_when_the_status_was_lost_is_not_taken_for_done() {
+    void a_voter_change_in_progress_when_the_status_is_lost_is_not_treated_as_complete() {
         int write = write("n-0", "n-1");
         at.sim().changeIntent(intent -> IntentChange.replicas(intent, 2));
         at.immediatelyWhen(() -> at.isMasterOf("n-0", 2), () -> at.sim().store().forget());
@@ -137,7 +137,7 @@ final class RetainedVolumesSimTest {
     /// three are unreachable. n-0 still reports itself as master. Only n-2, which holds nothing, shows a promise of
     /// a later epoch.
     @Test
-    void a_master_that_was_deposed_long_ago_is_not_believed_alone_when_the_status_is_lost() {
+    void a_long_deposed_master_is_not_trusted_alone_after_the_status_is_lost() {
         Schedule five = new Schedule(SimSettings.of(5, Durability.QUORUM), Mutation.NONE).started();
         five.cut("n-0", "alpha", "n-1", "n-2", "n-3", "n-4");
         five.immediatelyWhen(() -> five.isMasterOf("n-1", 2), () -> five.cut("n-2", "n-1", "n-3", "n-4"));
@@ -159,7 +159,7 @@ final class RetainedVolumesSimTest {
     /// n-0 was master of epoch 1, and n-1 and n-2 hold a write of epoch 2. A status of epoch 1 is restored from a
     /// backup while only n-0 is reachable, which has just learned that it was deposed.
     @Test
-    void a_master_that_was_deposed_is_not_elected_by_its_own_promise_when_an_old_status_comes_back() {
+    void a_deposed_master_is_not_reelected_by_its_own_vote_after_an_old_status_is_restored() {
         SetRecord old = at.sim().store().record();
         at.cut("n-0", "alpha", "n-1", "n-2");
         at.until(() -> at.isMasterOf("n-1", 2));

@@ -23,28 +23,28 @@ import java.util.function.Supplier;
 final class Rules {
     enum Rule {
         /// At most one process ever appends in an epoch, and two never accept writes in the same epoch.
-        ONE_WRITER_AN_EPOCH,
+        ONE_WRITER_PER_EPOCH,
         /// A disk's promised epoch never decreases, nor does an intact node's history epoch.
-        NOTHING_GOES_BACK,
-        PROMISE_IS_ON_DISK_BEFORE_IT_IS_TOLD,
+        NODE_EPOCHS_NEVER_DECREASE,
+        PROMISE_IS_PERSISTED_BEFORE_REPLY,
         /// With quorum durability, every later master holds each write that was acknowledged or read from a master.
-        NO_OK_IS_LOST,
-        NO_EMPTY_COPY_OVER_DATA,
+        NO_ACKNOWLEDGED_WRITE_IS_LOST,
+        NO_EMPTY_FULL_SYNC_OVERWRITES_DATA,
         /// With volumes, a data node counts as a replacement only once its full sync is on disk.
-        A_REPLACEMENT_IS_ON_DISK,
+        REPLACEMENT_NODE_HAS_SAVED_FULL_SYNC,
         /// With quorum durability, every later master holds each write that a delivered Pub/Sub message announced.
-        NO_MESSAGE_IS_UNDONE,
+        NO_PUBLISHED_WRITE_IS_LOST,
         /// No client waits for a reply from a deposed master or keeps a connection from its time as master.
-        NOBODY_BELIEVES_IN_THE_OLD_MASTER,
+        NO_CLIENT_STAYS_ON_DEPOSED_MASTER,
         /// Two replication streams in the same epoch are identical up to the lower offset. `HistoryPosition`
         /// relies on this.
-        SAME_EPOCH_SAME_BYTES,
+        SAME_EPOCH_SAME_REPLICATION_STREAM,
         /// A deposed master keeps executing writes for at most the isolation timeout.
         DEPOSED_MASTERS_STOP_IN_TIME,
         /// The epochs in the record never decrease.
-        THE_RECORD_GOES_FORWARD,
+        RECORDED_EPOCHS_NEVER_DECREASE,
         /// The record keeps the voters of its latest target, which may have committed writes with them.
-        THE_RECORD_KEEPS_THE_LATEST_VOTERS,
+        LATEST_VOTERS_STAY_RECORDED,
         /// In `Async`, a master lacks an acknowledged write only if the record reports a loss since then.
         EVERY_LOSS_IS_REPORTED,
         /// With volumes, planned operations and clean stops neither lose a write nor report a loss.
@@ -150,7 +150,7 @@ final class Rules {
     void resumed(NodeProcess node, Entry theirs) {
         require(
                 theirs.hash() == node.data().end().hash(),
-                Rule.SAME_EPOCH_SAME_BYTES,
+                Rule.SAME_EPOCH_SAME_REPLICATION_STREAM,
                 node.name() + " at " + node.data().end() + " resumes from " + theirs + ", which is other data");
     }
 
@@ -159,7 +159,8 @@ final class Rules {
                 .end()
                 .endingAt(offset)
                 .orElseThrow(() -> new Violation(
-                        Rule.SAME_EPOCH_SAME_BYTES, node.name() + " is to go on from the middle of a command"));
+                        Rule.SAME_EPOCH_SAME_REPLICATION_STREAM,
+                        node.name() + " is to go on from the middle of a command"));
     }
 
     void swapping(NodeProcess node, Entry snapshot) {
@@ -168,7 +169,7 @@ final class Rules {
         boolean beganLater = snapshot.marker().isEmpty() || snapshot.rootEpoch() > own.rootEpoch();
         require(
                 own.isEmpty() || !beganLater,
-                Rule.NO_EMPTY_COPY_OVER_DATA,
+                Rule.NO_EMPTY_FULL_SYNC_OVERWRITES_DATA,
                 node.name() + " gives " + own + " for " + snapshot);
     }
 
@@ -176,7 +177,7 @@ final class Rules {
         String writer = writerOf.computeIfAbsent(epoch, _ -> node.runId());
         require(
                 writer.equals(node.runId()),
-                Rule.ONE_WRITER_AN_EPOCH,
+                Rule.ONE_WRITER_PER_EPOCH,
                 node.name() + " is the second to write in epoch " + epoch);
     }
 
@@ -185,7 +186,7 @@ final class Rules {
         long known = hashAt.computeIfAbsent(end.epoch() << 40 | end.endOffset(), _ -> end.hash());
         require(
                 known == end.hash(),
-                Rule.SAME_EPOCH_SAME_BYTES,
+                Rule.SAME_EPOCH_SAME_REPLICATION_STREAM,
                 node.name() + " at " + end + " holds what nobody else there held");
     }
 
@@ -196,13 +197,17 @@ final class Rules {
     /// @param epoch the epoch in which the reply was sent
     void answered(int write, long epoch, String node) {
         answers++;
-        mustStay(sim.settings().holdsReplies() ? Rule.NO_OK_IS_LOST : Rule.EVERY_LOSS_IS_REPORTED, write, epoch, node);
+        mustStay(
+                sim.settings().holdsReplies() ? Rule.NO_ACKNOWLEDGED_WRITE_IS_LOST : Rule.EVERY_LOSS_IS_REPORTED,
+                write,
+                epoch,
+                node);
     }
 
     /// Records that a client read this write from a master.
     void shown(int write, long epoch, String node) {
         if (sim.settings().holdsReplies() && write > 0) {
-            mustStay(Rule.NO_OK_IS_LOST, write, epoch, node);
+            mustStay(Rule.NO_ACKNOWLEDGED_WRITE_IS_LOST, write, epoch, node);
         }
     }
 
@@ -210,7 +215,7 @@ final class Rules {
     void delivered(int write, long epoch, String node) {
         messages++;
         if (sim.settings().holdsReplies()) {
-            mustStay(Rule.NO_MESSAGE_IS_UNDONE, write, epoch, node);
+            mustStay(Rule.NO_PUBLISHED_WRITE_IS_LOST, write, epoch, node);
         }
     }
 
@@ -237,7 +242,7 @@ final class Rules {
         long before = promisedBy.getOrDefault(meta.nodeId(), 0L);
         require(
                 meta.promisedEpoch() >= before,
-                Rule.NOTHING_GOES_BACK,
+                Rule.NODE_EPOCHS_NEVER_DECREASE,
                 node.name() + " had promised " + before + " and writes " + meta.promisedEpoch());
         if (meta.promisedEpoch() > before) {
             node.addTrace("promised", "epoch", meta.promisedEpoch(), "to", meta.promisedTo());
@@ -249,7 +254,7 @@ final class Rules {
     void promiseReported(NodeProcess node, long promisedEpoch) {
         require(
                 promisedEpoch <= node.pod().disk().promisedEpoch(),
-                Rule.PROMISE_IS_ON_DISK_BEFORE_IT_IS_TOLD,
+                Rule.PROMISE_IS_PERSISTED_BEFORE_REPLY,
                 node.name() + " tells of epoch " + promisedEpoch + ", on disk is "
                         + node.pod().disk().promisedEpoch());
     }
@@ -266,17 +271,17 @@ final class Rules {
         historyGoesForward(node);
         require(
                 !sim.settings().persistent() || !savedCopies.countsTooEarly(node),
-                Rule.A_REPLACEMENT_IS_ON_DISK,
+                Rule.REPLACEMENT_NODE_HAS_SAVED_FULL_SYNC,
                 () -> node.name() + " counts as a replacement, and its full sync is not on disk");
         // Clients of a stopped node may wait, because its exit will disconnect them.
         boolean mayWait = role == Role.MASTER || node.membership().readsAreParked() || node.hasStopped();
         require(
                 mayWait || !node.clients().hasWaiting(),
-                Rule.NOBODY_BELIEVES_IN_THE_OLD_MASTER,
+                Rule.NO_CLIENT_STAYS_ON_DEPOSED_MASTER,
                 () -> node.name() + " is " + role + " and has clients that wait for it");
         require(
                 role != Role.REPLICA || !node.clients().hasMastersClients(),
-                Rule.NOBODY_BELIEVES_IN_THE_OLD_MASTER,
+                Rule.NO_CLIENT_STAYS_ON_DEPOSED_MASTER,
                 () -> node.name() + " follows another, and a client is still connected that it served as master");
     }
 
@@ -291,7 +296,7 @@ final class Rules {
                     && other.data().end().epoch() == epoch;
             require(
                     !isOpenToo,
-                    Rule.ONE_WRITER_AN_EPOCH,
+                    Rule.ONE_WRITER_PER_EPOCH,
                     () -> node.name() + " and " + other.name() + " take writes in epoch " + epoch);
         }
     }
@@ -311,7 +316,7 @@ final class Rules {
         }
         require(
                 epoch > before,
-                Rule.NOTHING_GOES_BACK,
+                Rule.NODE_EPOCHS_NEVER_DECREASE,
                 node.name() + " is intact and was in epoch " + before + ", now " + epoch);
         // Until its disk stops claiming a clean shutdown, a data node acknowledges nothing and may return to that
         // state.
@@ -339,7 +344,7 @@ final class Rules {
                 .flatMap(Attempt::votersToBe)
                 .ifPresent(voters -> require(
                         record.groups().stream().anyMatch(voters::isSameAs),
-                        Rule.THE_RECORD_KEEPS_THE_LATEST_VOTERS,
+                        Rule.LATEST_VOTERS_STAY_RECORDED,
                         "the record drops the voters of epoch " + record.targetedEpoch()));
     }
 
@@ -347,11 +352,14 @@ final class Rules {
         keepsLatestVoters(after);
         require(
                 after.epoch() >= before.epoch() && after.targetedEpoch() >= before.targetedEpoch(),
-                Rule.THE_RECORD_GOES_FORWARD,
+                Rule.RECORDED_EPOCHS_NEVER_DECREASE,
                 "epoch " + before.epoch() + " (target " + before.targetedEpoch() + ") is replaced by epoch "
                         + after.epoch() + " (target " + after.targetedEpoch() + ")");
         if (!after.lastDataLoss().equals(before.lastDataLoss())) {
-            require(mayLoseData(before), Rule.NO_OK_IS_LOST, "the set goes on without data that a voter holds");
+            require(
+                    mayLoseData(before),
+                    Rule.NO_ACKNOWLEDGED_WRITE_IS_LOST,
+                    "the set goes on without data that a voter holds");
             givenUpBefore = after.lastDataLoss().orElseThrow().epoch();
             exposed.values().forEach(byEpoch -> byEpoch.headMap(givenUpBefore).clear());
         }

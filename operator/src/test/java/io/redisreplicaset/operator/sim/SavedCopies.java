@@ -4,7 +4,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Checks [Rules.Rule#A_REPLACEMENT_IS_ON_DISK] against the content of the disks.
+/// Checks [Rules.Rule#REPLACEMENT_NODE_HAS_SAVED_FULL_SYNC] against the content of the disks.
 final class SavedCopies {
     /// By run id, the last full sync of each process, until the process counts as a replacement.
     private final Map<String, Entry> unchecked = new HashMap<>();

@@ -15,7 +15,7 @@ final class SavedCopiesSimTest {
     };
 
     @Test
-    void a_full_sync_that_stays_in_memory_is_noticed_by_chance() {
+    void random_faults_detect_a_full_sync_that_is_not_saved_to_disk() {
         assertThatThrownBy(() -> {
                     for (long seed = 1; seed <= MAX_SEEDS; seed++) {
                         System.out.println("unsaved full sync: seed " + seed);
@@ -23,6 +23,6 @@ final class SavedCopiesSimTest {
                     }
                 })
                 .isInstanceOf(SimRun.Failure.class)
-                .hasMessageContaining(Rules.Rule.A_REPLACEMENT_IS_ON_DISK.name());
+                .hasMessageContaining(Rules.Rule.REPLACEMENT_NODE_HAS_SAVED_FULL_SYNC.name());
     }
 }

@@ -11,7 +11,7 @@ final class ScenarioTest {
     private static final SimSettings QUORUM = SimSettings.of(3, Durability.QUORUM);
 
     @Test
-    void first_start() {
+    void bootstrap_matches_its_golden_trace() {
         GoldenTrace story = GoldenTrace.of(QUORUM, "A set of three begins");
         Schedule at = story.schedule();
 
@@ -19,7 +19,7 @@ final class ScenarioTest {
     }
 
     @Test
-    void kill_of_the_master() {
+    void failover_of_a_killed_master_matches_its_golden_trace() {
         GoldenTrace story = GoldenTrace.ofRunning(QUORUM, "The master's process is killed and comes back with nothing");
         Schedule at = story.schedule();
 
@@ -31,7 +31,7 @@ final class ScenarioTest {
     }
 
     @Test
-    void frozen_master() {
+    void failover_of_a_frozen_master_matches_its_golden_trace() {
         GoldenTrace story =
                 GoldenTrace.ofRunning(QUORUM, "The master stands still, and does not know it when it goes on");
         Schedule at = story.schedule();
@@ -50,7 +50,7 @@ final class ScenarioTest {
     }
 
     @Test
-    void planned_switchover() {
+    void a_switchover_matches_its_golden_trace() {
         GoldenTrace story = GoldenTrace.ofRunning(QUORUM, "The user wants n-2 to be master");
         Schedule at = story.schedule();
 
@@ -63,7 +63,7 @@ final class ScenarioTest {
     }
 
     @Test
-    void planned_switchover_behind_a_service() {
+    void a_switchover_behind_a_service_matches_its_golden_trace() {
         GoldenTrace story = GoldenTrace.ofRunning(
                 QUORUM.routingClients(), "The user wants n-2 to be master, and clients come by a Service");
         Schedule at = story.schedule();
@@ -77,7 +77,7 @@ final class ScenarioTest {
     }
 
     @Test
-    void chain_repair() {
+    void repair_of_a_replication_chain_matches_its_golden_trace() {
         GoldenTrace story = GoldenTrace.ofRunning(
                 SimSettings.of(4, Durability.QUORUM).with(TopologyType.CHAIN), "The second of a chain of four fails");
         Schedule at = story.schedule();
@@ -96,7 +96,7 @@ final class ScenarioTest {
     }
 
     @Test
-    void scale_up_and_down() {
+    void scaling_up_and_down_matches_its_golden_trace() {
         GoldenTrace story = GoldenTrace.ofRunning(QUORUM, "Three become five, and three again");
         Schedule at = story.schedule();
 
@@ -112,7 +112,7 @@ final class ScenarioTest {
     }
 
     @Test
-    void coordinator_crash_in_the_middle_of_an_attempt() {
+    void an_operator_crash_during_a_failover_matches_its_golden_trace() {
         GoldenTrace story = GoldenTrace.ofRunning(QUORUM, "The coordinator ends between the target and the promotion");
         Schedule at = story.schedule();
 
@@ -131,7 +131,7 @@ final class ScenarioTest {
     }
 
     @Test
-    void blocked_failover() {
+    void a_blocked_failover_matches_its_golden_trace() {
         GoldenTrace story = GoldenTrace.ofRunning(QUORUM, "More is lost than a quorum of two of three can bear");
         Schedule at = story.schedule();
         at.writeWithout("n-0", "n-2");
@@ -145,7 +145,7 @@ final class ScenarioTest {
                 .then("Nothing was fenced, nothing was chosen. The user gives up what is lost.", () -> {
                     long epoch = at.sim().store().record().epoch();
                     at.sim().changeIntent(intent -> IntentChange.allowDataLoss(intent, epoch));
-                    at.sim().rules().ignore(Rules.Rule.NO_OK_IS_LOST);
+                    at.sim().rules().ignore(Rules.Rule.NO_ACKNOWLEDGED_WRITE_IS_LOST);
                     at.awaitConvergence();
                 })
                 .mustBe("blocked-failover");

@@ -32,10 +32,10 @@ final class Schedules {
             case ACK_AFTER_PROMISE -> theOldMastersLastWriteReachesAPromiser(schedule);
             case CONTACT_EPOCH -> aLaggardIsAssignedToANewMasterThatDies(schedule);
             case NOT_INTACT_VOTES_COUNT -> oneHolderForgetsAndTheOtherIsCutOff(schedule);
-            case STOPPED_REPLICA_TELLS_ITS_EPOCH -> aLaggardStopsWhileAnotherIsAsked(schedule);
+            case STOPPED_REPLICA_REPORTS_ITS_EPOCH -> aLaggardStopsWhileAnotherIsAsked(schedule);
             case WRITE_QUORUM_OFF_BY_ONE -> theMasterIsCutOffWithItsLastWrites(schedule);
             case ELECTION_QUORUM_OFF_BY_ONE -> onlyTheLaggardAnswers(schedule);
-            case NEW_DISK_VOTES_FOR_THE_OLD -> oneHolderLosesItsDiskAndTheOtherIsCutOff(schedule);
+            case NEW_DISK_REUSES_NODE_ID -> oneHolderLosesItsDiskAndTheOtherIsCutOff(schedule);
             case NO_JOINT_QUORUM -> onlyTheNewVoterReceivedTheWrite(schedule);
             case CHANGE_DONE_BEFORE_ITS_MARKER_IS_COMMITTED -> onlyTheRemovedVoterReceivedTheWrite(schedule);
             case TARGET_WITHOUT_COMPARE_AND_SWAP -> aStoppedCoordinatorGoesOnAfterAChangeOfVoters(schedule);
@@ -56,13 +56,13 @@ final class Schedules {
             case TARGET_WITHOUT_COMPARE_AND_SWAP -> THREE.withWriteQuorum(2).withCoordinators(2);
             case DATA_THROWN_AWAY_BEFORE_THE_SYNC_IS_COMPLETE ->
                 THREE.withBacklog(600).withLinkTimeout(3_000);
-            case STOPPED_REPLICA_TELLS_ITS_EPOCH -> SimSettings.of(5, Durability.QUORUM);
+            case STOPPED_REPLICA_REPORTS_ITS_EPOCH -> SimSettings.of(5, Durability.QUORUM);
             case ACK_AFTER_PROMISE,
                     CONTACT_EPOCH,
                     NOT_INTACT_VOTES_COUNT,
                     WRITE_QUORUM_OFF_BY_ONE,
                     ELECTION_QUORUM_OFF_BY_ONE,
-                    NEW_DISK_VOTES_FOR_THE_OLD,
+                    NEW_DISK_REUSES_NODE_ID,
                     CHANGE_DONE_BEFORE_ITS_MARKER_IS_COMMITTED -> THREE;
         };
     }

@@ -185,7 +185,7 @@ record SimSettings(
                 topology,
                 Duration.ofMillis(detectionMillis),
                 Duration.ofMillis(busyMillis()),
-                persistent ? StorageKind.VOLUMES : StorageKind.IN_THE_POD,
+                persistent ? StorageKind.VOLUMES : StorageKind.EMPTY_DIR,
                 true,
                 "r1",
                 Optional.empty(),

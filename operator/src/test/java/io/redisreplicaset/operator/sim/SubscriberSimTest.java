@@ -32,22 +32,22 @@ final class SubscriberSimTest {
     }
 
     @Test
-    void only_the_committed_write_is_announced() {
+    void subscribers_are_notified_only_of_committed_writes() {
         assertThat(losesAnUncommittedWrite(Mutation.NONE).sim().rules().messages())
                 .isEqualTo(1);
     }
 
     @Test
-    void a_message_that_is_not_held_breaks_the_rule() {
+    void publishing_before_the_commit_violates_an_invariant() {
         assertThatThrownBy(() -> losesAnUncommittedWrite(SENT_AT_ONCE))
                 .isInstanceOfSatisfying(
                         Violation.class,
-                        violation -> assertThat(violation.rule()).isEqualTo(Rule.NO_MESSAGE_IS_UNDONE));
+                        violation -> assertThat(violation.rule()).isEqualTo(Rule.NO_PUBLISHED_WRITE_IS_LOST));
     }
 
     @Test
-    void random_runs_notice_it_too() {
+    void random_faults_detect_publishing_before_the_commit() {
         assertThatThrownBy(() -> LongStream.rangeClosed(1, 100).forEach(seed -> new SimRun(seed, SENT_AT_ONCE).run()))
-                .hasMessageContaining("NO_MESSAGE_IS_UNDONE");
+                .hasMessageContaining("NO_PUBLISHED_WRITE_IS_LOST");
     }
 }

@@ -68,7 +68,7 @@ final class SwitchoverSimTest {
 
     /// The master has resumed writes by then, and the switchover target does not hold them.
     @Test
-    void a_master_that_nobody_fenced_in_time_is_not_fenced_later() {
+    void a_master_keeps_serving_after_a_switchover_timed_out_before_fencing_it() {
         Schedule at = cutOffWhilePaused();
         at.sim().changeIntent(intent -> IntentChange.switchover(intent, Optional.empty()));
         at.advance(6_000);
@@ -88,7 +88,7 @@ final class SwitchoverSimTest {
     }
 
     @Test
-    void clients_of_a_master_that_is_promoted_again_wait_although_it_held_writes() {
+    void a_paused_write_completes_after_the_same_master_is_reelected() {
         Schedule at = new Schedule(QUORUM, Mutation.NONE).started();
         at.sim().randomizeTiming();
         ScriptedClient client = at.clientOf("n-0");
@@ -108,7 +108,7 @@ final class SwitchoverSimTest {
     }
 
     @Test
-    void a_target_whose_answer_gets_lost_stays_master_and_keeps_what_it_answered() {
+    void a_target_whose_promotion_reply_is_lost_stays_master() {
         Schedule at = new Schedule(SimSettings.of(3, Durability.ASYNC).routingClients(), Mutation.NONE).started();
         at.immediatelyWhen(
                 () -> at.hasPromised("n-2", 2),

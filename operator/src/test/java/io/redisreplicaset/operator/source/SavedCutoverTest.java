@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class SavedCutoverTest {
     @Test
-    void a_cut_over_needs_the_disks_of_the_master_and_a_write_quorum() {
+    void a_cutover_completes_only_when_the_master_and_a_write_quorum_have_saved_it() {
         assertThat(isSavedWithout(2)).isTrue();
         assertThat(isSavedWithout(1, 2)).isFalse();
         assertThat(isSavedWithout(0)).isFalse();

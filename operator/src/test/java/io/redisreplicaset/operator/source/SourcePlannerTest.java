@@ -53,7 +53,7 @@ final class SourcePlannerTest {
     }
 
     @Test
-    void a_shard_neither_starts_nor_cancels_its_own_cut_over() {
+    void a_shard_neither_starts_nor_cancels_its_own_cutover() {
         attempt = Cutover.FENCING;
         assertThat(new SourcePlanner(desired(), report(), holdsData).nextForShard())
                 .isEqualTo(IDLE);
@@ -64,34 +64,34 @@ final class SourcePlannerTest {
     }
 
     @Test
-    void an_empty_set_begins_by_itself() {
+    void an_empty_set_starts_importing_without_approval() {
         stage = Stage.NONE;
         holdsData = false;
         assertThat(plan()).isEqualTo(Order.of("BEGIN"));
     }
 
     @Test
-    void a_set_with_data_waits_for_the_name_of_these_data() {
+    void a_set_with_data_imports_only_after_the_replace_data_annotation_names_that_data() {
         stage = Stage.NONE;
         assertThat(plan()).isEqualTo(IDLE);
         assertThat(statusReport().message()).endsWith("redisreplicaset.io/replace-data=abc");
 
         replace = Optional.of("true");
-        assertThat(refusal()).contains("wanted abc", "got 'true'");
+        assertThat(refusal()).contains("expected abc", "got 'true'");
 
         replace = Optional.of("abc");
         assertThat(plan()).isEqualTo(new Order(List.of("REPLACE", "abc"), Optional.of(DesiredSource.REPLACE_DATA)));
     }
 
     @Test
-    void a_set_that_was_cut_over_does_not_follow_again_though_it_is_empty() {
+    void a_set_that_was_cut_over_does_not_import_again_even_if_it_is_empty() {
         stage = Stage.CUT_OVER;
         holdsData = false;
         assertThat(plan()).isEqualTo(IDLE);
     }
 
     @Test
-    void a_new_master_is_linked_to_the_source_before_the_cut_over() {
+    void a_new_master_connects_to_the_source_before_the_cutover() {
         cutover = Optional.of("safe");
         token = "";
         assertThat(plan()).isEqualTo(new SourcePlan.Link(ACCESS));
@@ -101,7 +101,7 @@ final class SourcePlannerTest {
     }
 
     @Test
-    void nobody_cuts_over_from_a_source_that_the_resource_may_no_longer_name() {
+    void no_cutover_starts_while_the_secret_of_the_source_is_unusable() {
         cutover = Optional.of("safe");
         access = Optional.of(new SourceAccess.Lacking("Secret old has no key password"));
         assertThat(plan()).isEqualTo(IDLE);
@@ -110,7 +110,7 @@ final class SourcePlannerTest {
 
     @ParameterizedTest
     @EnumSource(names = {"WAITING", "HOLDING", "FENCING"})
-    void an_operator_that_finds_a_cut_over_under_way_leaves_it_alone_while_it_is_wanted(Cutover found) {
+    void a_running_cutover_continues_while_requested_and_is_cancelled_otherwise(Cutover found) {
         attempt = found;
         kind = "safe";
         cutover = Optional.of("safe");
@@ -122,7 +122,7 @@ final class SourcePlannerTest {
 
     @ParameterizedTest
     @EnumSource(names = {"WAITING", "FAILED"})
-    void an_attempt_of_the_other_kind_gives_way(Cutover found) {
+    void a_safe_cutover_request_replaces_a_running_unfenced_cutover(Cutover found) {
         attempt = found;
         kind = "unfenced";
         cutover = Optional.of("safe");
@@ -133,7 +133,7 @@ final class SourcePlannerTest {
     }
 
     @Test
-    void the_request_stands_until_no_failover_can_undo_the_cut_over() {
+    void the_cutover_annotation_is_kept_until_no_failover_can_undo_the_cutover() {
         cutover = Optional.of("safe");
         stage = Stage.CUT_OVER;
         isSettled = false;
@@ -145,30 +145,30 @@ final class SourcePlannerTest {
     }
 
     @Test
-    void a_cut_over_that_has_failed_is_not_tried_again_unasked() {
+    void a_failed_cutover_is_not_retried_automatically() {
         cutover = Optional.of("safe");
         attempt = Cutover.FAILED;
         assertThat(refusal()).contains("it is slow");
     }
 
     @Test
-    void force_takes_the_name_of_the_data_and_no_link() {
+    void a_forced_cutover_needs_the_data_name_but_no_connection_to_the_source() {
         token = "";
         cutover = Optional.of("force:other");
-        assertThat(refusal()).contains("wanted abc");
+        assertThat(refusal()).contains("expected abc");
 
         cutover = Optional.of("force:abc");
         assertThat(plan()).isEqualTo(Order.of("FORCE", "abc"));
     }
 
     @Test
-    void an_invalid_cut_over_value_is_rejected_with_the_valid_ones() {
+    void an_invalid_cutover_value_is_rejected_with_the_valid_ones() {
         cutover = Optional.of("true");
-        assertThat(refusal()).contains("wanted safe, unfenced or force:abc, got 'true'");
+        assertThat(refusal()).contains("expected safe, unfenced or force:abc, got 'true'");
     }
 
     @Test
-    void to_remove_the_source_opens_only_a_set_that_has_got_nothing_from_it() {
+    void removing_the_source_makes_a_set_writable_only_if_it_has_imported_nothing() {
         access = Optional.empty();
         assertThat(plan()).isEqualTo(Order.of("UNLINK"));
         assertThat(statusReport().state()).isEqualTo(SourceState.DETACHED);
@@ -178,7 +178,7 @@ final class SourcePlannerTest {
     }
 
     @Test
-    void the_token_follows_the_version_of_a_secret_and_not_its_password() {
+    void the_source_config_token_depends_on_the_secret_version_and_not_on_the_password() {
         SourceSpec source = new SourceSpec("old", 6379, null, new AuthSpec.SecretRef("old", "password"), null);
 
         assertThat(token(source, "one", "1"))
@@ -192,7 +192,7 @@ final class SourcePlannerTest {
     }
 
     @Test
-    void a_set_that_was_in_use_is_not_taken_for_a_new_one_when_it_is_empty() {
+    void a_set_that_held_data_or_was_cut_over_counts_as_previously_used() {
         assertThat(SourceStatusReport.wasInUse(null)).isFalse();
         assertThat(SourceState.values())
                 .filteredOn(state -> SourceStatusReport.wasInUse(new SourceStatus(state, null, null)))

@@ -37,7 +37,7 @@ final class EventAggregatorTest {
     }
 
     @Test
-    void one_that_the_api_server_has_dropped_by_now_is_made_anew() {
+    void an_event_that_has_expired_on_the_api_server_is_created_again() {
         aggregator.remember(suspected("it is not ready"), new EventAggregator.RecordedEvent("cache.1", NOON, NOON, 1));
 
         assertThat(aggregator.nextOccurrence(suspected("it is not ready"), NOON.plus(Duration.ofHours(1))))
@@ -45,7 +45,7 @@ final class EventAggregatorTest {
     }
 
     @Test
-    void forgets_the_oldest_and_no_more_than_it_must() {
+    void a_full_cache_evicts_only_the_oldest_event() {
         for (int i = 0; i <= EventAggregator.MAX_REMEMBERED; i++) {
             aggregator.remember(suspected("look " + i), new EventAggregator.RecordedEvent("cache." + i, NOON, NOON, 1));
         }

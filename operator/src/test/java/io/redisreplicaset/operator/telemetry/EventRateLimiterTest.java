@@ -13,7 +13,7 @@ final class EventRateLimiterTest {
     private final EventRateLimiter budget = new EventRateLimiter();
 
     @Test
-    void takes_a_burst_and_then_one_for_each_refill() {
+    void allows_a_burst_and_then_one_event_per_refill() {
         assertThat(spend(CACHE, NOON)).isEqualTo(EventRateLimiter.BURST);
         assertThat(spend(CACHE, NOON)).isZero();
         assertThat(spend(CACHE, NOON.plus(EventRateLimiter.REFILL.multipliedBy(3))))
@@ -21,14 +21,14 @@ final class EventRateLimiterTest {
     }
 
     @Test
-    void a_noisy_set_costs_another_one_nothing() {
+    void each_set_has_its_own_rate_limit() {
         spend(CACHE, NOON);
 
         assertThat(budget.allows(ORDERS, NOON)).isTrue();
     }
 
     @Test
-    void saves_up_no_more_than_a_burst() {
+    void unused_tokens_are_capped_at_the_burst_size() {
         budget.allows(CACHE, NOON);
 
         assertThat(spend(CACHE, NOON.plusSeconds(86_400))).isEqualTo(EventRateLimiter.BURST);

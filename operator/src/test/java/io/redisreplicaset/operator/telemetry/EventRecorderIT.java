@@ -44,7 +44,7 @@ final class EventRecorderIT {
     }
 
     @Test
-    void an_event_is_about_the_set_and_says_who_reports() {
+    void an_event_names_the_set_and_the_reporting_controller() {
         SetReference set = new SetReference(NAMESPACE, "cache", "uid-1");
 
         try (EventRecorder recorder = recorder()) {
@@ -64,7 +64,7 @@ final class EventRecorderIT {
     }
 
     @Test
-    void the_same_again_is_counted_and_dated() {
+    void a_repeated_event_updates_its_count_and_timestamp() {
         SetReference set = new SetReference(NAMESPACE, "orders", "uid-2");
 
         try (EventRecorder recorder = recorder()) {
@@ -84,7 +84,7 @@ final class EventRecorderIT {
     }
 
     @Test
-    void one_that_was_deleted_is_made_anew() {
+    void a_deleted_event_is_created_again() {
         SetReference set = new SetReference(NAMESPACE, "feed", "uid-3");
 
         try (EventRecorder recorder = recorder()) {
@@ -103,7 +103,7 @@ final class EventRecorderIT {
     }
 
     @Test
-    void what_is_queued_at_the_end_is_still_written() {
+    void queued_events_are_flushed_on_close() {
         SetReference set = new SetReference(NAMESPACE, "last", "uid-4");
 
         try (EventRecorder recorder = recorder()) {

@@ -45,7 +45,7 @@ final class MetricsPageTest {
     }
 
     @Test
-    void the_page_says_what_is_exported() {
+    void the_metrics_page_matches_the_exported_metrics() {
         String rows = registry.getMeters().stream()
                 .map(meter -> row(meter.getId()))
                 .distinct()
@@ -56,7 +56,7 @@ final class MetricsPageTest {
     }
 
     @Test
-    void no_metric_that_the_code_names_is_left_out() {
+    void every_metric_name_in_the_source_code_is_exported() {
         assertThat(Pattern.compile("rrs_operator_\\w+")
                         .matcher(new CommittedFile(SOURCE).text())
                         .results())

@@ -39,7 +39,7 @@ final class OperatorMetricsTest {
     }
 
     @Test
-    void shows_the_figures_of_a_set_for_as_long_as_there_is_one() {
+    void exports_the_gauges_of_a_set_until_it_is_deleted() {
         metrics.update(CACHE, figures(Phase.RUNNING));
 
         assertThat(lines())
@@ -72,7 +72,7 @@ final class OperatorMetricsTest {
     }
 
     @Test
-    void tells_a_set_that_is_meant_to_have_no_master_from_one_that_is_blocked() {
+    void a_hibernated_set_is_not_reported_as_blocked() {
         metrics.update(CACHE, figures(Phase.HIBERNATED));
 
         assertThat(lines())
@@ -84,7 +84,7 @@ final class OperatorMetricsTest {
     }
 
     @Test
-    void the_stages_of_a_completed_failover_are_a_histogram_that_began_at_zero() {
+    void failover_stage_histograms_start_at_zero_and_record_a_completed_failover() {
         String route = "rrs_operator_failover_stage_duration_seconds_bucket{kind=\"failover\",stage=\"route\",le=";
         assertThat(lines()).contains(route + "\"+Inf\"} 0");
 
@@ -101,7 +101,7 @@ final class OperatorMetricsTest {
     }
 
     @Test
-    void a_set_made_anew_under_its_old_name_shows_its_own_figures() {
+    void a_set_recreated_under_the_same_name_exports_its_own_values() {
         metrics.update(CACHE, figures(Phase.RUNNING));
         metrics.forget(CACHE);
 
@@ -155,7 +155,7 @@ final class OperatorMetricsTest {
     }
 
     @Test
-    void every_metric_that_the_operations_page_names_is_there() {
+    void every_documented_metric_is_exported() {
         metrics.update(CACHE, figures(Phase.RUNNING));
         metrics.certificateExpiry(CACHE, Optional.of(Instant.EPOCH));
         metrics.reconciled("failed", Duration.ZERO);

@@ -11,7 +11,7 @@ final class RepeatLimitTest {
     private final RepeatLimit limit = new RepeatLimit(() -> now);
 
     @Test
-    void the_same_message_of_the_same_set_passes_once_per_interval() {
+    void a_repeated_message_of_a_set_is_allowed_once_per_interval() {
         assertThat(limit.allows(set("shop"), "denied")).isTrue();
         now = now.plus(RepeatLimit.INTERVAL).minusMillis(1);
 

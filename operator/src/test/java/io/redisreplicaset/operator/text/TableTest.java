@@ -18,13 +18,13 @@ final class TableTest {
     }
 
     @Test
-    void nothing_stands_at_the_end_of_a_line() {
+    void lines_have_no_trailing_whitespace() {
         assertThat(Table.lines(List.of("NAME", "UPSTREAM"), List.of(List.of("cache-0", ""))))
                 .containsExactly("NAME      UPSTREAM", "cache-0");
     }
 
     @Test
-    void a_table_without_rows_is_its_header() {
+    void a_table_without_rows_prints_only_its_header() {
         assertThat(Table.lines(List.of("NAME", "READY"), List.of())).containsExactly("NAME   READY");
     }
 }

@@ -38,12 +38,12 @@ final class CertificateRulesTest {
     }
 
     @Test
-    void takes_what_cert_manager_writes() throws InvalidTlsSecretException {
+    void accepts_a_cert_manager_secret() throws InvalidTlsSecretException {
         assertThat(validate(good.files(), NOW)).isEqualTo(good);
     }
 
     @Test
-    void takes_an_rsa_key_in_its_older_form_and_hands_it_on_as_pkcs8() throws Exception {
+    void converts_a_pkcs1_rsa_key_to_pkcs8() throws Exception {
         Credentials rsa = authority.issue("RSA", KeyPurposeId.id_kp_serverAuth);
         StringWriter older = new StringWriter();
         try (JcaPEMWriter writer = new JcaPEMWriter(older)) {
@@ -57,14 +57,14 @@ final class CertificateRulesTest {
     }
 
     @Test
-    void takes_an_ed25519_key() throws Exception {
+    void accepts_an_ed25519_key() throws Exception {
         Credentials edwards = authority.issue("Ed25519", KeyPurposeId.id_kp_serverAuth);
 
         assertThat(validate(edwards.files(), NOW).chain()).isEqualTo(edwards.chain());
     }
 
     @Test
-    void takes_the_ca_from_another_secret() throws InvalidTlsSecretException {
+    void reads_the_ca_from_a_separate_secret() throws InvalidTlsSecretException {
         List<X509Certificate> further = CertificateRules.authorities("ca", Optional.of(good.files()));
 
         assertThat(CertificateRules.credentials("mine", Optional.of(with("ca.crt", "")), further, true, NOW))
@@ -74,38 +74,40 @@ final class CertificateRulesTest {
     @Test
     void names_a_secret_that_is_missing() {
         assertThatThrownBy(() -> CertificateRules.credentials("mine", Optional.empty(), List.of(), false, NOW))
-                .hasMessage("spec.tls.secretName: wanted a Secret mine, got none");
+                .hasMessage("spec.tls.secretName: expected a Secret mine, got none");
         assertThatThrownBy(() -> CertificateRules.authorities("ca", Optional.empty()))
-                .hasMessage("spec.tls.caSecretName: wanted a Secret ca, got none");
+                .hasMessage("spec.tls.caSecretName: expected a Secret ca, got none");
     }
 
     @Test
     void names_the_file_that_cannot_be_read() {
-        assertRefused("ca.crt", "", "[ca.crt]: wanted certificates in PEM, got nothing");
-        assertRefused("tls.crt", "hello", "[tls.crt]: wanted certificates in PEM, got other text");
-        assertRefused("tls.key", "hello", "[tls.key]: wanted a private key in PEM without a passphrase, got other");
-        assertRefused("ca.crt", Pem.of(good.authorities()).repeat(17), "[ca.crt]: wanted at most 16 certificates");
+        assertRefused("ca.crt", "", "[ca.crt]: expected certificates in PEM, got nothing");
+        assertRefused("tls.crt", "hello", "[tls.crt]: expected certificates in PEM, got other text");
+        assertRefused("tls.key", "hello", "[tls.key]: expected a private key in PEM without a passphrase, got other");
+        assertRefused("ca.crt", Pem.of(good.authorities()).repeat(17), "[ca.crt]: expected at most 16 certificates");
     }
 
     @Test
-    void refuses_a_key_that_is_cut_off_anywhere() {
+    void rejects_a_truncated_private_key() {
         List<String> lines = Pem.of(good.key()).lines().toList();
         String body = String.join("", lines.subList(1, lines.size() - 1));
         for (int length = 0; length < body.length() - 4; length++) {
             String cut = lines.getFirst() + "\n" + body.substring(0, length) + "\n" + lines.getLast() + "\n";
-            assertRefused("tls.key", cut, "[tls.key]: wanted a private key");
+            assertRefused("tls.key", cut, "[tls.key]: expected a private key");
         }
     }
 
     @Test
-    void refuses_files_that_do_not_belong_together() {
-        assertRefused("tls.key", Pem.of(foreign.key()), "[tls.key]: wanted the RSA, EC or EdDSA key of tls.crt");
-        assertRefused("ca.crt", Pem.of(foreign.authorities()), "[tls.crt]: wanted a chain to a CA of ca.crt, got one");
-        assertRefused("tls.crt", Pem.of(good.chain()) + Pem.of(foreign.chain()), "[tls.crt]: wanted each certificate");
+    void rejects_a_mismatched_key_ca_or_chain() {
+        assertRefused("tls.key", Pem.of(foreign.key()), "[tls.key]: expected the RSA, EC or EdDSA key of tls.crt");
+        assertRefused(
+                "ca.crt", Pem.of(foreign.authorities()), "[tls.crt]: expected a chain to a CA of ca.crt, got one");
+        assertRefused(
+                "tls.crt", Pem.of(good.chain()) + Pem.of(foreign.chain()), "[tls.crt]: expected each certificate");
     }
 
     @Test
-    void refuses_a_certificate_outside_of_its_time() {
+    void rejects_a_certificate_outside_its_validity_period() {
         assertThatThrownBy(() -> validate(good.files(), NOW.plus(Duration.ofDays(90))))
                 .hasMessageEndingWith("valid now, got a chain that expired at 2026-04-01T00:00:00Z");
         assertThatThrownBy(() -> validate(good.files(), NOW.minus(Duration.ofDays(1))))
@@ -113,7 +115,7 @@ final class CertificateRulesTest {
     }
 
     @Test
-    void wants_the_usage_of_a_client_only_where_nodes_ask_for_certificates() throws Exception {
+    void the_client_auth_usage_is_required_only_with_mutual_tls() throws Exception {
         Map<String, String> ofServer =
                 authority.issue("EC", KeyPurposeId.id_kp_serverAuth).files();
         Map<String, String> ofClient =
@@ -121,7 +123,7 @@ final class CertificateRulesTest {
 
         assertThat(validate(ofServer, NOW).servesClients()).isFalse();
         assertThatThrownBy(() -> CertificateRules.credentials("mine", Optional.of(ofServer), List.of(), true, NOW))
-                .hasMessageContaining("wanted the usage 'client auth' too");
-        assertThatThrownBy(() -> validate(ofClient, NOW)).hasMessageContaining("wanted the usage 'server auth'");
+                .hasMessageContaining("expected the usage 'client auth' too");
+        assertThatThrownBy(() -> validate(ofClient, NOW)).hasMessageContaining("expected the usage 'server auth'");
     }
 }

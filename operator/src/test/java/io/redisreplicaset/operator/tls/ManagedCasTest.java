@@ -38,7 +38,7 @@ final class ManagedCasTest {
     }
 
     @Test
-    void its_certificate_passes_the_rules_for_those_of_users() throws InvalidTlsSecretException {
+    void a_generated_certificate_passes_the_validation_for_user_certificates() throws InvalidTlsSecretException {
         Credentials made = reconcileOn(0);
 
         assertThat(CertificateRules.credentials("own", Optional.of(made.files()), List.of(), true, BEGIN))
@@ -58,7 +58,7 @@ final class ManagedCasTest {
     }
 
     @Test
-    void other_names_bring_another_certificate() throws InvalidTlsSecretException {
+    void changed_dns_names_cause_a_new_certificate() throws InvalidTlsSecretException {
         Credentials first = reconcileOn(0);
 
         assertThat(reconcileOn(1, List.of("cache")).leaf()).isNotEqualTo(first.leaf());
@@ -78,7 +78,7 @@ final class ManagedCasTest {
     }
 
     @Test
-    void an_operator_that_comes_back_late_makes_no_certificate_that_outlives_its_ca() throws InvalidTlsSecretException {
+    void a_late_renewal_issues_no_certificate_that_outlives_its_ca() throws InvalidTlsSecretException {
         reconcileOn(0);
 
         assertThat(reconcileOn(3_640).notAfter()).isEqualTo(day(3_730));
@@ -92,6 +92,6 @@ final class ManagedCasTest {
         files.put("ca.key", Pem.of(made.key()));
 
         assertThatThrownBy(() -> ManagedCas.read("cache-tls-ca", files))
-                .hasMessage("cache-tls-ca[ca.key]: wanted the key of ca.crt, got another key");
+                .hasMessage("cache-tls-ca[ca.key]: expected the key of ca.crt, got another key");
     }
 }

@@ -41,14 +41,14 @@ final class RolloverTest {
     }
 
     @Test
-    void a_certificate_of_the_same_ca_waits_for_nobody() {
+    void a_certificate_from_the_same_ca_is_deployed_immediately() {
         Credentials renewed = authority.issue();
 
         assertDeploys(next(old, renewed, having(old), Optional.empty()), renewed);
     }
 
     @Test
-    void a_renewal_is_done_when_all_that_answer_have_it() {
+    void a_renewal_is_done_when_all_reachable_nodes_have_the_certificate() {
         Credentials renewed = authority.issue();
 
         assertThat(next(renewed, renewed, having(renewed), having(old)))
@@ -68,7 +68,7 @@ final class RolloverTest {
     }
 
     @Test
-    void the_old_ca_is_trusted_until_no_node_may_show_its_certificate() {
+    void the_old_ca_is_trusted_until_no_node_may_present_a_certificate_from_it() {
         Credentials showing = foreign.trusting(both);
         Step waiting = new Step.Wait("Waiting for cache-1 to present the new certificate");
 
@@ -80,7 +80,7 @@ final class RolloverTest {
 
     /// Each step is planned from the Secret and the nodes alone, so the operator may restart after any step.
     @Test
-    void nodes_trust_each_other_in_every_order_in_which_operators_give_files_and_kubelets_bring_them() {
+    void nodes_trust_each_other_in_every_order_of_secret_updates_and_kubelet_syncs() {
         assertThat(explore(new Files(old, old, old), new HashSet<>()))
                 .containsExactly(new Files(foreign, foreign, foreign));
     }
@@ -108,7 +108,7 @@ final class RolloverTest {
     }
 
     @Test
-    void a_silent_node_does_not_hold_the_others_until_their_certificate_ends() {
+    void an_unreachable_node_stops_blocking_a_ca_rollover_shortly_before_expiry() {
         Instant late = old.notAfter().minus(Rollover.EXPIRY_MARGIN).plusSeconds(1);
 
         Step step = new Rollover(old.trusting(both), foreign, Map.of("cache-0", Optional.empty()), late).next();

@@ -23,7 +23,7 @@ final class TlsReportTest {
     }
 
     @Test
-    void a_refusal_says_how_long_the_nodes_can_go_on() {
+    void a_rejected_certificate_is_reported_with_the_expiry_of_the_current_one() {
         TlsReport report = TlsReport.of(Optional.of("why"), given, Optional.empty(), WANTED, List.of(), NOW);
 
         assertThat(report.isReady()).isFalse();
@@ -33,14 +33,14 @@ final class TlsReportTest {
     }
 
     @Test
-    void it_is_ready_when_all_nodes_have_the_files_and_the_mode() {
+    void tls_is_ready_when_all_nodes_have_the_certificate_and_the_desired_mode() {
         assertThat(onDay(0, Optional.of("cache-1"), WANTED).reason()).isEqualTo("Pending");
         assertThat(onDay(0, Optional.empty(), TlsSetup.PLAIN).reason()).isEqualTo("Migrating");
         assertThat(onDay(0, Optional.empty(), WANTED).isReady()).isTrue();
     }
 
     @Test
-    void it_warns_in_the_last_sixth_of_a_life() {
+    void warns_in_the_last_sixth_of_the_certificate_lifetime() {
         assertThat(onDay(74, Optional.empty(), WANTED).warning()).isEmpty();
         assertThat(onDay(75, Optional.empty(), WANTED).warning()).contains(Reason.CERTIFICATE_EXPIRING);
     }

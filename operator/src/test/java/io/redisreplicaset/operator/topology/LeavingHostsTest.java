@@ -36,19 +36,19 @@ final class LeavingHostsTest {
 
         assertThat(epochChange(set))
                 .contains(new EpochChangeRequest.Switchover(
-                        Optional.empty(), "the host of cache-0 is about to go: h0 is cordoned"));
+                        Optional.empty(), "cache-0 must leave its Kubernetes node: h0 is cordoned"));
         assertThat(SwitchoverTargets.best(set.view())).contains(set.voter(2));
     }
 
     @Test
-    void a_master_stays_where_no_other_host_is_better() {
+    void a_master_is_not_moved_if_no_other_kubernetes_node_is_better() {
         assertThat(epochChange(leaving(0, 1, 2))).isEmpty();
         assertThat(epochChange(leaving(0, 1).with(2, NodeFixture::silent))).isEmpty();
         assertThat(epochChange(leaving(1))).isEmpty();
     }
 
     @Test
-    void an_updated_master_does_not_hand_back_to_the_node_that_is_replaced_next() {
+    void an_updated_master_does_not_switch_over_to_an_outdated_replica() {
         SetFixture set = leaving(0, 1).with(2, node -> node.revision = "older");
         assertThat(epochChange(set)).isEmpty();
 
@@ -57,7 +57,7 @@ final class LeavingHostsTest {
     }
 
     @Test
-    void a_node_is_made_master_by_request_only_where_it_could_stay_so() {
+    void a_requested_switchover_to_a_draining_kubernetes_node_runs_only_if_all_are_draining() {
         SetFixture set = leaving(1);
         set.switchoverTo = Optional.of("cache-1");
         assertThat(epochChange(set)).isEmpty();

@@ -95,28 +95,28 @@ public final class NodeFixture {
     }
 
     /// Makes the node the master of the given epoch, with its marker committed.
-    public NodeFixture asMaster(long itsEpoch, VoterGroup group) {
-        return asMasterOf(itsEpoch, group);
+    public NodeFixture asMaster(long newEpoch, VoterGroup group) {
+        return asMasterOf(newEpoch, group);
     }
 
-    public NodeFixture asMasterOf(long itsEpoch, VoterGroup group) {
-        holds(itsEpoch, 100);
+    public NodeFixture asMasterOf(long newEpoch, VoterGroup group) {
+        holds(newEpoch, 100);
         role = NodeRole.MASTER;
         label = Optional.of(NodeRole.MASTER);
-        epoch = itsEpoch;
-        promisedEpoch = itsEpoch;
-        committedEpoch = itsEpoch;
+        epoch = newEpoch;
+        promisedEpoch = newEpoch;
+        committedEpoch = newEpoch;
         voters = List.copyOf(group.nodeIds());
         writeQuorum = group.writeQuorum();
         return this;
     }
 
-    public NodeFixture asReplicaIn(long itsEpoch, int upstreamOrdinal) {
-        holds(itsEpoch, 100);
+    public NodeFixture asReplicaIn(long newEpoch, int upstreamOrdinal) {
+        holds(newEpoch, 100);
         role = NodeRole.REPLICA;
         label = Optional.of(NodeRole.REPLICA);
-        epoch = itsEpoch;
-        promisedEpoch = itsEpoch;
+        epoch = newEpoch;
+        promisedEpoch = newEpoch;
         upstream = Optional.of(SetFixture.address(upstreamOrdinal).toString());
         linkStatus = LinkStatus.UP;
         synced = true;
@@ -124,11 +124,11 @@ public final class NodeFixture {
     }
 
     /// Gives the node data of the set's own lineage, up to the given history epoch and offset.
-    public NodeFixture holds(long itsHistoryEpoch, long itsOffset) {
-        historyEpoch = itsHistoryEpoch;
-        offset = itsOffset;
-        rootEpoch = itsHistoryEpoch == 0 ? 0 : 1;
-        empty = itsHistoryEpoch == 0;
+    public NodeFixture holds(long newHistoryEpoch, long newOffset) {
+        historyEpoch = newHistoryEpoch;
+        offset = newOffset;
+        rootEpoch = newHistoryEpoch == 0 ? 0 : 1;
+        empty = newHistoryEpoch == 0;
         return this;
     }
 

@@ -46,7 +46,7 @@ public final class SetFixture {
     public boolean persistent = true;
     public StorageKind volumes = StorageKind.VOLUMES;
     /// The storage kind if the set is not persistent.
-    public StorageKind ephemeralStorage = StorageKind.IN_THE_POD;
+    public StorageKind ephemeralStorage = StorageKind.EMPTY_DIR;
     public boolean failoverEnabled = true;
     public String revision = REVISION;
     public Optional<String> switchoverTo = Optional.empty();

@@ -25,14 +25,14 @@ final class CheckerTest {
     // ------------------------------------------------------------------ single elements
 
     @Test
-    void what_was_answered_and_is_there_is_no_violation() {
+    void acknowledged_writes_that_are_present_are_no_violation() {
         history.ok(Verb.ADD, 1, 0).ok(Verb.ADD, 2, 0).ok(Verb.REMOVE, 2, 1);
 
         assertThat(history.checkedAgainst(elements(1L))).isEmpty();
     }
 
     @Test
-    void half_a_script_is_found_in_every_mode() {
+    void a_partly_applied_script_is_reported_in_every_durability_mode() {
         Content torn = new Content(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(BusyClients.UNFINISHED_SCRIPTS, 1L));
 
         assertKinds(history.checkedAgainst(torn)).containsExactly(Kind.TORN);
@@ -40,35 +40,35 @@ final class CheckerTest {
     }
 
     @Test
-    void an_acknowledged_element_that_is_not_there_is_lost() {
+    void a_missing_acknowledged_element_is_reported_as_lost() {
         history.ok(Verb.ADD, 1, 0).ok(Verb.ADD, 2, 0);
 
         assertKinds(history.checkedAgainst(elements(1L))).containsExactly(Kind.LOST);
     }
 
     @Test
-    void an_unknown_element_may_be_there_or_not() {
+    void a_write_with_an_unknown_outcome_may_be_present_or_absent() {
         history.unknown(Verb.ADD, 1, 0).unknown(Verb.ADD, 2, 0);
 
         assertThat(history.checkedAgainst(elements(1L))).isEmpty();
     }
 
     @Test
-    void a_refused_element_that_is_there_is_resurrected() {
+    void a_rejected_element_that_is_present_is_reported_as_resurrected() {
         history.refused(Verb.ADD, 1, 0);
 
         assertKinds(history.checkedAgainst(elements(1L))).containsExactly(Kind.RESURRECTED);
     }
 
     @Test
-    void a_removed_element_that_is_there_is_resurrected() {
+    void a_removed_element_that_is_present_is_reported_as_resurrected() {
         history.ok(Verb.ADD, 1, 0).ok(Verb.REMOVE, 1, 1);
 
         assertKinds(history.checkedAgainst(elements(1L))).containsExactly(Kind.RESURRECTED);
     }
 
     @Test
-    void an_element_that_was_gone_before_it_was_removed_is_lost() {
+    void an_element_missing_before_its_removal_is_reported_as_lost() {
         history.ok(Verb.ADD, 1, 0).ok(Verb.REMOVE, 1, 0);
 
         assertKinds(history.checkedAgainst(elements())).containsExactly(Kind.LOST);
@@ -85,7 +85,7 @@ final class CheckerTest {
 
     @ParameterizedTest
     @EnumSource(ElementContainer.class)
-    void lost_and_resurrected_elements_are_found_in_every_container(ElementContainer home) {
+    void lost_and_resurrected_elements_are_detected_in_every_data_type(ElementContainer home) {
         history.in(home)
                 .ok(Verb.ADD, 1, 0)
                 .ok(Verb.ADD, 2, 0)
@@ -103,13 +103,13 @@ final class CheckerTest {
     }
 
     @Test
-    void an_element_that_nobody_added_is_resurrected() {
+    void an_element_that_was_never_added_is_reported_as_resurrected() {
         assertKinds(history.checkedAgainst(elements(ElementContainer.SET, Element.of(5))))
                 .containsExactly(Kind.RESURRECTED);
     }
 
     @Test
-    void a_field_with_the_value_of_another_has_lost_its_own() {
+    void a_hash_field_with_the_wrong_value_is_reported_as_lost() {
         history.in(ElementContainer.HASH).ok(Verb.ADD, 1, 0).ok(Verb.ADD, 2, 0);
 
         assertKinds(history.checkedAgainst(elements(ElementContainer.HASH, Element.of(1), new Element(2, 1))))
@@ -117,7 +117,7 @@ final class CheckerTest {
     }
 
     @Test
-    void a_member_behind_one_with_a_higher_score_is_reordered() {
+    void a_sorted_set_member_out_of_score_order_is_reported_as_reordered() {
         history.in(ElementContainer.SORTED_SET).ok(Verb.ADD, 1, 0).ok(Verb.ADD, 2, 0);
 
         assertKinds(history.checkedAgainst(elements(ElementContainer.SORTED_SET, Element.of(2), Element.of(1))))
@@ -127,7 +127,7 @@ final class CheckerTest {
     // ------------------------------------------------------------------ queues
 
     @Test
-    void a_queue_whose_first_elements_were_taken_in_order_is_no_violation() {
+    void a_queue_popped_in_order_is_no_violation() {
         history.ok(Verb.PUSH, 1, 1)
                 .ok(Verb.PUSH, 2, 2)
                 .ok(Verb.POP, 0, 1)
@@ -139,7 +139,7 @@ final class CheckerTest {
     }
 
     @Test
-    void a_pushed_element_that_is_gone_and_that_nobody_took_is_lost() {
+    void a_pushed_element_that_is_missing_without_a_pop_is_reported_as_lost() {
         history.ok(Verb.PUSH, 1, 1).ok(Verb.PUSH, 2, 2).ok(Verb.POP, 0, 1);
 
         assertKinds(history.checkedAgainst(queue())).containsExactly(Kind.LOST);
@@ -158,70 +158,70 @@ final class CheckerTest {
     }
 
     @Test
-    void a_pop_takes_the_first_and_so_explains_no_missing_element_behind_one_that_stayed() {
+    void an_unanswered_pop_does_not_excuse_a_missing_element_behind_the_queue_head() {
         history.ok(Verb.PUSH, 1, 1).ok(Verb.PUSH, 2, 2).unknown(Verb.POP, 0, 0);
 
         assertKinds(history.checkedAgainst(queue(1L))).containsExactly(Kind.LOST);
     }
 
     @Test
-    void a_pop_that_was_sent_after_a_later_element_had_been_taken_explains_no_earlier_one() {
+    void an_unanswered_pop_does_not_excuse_an_element_that_an_earlier_pop_skipped() {
         history.ok(Verb.PUSH, 1, 1).ok(Verb.PUSH, 2, 2).ok(Verb.POP, 0, 2).unknown(Verb.POP, 0, 0);
 
         assertKinds(history.checkedAgainst(queue())).containsExactly(Kind.LOST);
     }
 
     @Test
-    void an_element_that_was_taken_and_is_there_is_resurrected() {
+    void a_popped_element_that_is_still_present_is_reported_as_resurrected() {
         history.ok(Verb.PUSH, 1, 1).ok(Verb.POP, 0, 1);
 
         assertKinds(history.checkedAgainst(queue(1L))).containsExactly(Kind.RESURRECTED);
     }
 
     @Test
-    void an_element_that_was_taken_twice_was_resurrected_in_between() {
+    void an_element_popped_twice_is_reported_as_resurrected() {
         history.ok(Verb.PUSH, 1, 1).ok(Verb.POP, 0, 1).ok(Verb.POP, 0, 1);
 
         assertKinds(history.checkedAgainst(queue())).containsExactly(Kind.RESURRECTED);
     }
 
     @Test
-    void a_refused_push_that_was_taken_is_resurrected() {
+    void a_rejected_push_that_is_later_popped_is_reported_as_resurrected() {
         history.refused(Verb.PUSH, 1, 0).ok(Verb.POP, 0, 1);
 
         assertKinds(history.checkedAgainst(queue())).containsExactly(Kind.RESURRECTED);
     }
 
     @Test
-    void an_element_that_is_in_the_queue_twice_is_doubled() {
+    void a_duplicate_queue_element_is_reported_as_doubled() {
         history.ok(Verb.PUSH, 1, 1);
 
         assertKinds(history.checkedAgainst(queue(1L, 1L))).containsExactly(Kind.DOUBLED);
     }
 
     @Test
-    void elements_that_were_taken_against_their_order_are_reordered() {
+    void elements_popped_out_of_order_are_reported_as_reordered() {
         history.ok(Verb.PUSH, 1, 1).ok(Verb.PUSH, 2, 2).ok(Verb.POP, 0, 2).ok(Verb.POP, 0, 1);
 
         assertKinds(history.checkedAgainst(queue())).containsExactly(Kind.REORDERED);
     }
 
     @Test
-    void an_element_that_stayed_while_a_later_one_was_taken_is_reordered() {
+    void an_element_skipped_by_a_pop_is_reported_as_reordered() {
         history.ok(Verb.PUSH, 1, 1).ok(Verb.PUSH, 2, 2).ok(Verb.POP, 0, 2);
 
         assertKinds(history.checkedAgainst(queue(1L))).containsExactly(Kind.REORDERED);
     }
 
     @Test
-    void a_queue_that_stands_in_another_order_than_its_pushes_is_reordered() {
+    void a_queue_that_is_not_in_push_order_is_reported_as_reordered() {
         history.ok(Verb.PUSH, 1, 1).ok(Verb.PUSH, 2, 2);
 
         assertKinds(history.checkedAgainst(queue(2L, 1L))).containsExactly(Kind.REORDERED);
     }
 
     @Test
-    void in_async_mode_the_final_queue_proves_no_order() {
+    void in_async_mode_a_resurrected_queue_element_is_not_also_reported_as_reordered() {
         history.ok(Verb.PUSH, 1, 1).ok(Verb.PUSH, 2, 2).unknown(Verb.POP, 0, 0).ok(Verb.POP, 0, 2);
 
         assertKinds(history.checkedAgainst(queue(1L, 2L))).containsExactly(Kind.RESURRECTED, Kind.REORDERED);
@@ -241,35 +241,35 @@ final class CheckerTest {
     }
 
     @Test
-    void an_acknowledged_append_that_is_not_there_is_lost() {
+    void a_missing_acknowledged_append_is_reported_as_lost() {
         history.ok(Verb.APPEND, 1, 1).ok(Verb.APPEND, 2, 2);
 
         assertKinds(history.checkedAgainst(list(1L))).containsExactly(Kind.LOST);
     }
 
     @Test
-    void an_append_elsewhere_than_its_reply_said_is_reordered() {
+    void an_append_at_another_index_than_its_reply_gave_is_reported_as_reordered() {
         history.ok(Verb.APPEND, 1, 1).okAtTheSameTime(Verb.APPEND, 2, 2);
 
         assertKinds(history.checkedAgainst(list(2L, 1L))).containsOnly(Kind.REORDERED);
     }
 
     @Test
-    void an_append_before_one_that_was_answered_earlier_is_reordered() {
+    void an_append_placed_before_an_earlier_acknowledged_one_is_reported_as_reordered() {
         history.ok(Verb.APPEND, 1, 2).unknown(Verb.APPEND, 2, 0);
 
         assertKinds(history.checkedAgainst(list(2L, 1L))).containsExactly(Kind.REORDERED);
     }
 
     @Test
-    void an_append_that_is_there_twice_is_doubled() {
+    void a_duplicate_append_is_reported_as_doubled() {
         history.ok(Verb.APPEND, 1, 1);
 
         assertKinds(history.checkedAgainst(list(1L, 1L))).containsExactly(Kind.DOUBLED);
     }
 
     @Test
-    void a_refused_append_that_is_there_is_resurrected() {
+    void a_rejected_append_that_is_present_is_reported_as_resurrected() {
         history.refused(Verb.APPEND, 1, 0);
 
         assertKinds(history.checkedAgainst(list(1L))).containsExactly(Kind.RESURRECTED);
@@ -278,28 +278,28 @@ final class CheckerTest {
     // ------------------------------------------------------------------ registers
 
     @Test
-    void swaps_that_lead_back_to_the_first_are_no_violation() {
+    void an_unbroken_chain_of_compare_and_swaps_is_no_violation() {
         history.ok(Verb.SWAP, 1, 0).unknown(Verb.SWAP, 2, 1).ok(Verb.SWAP, 3, 2).refused(Verb.SWAP, 4, 2);
 
         assertThat(history.checkedAgainst(register(3))).isEmpty();
     }
 
     @Test
-    void of_two_swaps_of_the_same_value_one_is_lost() {
+    void two_successful_swaps_from_the_same_value_are_reported_as_a_lost_write() {
         history.ok(Verb.SWAP, 1, 0).ok(Verb.SWAP, 2, 1).ok(Verb.SWAP, 3, 1);
 
         assertKinds(history.checkedAgainst(register(3))).containsExactly(Kind.LOST);
     }
 
     @Test
-    void a_refused_swap_that_others_built_on_is_resurrected() {
+    void a_rejected_swap_whose_value_a_later_swap_saw_is_reported_as_resurrected() {
         history.refused(Verb.SWAP, 1, 0).ok(Verb.SWAP, 2, 1);
 
         assertKinds(history.checkedAgainst(register(2))).containsExactly(Kind.RESURRECTED);
     }
 
     @Test
-    void a_register_that_went_back_has_lost_swaps() {
+    void a_register_that_reverted_to_an_old_value_is_reported_as_lost_swaps() {
         history.ok(Verb.SWAP, 1, 0).ok(Verb.SWAP, 2, 1);
 
         assertKinds(history.checkedAgainst(register(1))).containsExactly(Kind.LOST);
@@ -316,21 +316,21 @@ final class CheckerTest {
     }
 
     @Test
-    void a_counter_below_what_was_acknowledged_has_lost_increments() {
+    void a_counter_below_the_acknowledged_increments_is_reported_as_lost() {
         history.ok(Verb.COUNT, 0, 1).ok(Verb.COUNT, 0, 2).ok(Verb.COUNT, 0, 3);
 
         assertKinds(history.checkedAgainst(counter(1))).containsExactly(Kind.LOST, Kind.LOST);
     }
 
     @Test
-    void a_counter_above_what_was_asked_for_has_doubled_increments() {
+    void a_counter_above_the_sent_increments_is_reported_as_doubled() {
         history.ok(Verb.COUNT, 0, 1).refused(Verb.COUNT, 0, 0);
 
         assertKinds(history.checkedAgainst(counter(2))).containsExactly(Kind.DOUBLED);
     }
 
     @Test
-    void a_reply_that_was_given_twice_is_reordered() {
+    void two_increments_with_the_same_reply_are_reported_as_reordered() {
         history.ok(Verb.COUNT, 0, 1).ok(Verb.COUNT, 0, 1).unknown(Verb.COUNT, 0, 0);
 
         assertKinds(history.checkedAgainst(counter(2))).containsExactly(Kind.REORDERED);
@@ -339,7 +339,7 @@ final class CheckerTest {
     // ------------------------------------------------------------------ reads
 
     @Test
-    void a_read_without_a_write_that_was_answered_before_is_stale() {
+    void a_read_that_misses_an_earlier_acknowledged_write_is_reported_as_stale() {
         history.ok(Verb.COUNT, 0, 1).ok(Verb.COUNT, 0, 2).ok(Verb.READ_COUNT, 0, 1);
 
         assertKinds(history.checkedAgainst(counter(2))).containsExactly(Kind.STALE);
@@ -353,21 +353,21 @@ final class CheckerTest {
     }
 
     @Test
-    void a_read_of_a_deposed_master_may_be_old() {
+    void a_read_from_a_deposed_master_may_be_stale() {
         history.ok(Verb.COUNT, 0, 1).failover().okFrom("cache-1", Verb.COUNT, 2).okFrom("cache-0", Verb.READ_COUNT, 1);
 
         assertThat(history.checkedAgainst(counter(2))).isEmpty();
     }
 
     @Test
-    void a_read_of_the_new_master_must_know_what_the_old_one_answered() {
+    void a_read_from_the_new_master_must_see_writes_that_the_old_one_acknowledged() {
         history.ok(Verb.COUNT, 0, 1).failover().okFrom("cache-1", Verb.READ_COUNT, 0);
 
         assertKinds(history.checkedAgainst(counter(1))).containsExactly(Kind.STALE);
     }
 
     @Test
-    void what_a_read_has_shown_may_not_be_taken_back() {
+    void a_read_that_returns_an_older_value_than_an_earlier_read_is_a_violation() {
         history.unknown(Verb.COUNT, 0, 0).ok(Verb.READ_COUNT, 0, 1).ok(Verb.READ_COUNT, 0, 0);
 
         assertKinds(history.checkedAgainst(counter(1))).containsExactly(Kind.TAKEN_BACK);
@@ -376,14 +376,14 @@ final class CheckerTest {
     // ------------------------------------------------------------------ async
 
     @Test
-    void where_a_failover_may_cost_writes_the_next_master_counts_on_from_less() {
+    void a_counter_that_drops_in_an_async_failover_is_reported_only_as_lost() {
         history.ok(Verb.COUNT, 0, 1).ok(Verb.COUNT, 0, 2).failover().okFrom("cache-1", Verb.COUNT, 2);
 
         assertKinds(history.checkedAgainstAsync(counter(2))).containsExactly(Kind.LOST);
     }
 
     @Test
-    void within_one_mastership_nothing_may_be_stale_in_any_mode() {
+    void a_stale_read_without_a_master_change_is_a_violation_in_every_mode() {
         history.ok(Verb.COUNT, 0, 1).ok(Verb.READ_COUNT, 0, 0);
 
         assertKinds(history.checkedAgainstAsync(counter(1))).containsExactly(Kind.STALE);
@@ -392,7 +392,7 @@ final class CheckerTest {
     // ------------------------------------------------------------------ replicas
 
     @Test
-    void a_replica_that_holds_something_else_has_diverged() {
+    void a_replica_with_different_data_is_reported_as_diverged() {
         assertThat(Checker.compare("cache-1", elements(1L, 3L), elements(1L, 2L)))
                 .singleElement()
                 .satisfies(found -> {

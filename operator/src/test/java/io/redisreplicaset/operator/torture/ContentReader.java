@@ -158,14 +158,14 @@ final class ContentReader {
         if (reply instanceof RespReply.Bulk(String text)) {
             return text;
         }
-        throw new IOException("wanted a string, got " + reply);
+        throw new IOException("expected a string, got " + reply);
     }
 
     private static List<RespReply> sequence(RespReply reply) throws IOException {
         if (reply instanceof RespReply.Sequence(List<RespReply> elements)) {
             return elements;
         }
-        throw new IOException("wanted an array, got " + reply);
+        throw new IOException("expected an array, got " + reply);
     }
 
     private RespReply execute(List<String> words) throws IOException {

@@ -16,7 +16,7 @@ record Event(int atMillis, int lastingMillis, Fault fault, Target target) {
         String event = text.strip();
         Matcher matcher = FORM.matcher(event);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("wanted an event like '1200+3000 freeze master', got '" + event + "'");
+            throw new IllegalArgumentException("expected an event like '1200+3000 freeze master', got '" + event + "'");
         }
         return new Event(
                 Integer.parseInt(matcher.group(1)),

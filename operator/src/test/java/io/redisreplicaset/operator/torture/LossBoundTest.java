@@ -12,7 +12,7 @@ final class LossBoundTest {
     private static final long ISOLATION_MILLIS = 1_000;
 
     @Test
-    void nothing_may_be_lost_by_what_is_planned() {
+    void planned_operations_may_lose_no_write() {
         LossBound bound = bound(strike(5_000, "5000 switch-over replica", "cache-1"));
 
         assertThat(bound.allows(answeredAt(5_000))).isFalse();
@@ -28,7 +28,7 @@ final class LossBoundTest {
     }
 
     @Test
-    void a_majority_that_is_hit_at_once_may_cost_anything() {
+    void a_simultaneous_failure_of_a_majority_may_lose_any_write() {
         LossBound bound =
                 bound(strike(10_000, "10000 kill master", "cache-0"), strike(10_500, "10500 kill replica", "cache-1"));
 

@@ -23,7 +23,7 @@ final class MastershipsTest {
     }
 
     @Test
-    void a_connection_that_may_have_been_carried_is_judged_only_once_its_data_node_is_known_again() {
+    void a_possibly_proxied_connection_gets_no_epoch_until_its_node_is_identified_again() {
         ConnectionInfo outdated = new ConnectionInfo(1, "cache-0", 1, true, true);
 
         assertThat(outdated.isOutdatedIn(masterships.latestEpoch())).isTrue();
@@ -33,7 +33,7 @@ final class MastershipsTest {
     }
 
     @Test
-    void a_direct_connection_is_judged_in_every_epoch_of_its_data_node() {
+    void a_direct_connection_is_checked_in_every_epoch_of_its_node() {
         assertThat(epochOfReadOn(new ConnectionInfo(1, "cache-0", 1, false, true)))
                 .hasValue(3);
     }

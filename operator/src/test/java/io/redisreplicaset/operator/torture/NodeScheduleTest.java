@@ -33,7 +33,7 @@ final class NodeScheduleTest {
     }
 
     @Test
-    void the_summary_keeps_approved_losses_and_unchecked_schedules_apart() {
+    void the_summary_counts_approved_losses_and_unchecked_runs_separately() {
         List<NodeTrialResult> results = List.of(
                 result(1, List.of(new SetResult("disk", 1_000, 2, false, 0)), List.of("LOST")),
                 result(2, List.of(new SetResult("memory", 500, 30, true, 0)), List.of()),

@@ -15,7 +15,7 @@ final class NoticeCheckTest {
 
     @ParameterizedTest
     @CsvSource({"ANNOUNCED, message", "KEYS, keyspace event"})
-    void a_notice_of_an_unanswered_write_that_is_gone_is_a_violation(ElementContainer home, String kind) {
+    void a_notification_for_an_unacknowledged_write_that_was_lost_is_a_violation(ElementContainer home, String kind) {
         history.in(home).unknown(Verb.ADD, 1, 0).received(home, Verb.ADD, 1).failover();
 
         assertThat(history.checkedAgainst(elements(home))).singleElement().satisfies(violation -> {
@@ -27,7 +27,7 @@ final class NoticeCheckTest {
     }
 
     @Test
-    void an_event_of_a_deletion_that_was_undone_is_a_violation() {
+    void a_keyspace_event_for_a_deletion_that_was_rolled_back_is_a_violation() {
         history.ok(Verb.ADD, 1, 0).unknown(Verb.REMOVE, 1, 0).received(ElementContainer.KEYS, Verb.REMOVE, 1);
 
         assertThat(history.checkedAgainst(elements(1L)))
@@ -36,7 +36,7 @@ final class NoticeCheckTest {
     }
 
     @Test
-    void notices_of_writes_that_last_are_no_violation() {
+    void notifications_for_surviving_writes_are_no_violation() {
         history.unknown(Verb.ADD, 1, 0).received(ElementContainer.KEYS, Verb.ADD, 1);
         history.ok(Verb.ADD, 2, 0).ok(Verb.REMOVE, 2, 1);
         history.received(ElementContainer.KEYS, Verb.ADD, 2).received(ElementContainer.KEYS, Verb.REMOVE, 2);
@@ -56,7 +56,7 @@ final class NoticeCheckTest {
     }
 
     @Test
-    void a_message_is_checked_only_against_its_own_container() {
+    void a_message_is_checked_only_against_the_collection_that_it_refers_to() {
         history.received(ElementContainer.ANNOUNCED, Verb.ADD, 1)
                 .in(ElementContainer.SET)
                 .ok(Verb.ADD, 2, 0);
@@ -66,7 +66,7 @@ final class NoticeCheckTest {
     }
 
     @Test
-    void async_may_undo_what_it_has_announced() {
+    void async_mode_may_lose_a_write_after_notifying_subscribers() {
         history.unknown(Verb.ADD, 1, 0)
                 .received(ElementContainer.KEYS, Verb.ADD, 1)
                 .failover();

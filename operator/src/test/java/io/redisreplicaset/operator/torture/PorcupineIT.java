@@ -105,7 +105,7 @@ final class PorcupineIT {
             false, element,  add 1 2 0 0; remove 3 4 0 0
             false, element,  add 1 2 0 0; remove 3 4 0 1; read 5 6 0 1
             """)
-    void the_models_accept_only_possible_replies(boolean isLinearizable, String model, String operations)
+    void the_linearizability_models_reject_impossible_replies(boolean isLinearizable, String model, String operations)
             throws IOException, InterruptedException {
         assertThat(new Porcupine(directory).check(lines(model, operations)))
                 .extracting(Violation::kind)
@@ -113,7 +113,7 @@ final class PorcupineIT {
     }
 
     @Test
-    void a_check_without_a_verdict_does_not_pass() throws IOException, InterruptedException {
+    void an_inconclusive_linearizability_check_does_not_pass() throws IOException, InterruptedException {
         assertThat(new Porcupine(directory, 1).check(lines("counter", "increment 1 2 0 1")))
                 .extracting(Violation::kind)
                 .containsExactly(Kind.UNDECIDED);

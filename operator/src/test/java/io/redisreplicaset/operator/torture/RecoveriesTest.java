@@ -13,7 +13,7 @@ final class RecoveriesTest {
     private final Recoveries recoveries = new Recoveries();
 
     @Test
-    void a_node_is_missed_until_another_process_stands_for_it_and_holds_all() throws IOException {
+    void a_killed_node_counts_as_recovered_only_with_a_new_process_that_has_all_data() throws IOException {
         recoveries.expect(List.of("cache-0"), shown("before", true));
 
         assertThat(recoveries.missedIn(shown("before", true), NODES))
@@ -24,7 +24,7 @@ final class RecoveriesTest {
     }
 
     @Test
-    void a_node_that_was_scaled_away_is_not_missed() throws IOException {
+    void a_node_that_was_scaled_away_need_not_recover() throws IOException {
         recoveries.expect(List.of("cache-0", "cache-1"), shown("before", true));
 
         assertThat(recoveries.missedIn(shown("before", true), List.of("cache-0")))
@@ -32,7 +32,7 @@ final class RecoveriesTest {
     }
 
     @Test
-    void nobody_is_back_where_nothing_is_shown() {
+    void no_node_counts_as_recovered_without_a_status() {
         recoveries.expect(NODES, Optional.empty());
 
         assertThat(recoveries.missedIn(Optional.empty(), NODES)).containsExactlyInAnyOrderElementsOf(NODES);

@@ -35,10 +35,10 @@ final class ScheduleDraw {
         int count = 1 + random.nextInt(MAX_EVENTS);
         List<Event> events = new ArrayList<>();
         // Each set-wide fault occurs at most once, because an overlapping second one would undo the first.
-        Map<Fault, Event> ofTheSet = new EnumMap<>(Fault.class);
+        Map<Fault, Event> setWideEvents = new EnumMap<>(Fault.class);
         for (int i = 0; i < count; i++) {
             Event event = event(mix.get(random.nextInt(mix.size())));
-            if (!event.fault().isForTheWholeSet() || ofTheSet.put(event.fault(), event) == null) {
+            if (!event.fault().isForTheWholeSet() || setWideEvents.put(event.fault(), event) == null) {
                 events.add(event);
             }
         }

@@ -12,7 +12,7 @@ final class ScheduleTest {
     private static final EnumSet<Fault> ALL = EnumSet.allOf(Fault.class);
 
     @Test
-    void a_schedule_is_read_as_it_is_printed() {
+    void a_fault_schedule_round_trips_through_text() {
         for (long seed = 1; seed <= 500; seed++) {
             Schedule drawn = ScheduleDraw.of(seed, ALL);
 
@@ -21,12 +21,12 @@ final class ScheduleTest {
     }
 
     @Test
-    void a_seed_always_draws_the_same() {
+    void a_seed_always_generates_the_same_fault_schedule() {
         assertThat(ScheduleDraw.of(7, ALL)).isEqualTo(ScheduleDraw.of(7, ALL)).isNotEqualTo(ScheduleDraw.of(8, ALL));
     }
 
     @Test
-    void every_fault_is_drawn_by_some_seed() {
+    void every_fault_is_generated_by_some_seed() {
         assertThat(LongStream.rangeClosed(1, 100)
                         .mapToObj(seed -> ScheduleDraw.of(seed, ALL))
                         .flatMap(schedule -> schedule.events().stream())
@@ -38,11 +38,11 @@ final class ScheduleTest {
     @Test
     void a_malformed_event_is_rejected() {
         assertThatThrownBy(() -> Schedule.of("1000 kill master; soon kill all"))
-                .hasMessage("wanted an event like '1200+3000 freeze master', got 'soon kill all'");
+                .hasMessage("expected an event like '1200+3000 freeze master', got 'soon kill all'");
     }
 
     @Test
-    void a_target_is_resolved_against_the_current_nodes() {
+    void a_fault_target_is_resolved_against_the_current_nodes() {
         List<String> nodes = List.of("cache-0", "cache-1", "cache-2");
 
         assertThat(Target.MASTER.of(nodes, "cache-1")).containsExactly("cache-1");

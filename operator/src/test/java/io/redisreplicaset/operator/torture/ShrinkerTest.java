@@ -10,7 +10,7 @@ final class ShrinkerTest {
             Schedule.of("100+50 freeze master; 200 kill master; 300 roll-out; 400+10 disk-full replica");
 
     @Test
-    void only_the_events_stay_that_the_failure_needs() {
+    void shrinking_keeps_only_the_faults_needed_to_reproduce_the_failure() {
         Shrinker shrinker = new Shrinker(
                 schedule -> schedule.toString().contains("kill master")
                         && schedule.toString().contains("disk-full"),
@@ -20,7 +20,7 @@ final class ShrinkerTest {
     }
 
     @Test
-    void a_failure_that_needs_luck_gets_a_second_chance() {
+    void a_schedule_that_fails_intermittently_is_run_a_second_time() {
         AtomicInteger trials = new AtomicInteger();
 
         Schedule smallest = new Shrinker(_ -> trials.incrementAndGet() % 2 == 0, () -> true).smallest(FAILED);
@@ -29,7 +29,7 @@ final class ShrinkerTest {
     }
 
     @Test
-    void nothing_is_left_out_once_the_time_is_over() {
+    void shrinking_stops_at_its_time_limit() {
         assertThat(new Shrinker(_ -> true, () -> false).smallest(FAILED)).isEqualTo(FAILED);
     }
 }

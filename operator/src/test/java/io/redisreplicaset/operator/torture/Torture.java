@@ -37,7 +37,7 @@ public final class Torture implements Callable<Integer> {
     @Option(names = "--minutes", paramLabel = "N", description = "No schedule begins later. Default: ${DEFAULT-VALUE}")
     private double minutes = 15;
 
-    @Option(names = "--schedules", paramLabel = "N", description = "So many at the most.")
+    @Option(names = "--schedules", paramLabel = "N", description = "The maximum number of schedules to run.")
     private int schedules = Integer.MAX_VALUE;
 
     @Option(

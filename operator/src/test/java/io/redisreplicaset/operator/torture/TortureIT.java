@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 @Tag("exclusive")
 final class TortureIT {
     @Test
-    void sets_under_faults_keep_what_they_acknowledged() throws IOException, InterruptedException {
+    void sets_under_faults_keep_all_acknowledged_writes() throws IOException, InterruptedException {
         Run run = torture("--seed", "1001", "--schedules", "4", "--lanes", "2", "--shrink", "0", "--porcupine");
 
         assertThat(run.code()).as(run.output()).isZero();
@@ -43,7 +43,7 @@ final class TortureIT {
 
     @Test
     @Tag("long")
-    void the_same_harness_finds_what_redis_with_sentinels_loses() throws IOException, InterruptedException {
+    void the_harness_detects_lost_writes_in_redis_with_sentinel() throws IOException, InterruptedException {
         Run run = torture("--against", "sentinel", "--mode", "quorum", "--events", "1000+4000 freeze master");
 
         assertThat(run.code()).as(run.output()).isZero();

@@ -46,7 +46,7 @@ final class Workload implements AutoCloseable {
         try {
             while (!isClosed) {
                 long at = System.nanoTime();
-                set.sampleMaster().ifPresent(look -> masterships.add(at, look));
+                set.sampleMaster().ifPresent(sample -> masterships.add(at, sample));
                 TimeUnit.MILLISECONDS.sleep(pollMillis);
             }
         } catch (InterruptedException stopped) {

@@ -36,7 +36,7 @@ final class ArchiveTest {
     }
 
     @Test
-    void a_backup_lies_beside_a_checksum_that_sha256sum_reads() throws IOException {
+    void a_backup_is_stored_with_a_checksum_file_in_sha256sum_format() throws IOException {
         assertThat(save(PATH, 3)).isEqualTo(new TransferResult(3, SHA256_OF_ABC));
 
         assertThat(store.resolve(PATH + ".sha256")).hasContent(SHA256_OF_ABC + "  a.rdb");
@@ -44,14 +44,14 @@ final class ArchiveTest {
     }
 
     @Test
-    void a_snapshot_that_breaks_off_leaves_nothing() {
+    void a_truncated_snapshot_leaves_no_file() {
         assertThatThrownBy(() -> save(PATH, 4)).hasMessage("the snapshot was truncated after 3 of 4 bytes");
 
         assertThat(store.resolve("shop/cache")).isEmptyDirectory();
     }
 
     @Test
-    void a_removal_takes_what_a_killed_writer_left_and_nobody_elses_file() throws IOException {
+    void removing_a_backup_deletes_its_partial_files_and_no_others() throws IOException {
         save(PATH, 3);
         Files.writeString(store.resolve(PATH + ".partial"), "ab");
         Files.writeString(store.resolve(PATH + ".mine"), "ab");
@@ -59,11 +59,11 @@ final class ArchiveTest {
         archive().remove(PATH);
 
         assertThat(store.resolve("shop/cache").toFile().list()).containsExactly("a.rdb.mine");
-        assertThatThrownBy(() -> archive().remove("../other")).hasMessageContaining("wanted one inside of");
+        assertThatThrownBy(() -> archive().remove("../other")).hasMessageContaining("expected a path inside");
     }
 
     @Test
-    void a_restore_that_was_killed_at_any_point_is_begun_again() throws IOException {
+    void a_restore_killed_at_any_point_can_be_repeated() throws IOException {
         save(PATH, 3);
         Files.writeString(disk.resolve("restore.partial"), "something longer");
         Files.writeString(disk.resolve(RestoreToDisk.MARKER_FILE), PATH);
@@ -76,10 +76,10 @@ final class ArchiveTest {
     }
 
     @Test
-    void a_damaged_backup_or_one_without_its_checksum_reaches_no_node() throws IOException {
+    void a_corrupt_backup_or_one_without_a_checksum_is_not_restored() throws IOException {
         save(PATH, 3);
         Files.writeString(store.resolve(PATH), "abd");
-        assertThatThrownBy(this::seed).hasMessageContaining("is damaged: wanted SHA-256 " + SHA256_OF_ABC);
+        assertThatThrownBy(this::seed).hasMessageContaining("is damaged: expected SHA-256 " + SHA256_OF_ABC);
 
         Files.delete(store.resolve(PATH + ".sha256"));
         assertThatThrownBy(this::seed).hasMessageContaining("never completed");
@@ -88,7 +88,7 @@ final class ArchiveTest {
     }
 
     @Test
-    void a_copy_that_fails_names_both_of_its_ends() throws IOException {
+    void a_failed_copy_reports_its_source_and_destination() throws IOException {
         save(PATH, 3);
 
         assertThatThrownBy(() -> archive().fetch(PATH, Optional.empty(), disk))

@@ -104,7 +104,7 @@ final class ConsistentCutTest {
     }
 
     @Test
-    void snapshots_begin_while_all_masters_are_paused_and_a_void_cut_is_repeated_from_the_start() throws Exception {
+    void snapshots_start_while_all_masters_are_paused_and_all_restart_if_a_pause_was_broken() throws Exception {
         second.voidPauses = 1;
 
         TransferResult result = save();
@@ -117,7 +117,7 @@ final class ConsistentCutTest {
     }
 
     @Test
-    void the_number_of_pauses_is_bounded() {
+    void the_number_of_write_pauses_per_backup_is_bounded() {
         second.voidPauses = ConsistentCut.MAX_CUTS;
         assertFailsWithoutFiles("no consistent cut in 5 tries: the pause ran out");
     }
@@ -130,7 +130,7 @@ final class ConsistentCutTest {
     }
 
     @Test
-    void a_master_that_may_have_had_a_successor_fails_the_attempt() {
+    void a_possibly_deposed_master_fails_the_backup_attempt() {
         second.unconfirmed = Optional.of("no majority");
         assertFailsWithoutFiles("no majority");
     }

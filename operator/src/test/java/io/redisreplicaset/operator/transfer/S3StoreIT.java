@@ -113,7 +113,7 @@ final class S3StoreIT {
     }
 
     @Test
-    void a_backup_of_several_parts_comes_back_as_it_was_and_a_changed_one_is_refused() throws IOException {
+    void a_multipart_backup_round_trips_and_a_modified_one_is_rejected() throws IOException {
         Path file = secret.resolve("fetched");
         TransferResult saved = archive().save("a/whole.rdb", new ByteArrayInputStream(SNAPSHOT), SNAPSHOT.length);
 
@@ -126,7 +126,7 @@ final class S3StoreIT {
     }
 
     @Test
-    void a_snapshot_that_breaks_off_leaves_neither_object_nor_parts() throws IOException {
+    void a_truncated_snapshot_leaves_neither_object_nor_parts() throws IOException {
         assertThatThrownBy(() -> archive().save("cut.rdb", new ByteArrayInputStream(SNAPSHOT), SNAPSHOT.length + 1))
                 .hasMessageContaining("was truncated");
 
@@ -135,7 +135,7 @@ final class S3StoreIT {
     }
 
     @Test
-    void a_removal_takes_the_parts_of_a_killed_upload_and_nobody_elses_object() throws IOException {
+    void removing_a_backup_deletes_its_unfinished_upload_and_no_other_object() throws IOException {
         InputStream killed = new InputStream() {
             @Override
             public int read() {
@@ -162,7 +162,7 @@ final class S3StoreIT {
     }
 
     @Test
-    void wrong_keys_and_a_wrong_bucket_report_the_server_error_without_a_key() throws IOException {
+    void wrong_credentials_or_a_wrong_bucket_report_the_server_error_without_leaking_keys() throws IOException {
         Archive stranger =
                 new Archive(store(Map.of("AWS_ACCESS_KEY_ID", "tester", "AWS_SECRET_ACCESS_KEY", "guessed")));
         Archive elsewhere =
@@ -283,7 +283,7 @@ final class S3StoreIT {
     }
 
     @Test
-    void a_pod_without_an_identity_says_so_and_uses_no_other_credentials(@TempDir Path data) throws Exception {
+    void a_pod_without_an_aws_identity_fails_and_uses_no_other_credentials(@TempDir Path data) throws Exception {
         try (MockService unused = new MockService(_ -> new MockService.Response(404, ""))) {
             assertThat(restore("anonymous.rdb", data, unused, Minio.KEYS)).contains("the pod has no AWS identity");
 

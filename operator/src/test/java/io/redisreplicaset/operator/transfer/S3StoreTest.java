@@ -89,7 +89,7 @@ final class S3StoreTest {
     }
 
     @Test
-    void an_error_inside_the_200_of_a_completion_repeats_the_completion_only() throws IOException {
+    void an_error_in_the_200_reply_to_complete_multipart_upload_retries_only_that_request() throws IOException {
         AtomicBoolean hasFailed = new AtomicBoolean();
         try (MockService s3 = new MockService(request ->
                 isCompletion(request) && !hasFailed.getAndSet(true) ? error(200, "InternalError") : accept(request))) {
@@ -115,7 +115,7 @@ final class S3StoreTest {
 
     @ParameterizedTest
     @CsvSource({"403, AccessDenied, 1", "503, SlowDown, " + AwsClients.MAX_ATTEMPTS})
-    void a_lasting_error_is_reported_by_its_code_and_message_only(int status, String code, int attempts)
+    void a_permanent_error_is_reported_by_its_code_and_message_only(int status, String code, int attempts)
             throws IOException {
         try (MockService s3 = new MockService(_ -> error(status, code))) {
             assertThatThrownBy(() -> store(s3.endpoint()).read("a.rdb"))

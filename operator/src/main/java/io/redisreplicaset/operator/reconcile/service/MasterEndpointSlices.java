@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Maintains the EndpointSlices that route clients to the master. Each records the master's epoch (election number).
-/// Updates are conditional on the resourceVersion and never lower that epoch, so two concurrent operators end up with
-/// the same address.
+/// Maintains the EndpointSlices that route clients to the master. Each records the master's epoch. Updates are
+/// conditional on the resourceVersion and never lower that epoch, so two concurrent operators end up with the same
+/// address.
 public final class MasterEndpointSlices {
     private static final int TRIES = 5;
 

@@ -42,7 +42,7 @@ public record SnapshotStore(KubernetesClient client, String namespace) {
     ///
     /// @throws IllegalStateException if the VolumeSnapshot does not exist or lacks the set ID annotation
     public String identityOn(String name) {
-        String field = "spec.persistence.fromVolumeSnapshot: wanted ";
+        String field = "spec.persistence.fromVolumeSnapshot: expected ";
         GenericKubernetesResource snapshot = all().withName(name).get();
         if (snapshot == null) {
             throw new IllegalStateException(field + "a VolumeSnapshot of the namespace " + namespace + ", got " + name);

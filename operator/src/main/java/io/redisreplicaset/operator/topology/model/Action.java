@@ -34,9 +34,9 @@ public sealed interface Action {
         }
     }
 
-    /// Requests the data node's vote, as in Raft. The node records on disk that it voted for this operator process,
-    /// and from then on refuses epochs (terms) older than `epoch`. The request may also be rejected, or time out
-    /// after [Deadlines#COMMAND] and leave the node's status unknown.
+    /// Requests the data node's vote, as in Raft. The node records on disk that it voted for this operator process, and
+    /// from then on refuses epochs older than `epoch`. The request may also be rejected, or time out after
+    /// [Deadlines#COMMAND] and leave the node's status unknown.
     record Fence(String node, long epoch) implements Action {}
 
     /// Promotes the data node to master for `epoch`, the election number. The node either confirms or rejects this.

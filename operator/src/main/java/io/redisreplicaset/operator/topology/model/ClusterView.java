@@ -48,8 +48,8 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
         return observed.node(name).flatMap(this::fresh);
     }
 
-    /// Returns the current master's status. Empty unless the node has recently confirmed that it is master, with
-    /// the same epoch (election number) that the operator has stored.
+    /// Returns the current master's status. Empty unless the node has recently confirmed that it is master, with the
+    /// same epoch that the operator has stored.
     public Optional<NodeStatus> servingMaster() {
         return record.master()
                 .flatMap(master -> fresh(master.node()).filter(status -> status.isMasterOf(master.epoch())));

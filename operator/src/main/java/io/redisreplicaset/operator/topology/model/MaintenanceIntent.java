@@ -13,7 +13,7 @@ public record MaintenanceIntent(int maxFanOut, RolloutGates rolloutGates, Set<St
 
     public MaintenanceIntent {
         if (maxFanOut < 1) {
-            throw new IllegalArgumentException("maxFanOut: wanted 1 or more, got " + maxFanOut);
+            throw new IllegalArgumentException("maxFanOut: expected 1 or more, got " + maxFanOut);
         }
         fencedNodes = Set.copyOf(fencedNodes);
     }

@@ -6,8 +6,7 @@ import java.time.Instant;
 ///
 /// @param at when the request was sent, on the operator's clock
 public record MasterSign(long epoch, Instant at) {
-    /// Returns the more recent of two master responses, comparing the epoch (election number) first and the time
-    /// second.
+    /// Returns the more recent of two master responses, comparing the epoch first and the time second.
     public MasterSign orLater(MasterSign other) {
         return other.epoch > epoch || (other.epoch == epoch && other.at.isAfter(at)) ? other : this;
     }

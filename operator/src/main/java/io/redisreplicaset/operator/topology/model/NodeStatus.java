@@ -11,7 +11,7 @@ import java.util.function.LongPredicate;
 /// The fields of a data node's `REPLICASET STATUS` reply that the operator uses. See
 /// `docs/development/node-protocol.md` for their meaning, and `NodeStatusReader` for the defaults of missing fields.
 ///
-/// @param epoch the election number under which the node is master or replicates
+/// @param epoch the epoch under which the node is master or replicates
 /// @param shuttingDown whether it is requesting a switchover in order to shut down, or has stopped
 /// @param priority `replica-priority`: see [#priorityRank]
 /// @param durability the durability mode that the node runs with; empty if not reported
@@ -64,15 +64,15 @@ public record NodeStatus(
     /// @param isFull whether commands that add data are rejected, or recently were: see `FullMemoryHold`
     public record MemoryBudget(long configuredBytes, long limitBytes, boolean isFull) {}
 
-    /// A data node's vote, stored on disk as in Raft. After voting, the node refuses any epoch (term) older than
-    /// `epoch`. `to` is the operator process that requested the vote.
+    /// A data node's vote, stored on disk as in Raft. After voting, the node refuses any epoch older than `epoch`. `to`
+    /// is the operator process that requested the vote.
     public record Promise(long epoch, String to) {}
 
     /// The entry that each newly elected master writes to the replication stream. The last one in a node's data
     /// shows which master that data came from.
     ///
-    /// @param epoch that master's election number; 0 if the node has no such entry
-    /// @param rootEpoch the election number at which this data set started out empty
+    /// @param epoch that master's epoch; 0 if the node has no such entry
+    /// @param rootEpoch the epoch at which this data set started out empty
     public record Marker(long epoch, long rootEpoch, List<String> voters, int writeQuorum) {
         public Marker {
             voters = List.copyOf(voters);
@@ -88,7 +88,7 @@ public record NodeStatus(
 
     /// Whether the data node accepts, pauses or rejects client writes.
     ///
-    /// @param committedEpoch the latest epoch (election number) in which this node was master and a quorum
+    /// @param committedEpoch the latest epoch in which this node was master and a quorum
     ///     acknowledged its promotion
     /// @param lacksReplicas whether `min-replicas-to-write` is not met
     public record Writes(boolean open, boolean paused, long committedEpoch, boolean lacksReplicas) {}
@@ -121,7 +121,7 @@ public record NodeStatus(
 
     /// Times measured by a data node, used only to report how long a failover took.
     ///
-    /// @param heardMasterEpoch the election number of the newest master that answered this process's heartbeats; 0
+    /// @param heardMasterEpoch the epoch of the newest master that answered this process's heartbeats; 0
     ///     for none
     /// @param heardMasterMillis time since that master's last reply
     /// @param servingMillis time since this node could first acknowledge a write as master; -1 if it cannot, or if
@@ -210,13 +210,13 @@ public record NodeStatus(
         return new HistoryPosition(historyEpoch(), history.offset);
     }
 
-    /// Returns the highest epoch (election number) that this node has voted in, is running in, or has data from.
+    /// Returns the highest epoch that this node has voted in, is running in, or has data from.
     public long highestEpoch() {
         return Math.max(promisedEpoch(), Math.max(epoch, historyEpoch()));
     }
 
-    /// Whether this node knows of an epoch (election number) that matches the predicate. Checks its own highest
-    /// epoch, and those in which its peers last voted.
+    /// Whether this node knows of an epoch that matches the predicate. Checks its own highest epoch, and those in which
+    /// its peers last voted.
     boolean knowsOfEpoch(LongPredicate wanted) {
         for (PeerReport peer : peers) {
             if (wanted.test(peer.promisedEpoch())) {

@@ -17,7 +17,7 @@ import java.util.OptionalLong;
 /// @param failoverEnabled if false, a dead master is reported but not replaced
 /// @param revision the hash of the desired pod spec
 /// @param switchoverTo the data node that the user requested as master
-/// @param allowDataLoss the epoch (election number) for which the user approved data loss
+/// @param allowDataLoss the epoch for which the user approved data loss
 /// @param hasOwnConfig whether the user supplied configuration, which data nodes may reject
 /// @param isRestored whether the first data node loads a backup
 /// @param isShard whether the replica set belongs to a sharded set
@@ -44,7 +44,7 @@ public record SetIntent(
         Optional<String> namespace) {
     public SetIntent {
         if (replicas < 1) {
-            throw new IllegalArgumentException("replicas: wanted 1 or more, got " + replicas);
+            throw new IllegalArgumentException("replicas: expected 1 or more, got " + replicas);
         }
     }
 
@@ -58,7 +58,11 @@ public record SetIntent(
 
     /// Returns the intent for local processes, whose data directories survive restarts regardless of the spec.
     public SetIntent local() {
-        return with(isCache() ? StorageKind.FOLDERS : StorageKind.VOLUMES, maintenance, isRestored, Optional.empty());
+        return with(
+                isCache() ? StorageKind.LOCAL_DIRECTORIES : StorageKind.VOLUMES,
+                maintenance,
+                isRestored,
+                Optional.empty());
     }
 
     private SetIntent with(

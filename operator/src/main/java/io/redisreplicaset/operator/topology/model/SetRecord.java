@@ -34,7 +34,7 @@ public record SetRecord(
         Optional<String> updatingTo,
         Optional<DataLoss> lastDataLoss,
         Optional<Durability> durability) {
-    /// The most that the epoch (election number) may increase in one step. Data nodes enforce the same limit.
+    /// The most that the epoch may increase in one step. Data nodes enforce the same limit.
     private static final long MAX_EPOCH_STEP = 1_000_000_000;
 
     /// Returns the empty record of a new replica set.
@@ -55,8 +55,8 @@ public record SetRecord(
                 Optional.empty());
     }
 
-    /// Whether `laterEpoch` is at most `MAX_EPOCH_STEP` above the current epoch (election number). Data nodes would
-    /// reject an election with a larger jump.
+    /// Whether `laterEpoch` is at most `MAX_EPOCH_STEP` above the current epoch. Data nodes would reject an election
+    /// with a larger jump.
     public boolean canBeFollowedBy(long laterEpoch) {
         return laterEpoch - epoch <= MAX_EPOCH_STEP;
     }

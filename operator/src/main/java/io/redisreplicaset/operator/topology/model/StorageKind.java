@@ -14,19 +14,19 @@ public enum StorageKind {
 
     /// Local directories, used by `rrs local` when persistence is disabled. They survive process restarts, but
     /// their data is expendable.
-    FOLDERS,
+    LOCAL_DIRECTORIES,
 
     /// Ephemeral pod storage, used when persistence is disabled. It survives a container restart, but is lost with
     /// the pod.
-    IN_THE_POD;
+    EMPTY_DIR;
 
     /// Whether a deleted and re-created data node gets its disk back.
     boolean outliveNodes() {
-        return this != IN_THE_POD;
+        return this != EMPTY_DIR;
     }
 
     /// Whether the data is expendable, so that restarting empty after a total loss needs no approval.
     boolean holdCache() {
-        return this == FOLDERS || this == IN_THE_POD;
+        return this == LOCAL_DIRECTORIES || this == EMPTY_DIR;
     }
 }

@@ -14,7 +14,7 @@ public record VoterGroup(List<Voter> voters, int writeQuorum) {
         voters = List.copyOf(voters);
         if (writeQuorum > voters.size() || (writeQuorum < 1 && !voters.isEmpty())) {
             throw new IllegalArgumentException(
-                    "writeQuorum: wanted 1 to " + voters.size() + " (the voters), got " + writeQuorum);
+                    "writeQuorum: expected 1 to " + voters.size() + " (the voters), got " + writeQuorum);
         }
     }
 

@@ -25,8 +25,8 @@ public final class BrokenNodes {
     }
 
     private static String reason(ClusterView view, ObservedNode node) {
-        boolean losesDisk = view.intent().disks() == StorageKind.IN_THE_POD
-                && node.address().isPresent();
+        boolean losesDisk =
+                view.intent().disks() == StorageKind.EMPTY_DIR && node.address().isPresent();
         return "it is not running, and the spec has changed"
                 + (losesDisk ? "; any snapshot in its emptyDir is lost" : "");
     }

@@ -114,8 +114,8 @@ public final class TopologyPlanner {
         return RollingUpdate.plan(view, master);
     }
 
-    /// Returns a FOLLOW command (like REPLICAOF) for each data node that should be a replica but has the wrong
-    /// role, upstream or epoch (election number).
+    /// Returns a FOLLOW command (like REPLICAOF) for each data node that should be a replica but has the wrong role,
+    /// upstream or epoch.
     public static List<Action> follows(ClusterView view, ObservedNode master) {
         return follows(view, new Upstreams(view, master));
     }
@@ -178,8 +178,8 @@ public final class TopologyPlanner {
                 && !view.busyNodes().isStalled(status);
     }
 
-    /// Points the master Service at `node`, the current or next master. The action carries the latest epoch
-    /// (election number), so it wins over an operator process with an outdated view.
+    /// Points the master Service at `node`, the current or next master. The action carries the latest epoch, so it wins
+    /// over an operator process with an outdated view.
     public static List<Action> routeTo(ClusterView view, String node) {
         return view
                 .observed()
@@ -245,7 +245,7 @@ public final class TopologyPlanner {
                         .isPresent())
                 .findFirst()
                 .map(node -> node.name() + " promised a later epoch than the master's")
-                .or(() -> Optional.of("a later epoch than the master's had a target")
+                .or(() -> Optional.of("a later election may have promoted another node")
                         .filter(_ -> record.targetedEpoch() > epoch))
                 .map(reason ->
                         new EpochChangeRequest.ChangeVoters(record.unfinished().orElse(record.config()), reason));
@@ -339,7 +339,7 @@ public final class TopologyPlanner {
                         target.revision().equals(revision) || !master.revision().equals(revision))
                 .map(_ -> new EpochChangeRequest.Switchover(
                         Optional.empty(),
-                        "the host of " + master.name() + " is about to go: "
+                        master.name() + " must leave its Kubernetes node: "
                                 + hosts.leaving().get(master.name())));
     }
 

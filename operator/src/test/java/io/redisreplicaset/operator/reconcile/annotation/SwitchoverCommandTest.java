@@ -22,17 +22,17 @@ final class SwitchoverCommandTest {
     }
 
     @Test
-    void is_open_while_the_node_is_not_master() {
+    void the_request_is_pending_while_the_target_is_not_master() {
         assertThat(command.judge(masterIs("cache-0"), START.plusSeconds(59))).isEqualTo(new Verdict.Open());
     }
 
     @Test
-    void is_done_when_the_node_is_master() {
+    void the_request_is_done_when_the_target_is_master() {
         assertThat(command.judge(masterIs("cache-1"), START)).isEqualTo(new Verdict.Done());
     }
 
     @Test
-    void is_not_judged_while_an_attempt_is_open() {
+    void the_request_stays_pending_during_an_election() {
         RedisReplicaSetStatus under = masterIs("cache-1").toBuilder()
                 .failover(new FailoverStatus(
                         7,
@@ -51,12 +51,12 @@ final class SwitchoverCommandTest {
     }
 
     @Test
-    void one_that_was_given_up_is_not_tried_again() {
+    void a_failed_request_is_not_retried() {
         assertThat(command.failed().judge(masterIs("cache-0"), START)).isEqualTo(new Verdict.FailureReported());
     }
 
     @Test
-    void a_node_that_cannot_take_over_is_not_waited_for_for_ever() {
+    void the_request_times_out_if_the_target_cannot_be_promoted() {
         Verdict verdict = command.judge(masterIs("cache-0"), START.plus(SwitchoverCommand.TIMEOUT));
 
         assertThat(verdict).isInstanceOf(Verdict.TimedOut.class);
@@ -64,20 +64,20 @@ final class SwitchoverCommandTest {
     }
 
     @Test
-    void another_name_is_another_command() {
+    void a_different_target_starts_a_new_request() {
         SwitchoverCommand next = command.failed().seen(Optional.of("cache-2"), START.plusSeconds(300));
 
         assertThat(next.judge(masterIs("cache-0"), START.plusSeconds(300))).isEqualTo(new Verdict.Open());
     }
 
     @Test
-    void the_same_name_seen_again_keeps_its_time() {
+    void seeing_the_same_target_again_keeps_the_start_time() {
         assertThat(command.seen(Optional.of("cache-1"), START.plusSeconds(30)).since())
                 .isEqualTo(START);
     }
 
     @Test
-    void a_failure_without_a_request_is_ignored() {
+    void a_failed_switchover_is_ignored_if_none_was_requested() {
         assertThat(SwitchoverCommand.NONE.failed().hasFailed()).isFalse();
     }
 

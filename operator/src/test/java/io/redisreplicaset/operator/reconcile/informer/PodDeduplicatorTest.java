@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class PodDeduplicatorTest {
     @Test
-    void pods_share_equal_parts_and_keep_their_values() {
+    void deduplicated_pods_share_equal_objects_and_stay_unchanged() {
         List<Pod> pods = List.of(pod("data"), pod("data"), pod("other"));
 
         pods.forEach(new PodDeduplicator()::deduplicate);

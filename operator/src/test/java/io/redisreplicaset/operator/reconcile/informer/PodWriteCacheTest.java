@@ -16,14 +16,14 @@ final class PodWriteCacheTest {
     private final Pod pod = TestPods.atVersion(TestPods.running("cache-1"), 100);
 
     @Test
-    void a_pod_that_was_just_made_is_there_before_the_informer_says_so() {
+    void a_created_pod_is_visible_before_the_informer_reports_it() {
         overlay.wrote(pod);
 
         assertThat(over()).containsExactly(pod);
     }
 
     @Test
-    void what_was_written_last_hides_what_was_read_before_it() {
+    void a_written_pod_overrides_an_older_informer_version() {
         Pod written = TestPods.atVersion(pod, 105);
         overlay.wrote(written);
 
@@ -31,7 +31,7 @@ final class PodWriteCacheTest {
     }
 
     @Test
-    void what_is_read_later_counts_again() {
+    void a_newer_informer_version_overrides_the_written_pod() {
         overlay.wrote(TestPods.atVersion(pod, 105));
         Pod read = TestPods.atVersion(pod, 106);
 
@@ -40,7 +40,7 @@ final class PodWriteCacheTest {
     }
 
     @Test
-    void a_pod_that_is_gone_is_gone() {
+    void a_delete_event_removes_the_cached_pod() {
         overlay.wrote(pod);
 
         overlay.gone(TestPods.atVersion(pod, 110));
@@ -58,7 +58,7 @@ final class PodWriteCacheTest {
     }
 
     @Test
-    void the_end_of_its_predecessor_does_not_hide_a_new_pod() {
+    void a_delete_event_for_an_old_pod_does_not_hide_its_replacement() {
         Pod successor = new PodBuilder(TestPods.atVersion(pod, 120))
                 .editMetadata()
                 .withUid("another")
@@ -72,7 +72,7 @@ final class PodWriteCacheTest {
     }
 
     @Test
-    void after_a_while_only_the_informer_counts() {
+    void cached_writes_expire() {
         overlay.wrote(pod);
 
         now.set(Instant.EPOCH.plus(PodWriteCache.LIFETIME).plusMillis(1));
@@ -81,7 +81,7 @@ final class PodWriteCacheTest {
     }
 
     @Test
-    void pods_of_another_namespace_or_name_are_not_laid_over_a_set() {
+    void cached_pods_of_another_namespace_or_set_are_not_returned() {
         overlay.wrote(pod);
 
         assertThat(overlay.over(List.of(), "bank", "cache")).isEmpty();

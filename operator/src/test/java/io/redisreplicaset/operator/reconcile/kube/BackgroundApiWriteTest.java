@@ -60,8 +60,7 @@ final class BackgroundApiWriteTest {
     }
 
     @Test
-    void a_spec_that_comes_during_a_retry_is_untried_until_its_own_try_has_ended_however_that_ends()
-            throws InterruptedException {
+    void a_new_generation_counts_as_attempted_only_after_its_own_write_has_finished() throws InterruptedException {
         runAfter(Duration.ZERO, set(1));
         now = now.plus(BackgroundApiWrite.RETRY);
         CompletableFuture<List<Obstacle>> answer = new CompletableFuture<>();
@@ -82,7 +81,7 @@ final class BackgroundApiWriteTest {
     }
 
     @Test
-    void a_spec_stays_tried_while_slow_work_is_done_for_it_again() throws InterruptedException {
+    void a_generation_still_counts_as_attempted_while_its_write_is_repeated() throws InterruptedException {
         apiWrite.run(set(1), List::of);
         await().until(() -> apiWrite.hasTried(set(1)));
         CompletableFuture<List<Obstacle>> answer = new CompletableFuture<>();

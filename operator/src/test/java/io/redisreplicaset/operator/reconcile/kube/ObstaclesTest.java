@@ -16,7 +16,7 @@ final class ObstaclesTest {
     private final Obstacles.Source pods = obstacles.source("updating pods");
 
     @Test
-    void a_failure_stands_until_its_own_source_succeeds_and_only_changes_request_a_reconcile() {
+    void a_failure_is_reported_until_the_same_operation_succeeds_and_only_changes_trigger_a_reconcile() {
         pods.end(List.of(Obstacle.of("denied")));
         pods.end(List.of(Obstacle.of("denied")));
         obstacles.source("updating PVCs").end(List.of());
@@ -30,7 +30,7 @@ final class ObstaclesTest {
     }
 
     @Test
-    void work_that_hangs_is_an_obstacle_until_it_ends() {
+    void a_hanging_operation_is_reported_until_it_ends() {
         pods.begin();
         assertThat(obstacles.current()).isEmpty();
         assertThat(obstacles.nextReconcileAt(Instant.MAX)).isEqualTo(now.plus(Obstacles.SLOW));

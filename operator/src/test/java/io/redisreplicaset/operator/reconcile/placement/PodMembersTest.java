@@ -45,14 +45,15 @@ final class PodMembersTest {
             [{type: Ready, status: "False"}, {type: ContainersReady, status: "False"}]                                | false
             [{type: Ready, status: "False", reason: ReadinessGatesNotReady}, {type: ContainersReady, status: "True"}] | false
             """)
-    void without_the_right_to_read_nodes_the_pod_shows_that_its_node_is_lost(String conditions, boolean isLost) {
+    void without_permission_to_read_nodes_a_lost_node_is_detected_from_the_pod_status(
+            String conditions, boolean isLost) {
         Member member = PodMembers.of(pod("{nodeName: worker}", conditions), Optional.empty(), _ -> Optional.empty());
 
         assertThat(member.lostKubernetesNode().isPresent()).isEqualTo(isLost);
     }
 
     @Test
-    void a_pending_pod_is_lost_with_the_node_of_its_volume_and_not_while_that_node_is_ready() {
+    void a_pending_pod_counts_as_lost_only_if_the_kubernetes_node_of_its_volume_is_not_ready() {
         Pod pending = pod("{}", "[{type: PodScheduled, status: 'False', message: had volume node affinity conflict}]");
         Optional<PersistentVolumeClaim> pvc =
                 Optional.of(pvc("{annotations: {volume.kubernetes.io/selected-node: worker}}"));
@@ -67,7 +68,7 @@ final class PodMembersTest {
     }
 
     @Test
-    void a_volume_whose_node_is_unknown_is_waited_for_during_a_drain() {
+    void a_pod_pending_during_a_drain_is_not_lost_if_the_node_of_its_volume_is_unknown() {
         Pod drained = pod(
                 "{}",
                 "[{type: PodScheduled, status: 'False', message: '1 were unschedulable, 2 had volume node affinity conflict'}]");
@@ -79,7 +80,7 @@ final class PodMembersTest {
 
     @ParameterizedTest
     @CsvSource({"worker, NONE", "other, POD"})
-    void a_pod_that_its_first_volume_has_held_back_is_not_moved_again(String movedFrom, Member.Mobility mobility) {
+    void a_pod_pinned_by_its_original_volume_is_not_moved_again(String movedFrom, Member.Mobility mobility) {
         Pod pod = PodMembers.movable(pod("{nodeName: worker}", "[]"));
         PersistentVolumeClaim pvc = pvc("{annotations: {redisreplicaset.io/moved-from: " + movedFrom + "}}");
 

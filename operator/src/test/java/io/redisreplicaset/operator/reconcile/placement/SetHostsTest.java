@@ -31,12 +31,12 @@ final class SetHostsTest {
     }
 
     @Test
-    void a_cordon_counts_whatever_the_pod_tolerates() {
+    void a_cordoned_node_is_avoided_regardless_of_tolerations() {
         assertThat(leaving("{unschedulable: true}", "{operator: Exists}")).containsEntry("cache-0", "h is cordoned");
     }
 
     @Test
-    void a_taint_counts_unless_the_pod_tolerates_it_indefinitely() {
+    void a_tainted_node_is_avoided_unless_the_pod_tolerates_the_taint_indefinitely() {
         assertThat(List.of(
                         "",
                         "{key: other, operator: Exists}",
@@ -67,7 +67,7 @@ final class SetHostsTest {
     }
 
     @Test
-    void the_label_of_the_pod_stands_in_for_a_host_that_cannot_be_read() {
+    void the_zone_comes_from_the_pod_label_if_the_kubernetes_node_cannot_be_read() {
         List<Pod> pods = pod("");
         pods.getFirst().getMetadata().setLabels(Map.of("topology.kubernetes.io/zone", "south"));
 

@@ -45,7 +45,7 @@ final class PodDryRunGateTest {
     }
 
     @Test
-    void a_question_that_hangs_holds_the_update_and_nothing_else() {
+    void a_hanging_dry_run_delays_the_rolling_update_without_blocking_the_caller() {
         run(TAKEN);
         set.later(PodDryRunGate.RETRY.multipliedBy(9));
         run(TAKEN);
@@ -61,7 +61,7 @@ final class PodDryRunGateTest {
     }
 
     @Test
-    void a_refusal_is_reported_and_tried_again_a_while_after_it_came() {
+    void a_rejected_dry_run_is_reported_and_retried_after_a_delay() {
         run(REFUSED);
         set.later(PodDryRunGate.RETRY.multipliedBy(2));
         answer();
@@ -79,7 +79,7 @@ final class PodDryRunGateTest {
     }
 
     @Test
-    void an_answer_about_one_revision_says_nothing_about_the_next() {
+    void a_dry_run_result_does_not_apply_to_the_next_revision() {
         run(TAKEN);
         set.revision = "r2";
         answer();
@@ -88,7 +88,7 @@ final class PodDryRunGateTest {
     }
 
     @Test
-    void each_step_of_an_update_is_tried() {
+    void each_step_of_a_rolling_update_gets_its_own_dry_run() {
         run(TAKEN, "old-0", "old-1");
         answer();
 
@@ -99,7 +99,7 @@ final class PodDryRunGateTest {
     }
 
     @Test
-    void a_yes_is_asked_for_again_while_the_update_waits() {
+    void a_successful_dry_run_is_repeated_while_the_update_waits() {
         run(TAKEN);
         answer();
         set.later(PodDryRunGate.RECHECK);

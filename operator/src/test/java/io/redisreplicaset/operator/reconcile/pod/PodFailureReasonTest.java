@@ -38,7 +38,7 @@ final class PodFailureReasonTest {
 
     /// Otherwise a new set would create its other pods during a restart of the first.
     @Test
-    void a_refusal_stands_during_a_restart_until_the_startup_probe_passes() {
+    void a_startup_error_is_reported_during_restarts_until_the_startup_probe_passes() {
         Pod crashed = crashed("CrashLoopBackOff", 1, "Error", "no");
         ContainerStatus node = crashed.getStatus().getContainerStatuses().getFirst();
 
@@ -49,34 +49,34 @@ final class PodFailureReasonTest {
     }
 
     @Test
-    void only_a_program_that_gave_up_by_itself_refuses_to_run() {
+    void an_error_exit_counts_as_a_refusal_to_start_but_a_kill_or_pull_failure_does_not() {
         assertThat(PodFailureReason.of(crashed("CrashLoopBackOff", 1, "Error", "no")))
-                .hasValueSatisfying(trouble -> assertThat(trouble.isRefusal()).isTrue());
+                .hasValueSatisfying(failure -> assertThat(failure.isRefusal()).isTrue());
         assertThat(PodFailureReason.of(crashed("CrashLoopBackOff", 137, "Error", "")))
-                .hasValueSatisfying(trouble -> assertThat(trouble.isRefusal()).isFalse());
+                .hasValueSatisfying(failure -> assertThat(failure.isRefusal()).isFalse());
         assertThat(PodFailureReason.of(waiting("ImagePullBackOff", null)))
-                .hasValueSatisfying(trouble -> assertThat(trouble.isRefusal()).isFalse());
+                .hasValueSatisfying(failure -> assertThat(failure.isRefusal()).isFalse());
     }
 
     @Test
-    void a_running_pod_has_none() {
-        assertThat(trouble(TestPods.running("cache-1"))).isEmpty();
+    void a_running_pod_has_no_failure_reason() {
+        assertThat(failure(TestPods.running("cache-1"))).isEmpty();
     }
 
     @Test
-    void a_pod_on_its_way_has_none() {
-        assertThat(trouble(TestPods.created("cache-1"))).isEmpty();
-        assertThat(trouble(waiting("ContainerCreating", null))).isEmpty();
+    void a_starting_pod_has_no_failure_reason() {
+        assertThat(failure(TestPods.created("cache-1"))).isEmpty();
+        assertThat(failure(waiting("ContainerCreating", null))).isEmpty();
     }
 
     @Test
-    void a_node_that_refuses_its_configuration_is_quoted() {
-        assertThat(trouble(crashed("CrashLoopBackOff", 1, "Error", "starting\nrrs-node: maxmemory: no such unit\n")))
+    void the_config_error_of_a_node_is_included_in_the_reason() {
+        assertThat(failure(crashed("CrashLoopBackOff", 1, "Error", "starting\nrrs-node: maxmemory: no such unit\n")))
                 .contains("cache-1 exited with code 1: rrs-node: maxmemory: no such unit");
     }
 
     @Test
-    void a_container_of_the_template_is_named_unless_it_has_done_its_work() {
+    void a_failed_init_container_is_reported_and_a_completed_one_is_not() {
         Pod pod = waiting("PodInitializing", null);
         var failed = crashed("CrashLoopBackOff", 2, "Error", "no route")
                 .getStatus()
@@ -92,22 +92,22 @@ final class PodFailureReasonTest {
                         .endTerminated()
                         .endState()
                         .build());
-        assertThat(trouble(pod)).isEmpty();
+        assertThat(failure(pod)).isEmpty();
 
         pod.getStatus()
                 .getInitContainerStatuses()
                 .add(failed.edit().withName("warm").build());
-        assertThat(trouble(pod)).contains("cache-1 has a container warm that exited with code 2: no route");
+        assertThat(failure(pod)).contains("cache-1 has a container warm that exited with code 2: no route");
     }
 
     @Test
-    void a_node_that_needs_more_memory_than_it_may_have_says_so() {
-        assertThat(trouble(crashed("CrashLoopBackOff", 137, "OOMKilled", "saved a snapshot")))
+    void an_oom_killed_container_is_reported() {
+        assertThat(failure(crashed("CrashLoopBackOff", 137, "OOMKilled", "saved a snapshot")))
                 .contains("cache-1 was killed by signal 9, OOMKilled. Raise its memory limit");
     }
 
     @Test
-    void the_same_reason_is_the_same_sentence_however_long_the_kubelet_waits() {
+    void the_message_does_not_change_with_the_crash_loop_backoff() {
         Pod first = crashed("CrashLoopBackOff", 1, "Error", "no");
         Pod later = new PodBuilder(first)
                 .editStatus()
@@ -117,12 +117,12 @@ final class PodFailureReasonTest {
                 .endStatus()
                 .build();
 
-        assertThat(trouble(later)).isEqualTo(trouble(first));
+        assertThat(failure(later)).isEqualTo(failure(first));
     }
 
     @Test
-    void an_image_that_cannot_be_had_is_named() {
-        assertThat(trouble(waiting("ImagePullBackOff", "Back-off pulling image \"node:9\"")))
+    void an_image_pull_failure_is_reported() {
+        assertThat(failure(waiting("ImagePullBackOff", "Back-off pulling image \"node:9\"")))
                 .contains("cache-1 cannot be started: ImagePullBackOff: Back-off pulling image \"node:9\"."
                         + " Check the image's name and spec.podTemplate.imagePullSecrets");
     }
@@ -139,7 +139,7 @@ final class PodFailureReasonTest {
                 .endStatus()
                 .build();
 
-        assertThat(trouble(pod))
+        assertThat(failure(pod))
                 .contains(
                         "cache-1 cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory."
                                 + " Uncordon or add Kubernetes nodes, or change the set's resources, placement or StorageClass");
@@ -147,9 +147,9 @@ final class PodFailureReasonTest {
 
     @Test
     void a_missing_pvc_is_not_blamed_on_the_kubernetes_nodes() {
-        assertThat(trouble(withoutPvc("data-cache-1")))
+        assertThat(failure(withoutPvc("data-cache-1")))
                 .contains("cache-1 waits for PVC data-cache-1, which the operator creates");
-        assertThat(trouble(withoutPvc("logs")).orElseThrow()).endsWith("Create the PVC, or correct spec.podTemplate");
+        assertThat(failure(withoutPvc("logs")).orElseThrow()).endsWith("Create the PVC, or correct spec.podTemplate");
     }
 
     private static Pod withoutPvc(String name) {
@@ -166,7 +166,7 @@ final class PodFailureReasonTest {
 
     @Test
     void a_terminating_pod_has_no_failure_reason() {
-        assertThat(trouble(TestPods.deleting(crashed("CrashLoopBackOff", 1, "Error", "no"), "2026-11-25T12:00:00Z")))
+        assertThat(failure(TestPods.deleting(crashed("CrashLoopBackOff", 1, "Error", "no"), "2026-11-25T12:00:00Z")))
                 .isEmpty();
     }
 
@@ -174,7 +174,7 @@ final class PodFailureReasonTest {
         return container.edit().withNewState().withNewRunning().endRunning().endState();
     }
 
-    private static Optional<String> trouble(Pod pod) {
+    private static Optional<String> failure(Pod pod) {
         return PodFailureReason.of(pod).map(NodeFailure::sentence);
     }
 

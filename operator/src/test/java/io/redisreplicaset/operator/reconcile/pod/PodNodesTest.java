@@ -27,7 +27,7 @@ final class PodNodesTest {
     }
 
     @Test
-    void a_pod_that_was_just_made_is_a_node_without_one() {
+    void a_newly_created_pod_is_a_node_without_an_address() {
         RuntimeNode node = node(TestPods.created("cache-1"));
 
         assertThat(node.address()).isEmpty();
@@ -36,7 +36,7 @@ final class PodNodesTest {
     }
 
     @Test
-    void a_container_that_was_started_again_is_another_incarnation() {
+    void a_restarted_container_counts_as_a_new_process() {
         Pod again = new PodBuilder(TestPods.running("cache-1"))
                 .editStatus()
                 .editFirstContainerStatus()
@@ -80,7 +80,7 @@ final class PodNodesTest {
     }
 
     @Test
-    void a_role_of_a_newer_release_is_none() {
+    void an_unknown_role_label_is_ignored() {
         Pod odd = new PodBuilder(TestPods.running("cache-1"))
                 .editMetadata()
                 .addToLabels("redisreplicaset.io/role", "arbiter")
@@ -91,7 +91,7 @@ final class PodNodesTest {
     }
 
     @Test
-    void only_a_pod_that_the_very_set_controls_is_its_node() {
+    void only_pods_controlled_by_this_set_count_as_its_nodes() {
         Pod pod = TestPods.running("cache-1");
 
         assertThat(PodNodes.isNodeOf("cache", TestPods.SET_UID, pod)).isTrue();
@@ -102,7 +102,7 @@ final class PodNodesTest {
     }
 
     @Test
-    void a_sidecar_that_fails_counts_only_against_a_replica_of_the_wanted_revision() {
+    void a_failing_sidecar_makes_only_an_up_to_date_replica_unready() {
         Pod pod = TestPods.withReady(TestPods.running("cache-1"), "False");
         pod.getStatus().getContainerStatuses().getFirst().setReady(true);
         assertThat(PodNodes.node(pod, "next").ready()).as("its host is lost").isFalse();

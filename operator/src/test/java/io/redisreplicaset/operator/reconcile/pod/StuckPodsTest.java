@@ -28,7 +28,7 @@ final class StuckPodsTest {
             () -> now);
 
     @Test
-    void a_volume_that_does_not_attach_is_reported_with_the_latest_warning_of_this_very_pod() {
+    void an_unattached_volume_is_reported_with_the_latest_warning_event_of_its_pod() {
         warnings.put(
                 "Pod/cache-1",
                 List.of(
@@ -51,7 +51,7 @@ final class StuckPodsTest {
     }
 
     @Test
-    void a_pod_without_warnings_is_read_once_per_interval_and_reported_late() {
+    void events_of_a_stuck_pod_without_warnings_are_read_once_per_interval_and_it_is_reported_later() {
         assertThat(stuck.find(List.of(pending("worker")))).isEmpty();
         assertThat(stuck.find(List.of(pending("worker")))).isEmpty();
         assertThat(reads).isEqualTo(1);
@@ -66,7 +66,7 @@ final class StuckPodsTest {
     }
 
     @Test
-    void running_pods_cost_no_request() {
+    void running_pods_cause_no_api_request() {
         assertThat(stuck.find(List.of(TestPods.running("cache-1")))).isEmpty();
         assertThat(reads).isZero();
         assertThat(stuck.nextReconcileAt(now, Instant.MAX)).isEqualTo(Instant.MAX);

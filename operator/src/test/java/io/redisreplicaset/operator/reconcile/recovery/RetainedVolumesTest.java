@@ -22,33 +22,33 @@ final class RetainedVolumesTest {
     }
 
     @Test
-    void volumes_of_an_earlier_set_bring_its_identity() {
+    void a_new_set_inherits_the_set_id_from_retained_pvcs() {
         assertThat(inheritance(set, List.of(pvc("data-vault-0", "old"), pvc("data-vault-1", "old"))))
                 .isEqualTo(new RetainedVolumes.Volumes("old"));
     }
 
     @Test
-    void volumes_of_its_own_are_none() {
+    void a_sets_own_pvcs_do_not_count_as_inherited() {
         assertThat(inheritance(
                         set, List.of(pvc("data-vault-0", set.getMetadata().getUid()))))
                 .isEqualTo(new RetainedVolumes.Nothing());
     }
 
     @Test
-    void volumes_of_two_sets_are_for_a_person_to_sort() {
+    void pvcs_from_two_different_sets_are_reported_as_mixed() {
         assertThat(inheritance(set, List.of(pvc("data-vault-0", "old"), pvc("data-vault-1", "older"))))
                 .isEqualTo(new RetainedVolumes.Mixed(Set.of("old", "older")));
     }
 
     @Test
-    void a_set_that_has_begun_takes_on_no_other_identity() {
+    void an_initialized_set_does_not_inherit_another_set_id() {
         set.setStatus(RedisReplicaSetStatus.empty().toBuilder().epoch(1).build());
 
         assertThat(inheritance(set, List.of(pvc("data-vault-3", "old")))).isEqualTo(new RetainedVolumes.Nothing());
     }
 
     @Test
-    void a_set_inherits_once() {
+    void a_set_that_inherited_one_set_id_is_blocked_by_pvcs_of_another() {
         set.setMetadata(new ObjectMetaBuilder(set.getMetadata())
                 .addToAnnotations(SetIdentity.ANNOTATION, "old")
                 .build());
@@ -59,7 +59,7 @@ final class RetainedVolumesTest {
     }
 
     @Test
-    void a_set_that_keeps_nothing_inherits_nothing() {
+    void a_set_without_persistence_inherits_no_pvcs() {
         assertThat(inheritance(SpecYaml.set("vault", "{}"), List.of(pvc("data-vault-0", "old"))))
                 .isEqualTo(new RetainedVolumes.Nothing());
     }

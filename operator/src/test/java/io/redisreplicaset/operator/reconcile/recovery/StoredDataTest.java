@@ -26,7 +26,7 @@ final class StoredDataTest {
     private final RedisReplicaSet vault = set(VOLUMES);
 
     @Test
-    void a_running_set_without_its_annotation_has_the_identity_of_its_masters_pvc() {
+    void a_running_set_that_lost_its_id_annotation_recovers_it_from_the_masters_pvc() {
         vault.setStatus(
                 RedisReplicaSetStatus.empty().toBuilder().epoch(4).master("s-1").build());
         String uid = vault.getMetadata().getUid();
@@ -38,7 +38,7 @@ final class StoredDataTest {
     }
 
     @Test
-    void without_the_masters_data_all_members_must_agree() {
+    void without_a_known_master_a_set_id_is_recovered_only_if_pvcs_and_pods_agree() {
         String uid = vault.getMetadata().getUid();
 
         assertThat(new StoredData(vault, List.of(pvc("old", 0)), List.of(orphan("old", 2))).identity())
@@ -50,7 +50,7 @@ final class StoredDataTest {
     }
 
     @Test
-    void only_pods_with_the_labels_and_the_name_and_without_a_controller_are_orphans() {
+    void only_pods_with_matching_labels_and_name_and_no_controller_are_orphans() {
         Pod ofDeletedSet = pod("old", 0);
         Pod unmanaged = orphan("old", 1);
         unmanaged.getMetadata().getLabels().remove(Labels.MANAGED_BY);
@@ -71,7 +71,7 @@ final class StoredDataTest {
     }
 
     @Test
-    void pods_name_the_identity_of_pvcs_that_have_lost_their_annotation() {
+    void the_set_id_is_read_from_pods_if_the_pvcs_lost_their_annotation() {
         PersistentVolumeClaim bare = pvc("old", 0);
         bare.getMetadata().setAnnotations(Map.of());
 
@@ -79,12 +79,12 @@ final class StoredDataTest {
     }
 
     @Test
-    void a_pvc_beyond_the_replicas_blocks_the_start_and_is_named() {
+    void a_pvc_with_an_ordinal_beyond_the_replica_count_blocks_startup_and_is_reported() {
         assertThat(why(inheritance(vault, List.of(pvc("old", 3))))).contains("data-s-3", "raise spec.replicas");
     }
 
     @Test
-    void a_backup_is_skipped_only_for_volumes_that_include_the_first() {
+    void retained_pvcs_replace_a_bootstrap_backup_only_if_they_include_ordinal_0() {
         RedisReplicaSet restored = set(VOLUMES + ", " + BACKUP);
 
         assertThat(why(inheritance(restored, List.of(pvc("old", 2))))).contains("data-s-2", "remove spec.bootstrap");
@@ -92,7 +92,7 @@ final class StoredDataTest {
     }
 
     @Test
-    void an_identity_without_pvcs_needs_approval_or_a_backup() {
+    void a_restored_set_without_pvcs_needs_approval_or_a_backup() {
         vault.getMetadata().setAnnotations(Map.of(SetIdentity.ANNOTATION, "old"));
         assertThat(why(inheritance(vault, List.of()))).contains("allow-data-loss=0");
 

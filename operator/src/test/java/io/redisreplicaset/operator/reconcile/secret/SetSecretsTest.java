@@ -28,16 +28,16 @@ final class SetSecretsTest {
     private final Map<String, Secret> stored = api.stored;
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
-    private SetSecrets ofANewOperator() {
+    private SetSecrets afterOperatorRestart() {
         return new SetSecrets(set, api.client(), () -> now, new OperatorMetrics(new SimpleMeterRegistry()));
     }
 
     @Test
-    void a_refused_secret_stops_changes_of_the_profile_and_not_the_pass() {
-        assertThat(ofANewOperator().refresh(set)).isEmpty();
+    void a_rejected_secret_write_blocks_config_changes_but_not_the_reconcile() {
+        assertThat(afterOperatorRestart().refresh(set)).isEmpty();
         stored.remove("cache-auth");
         api.refusesWrites = true;
-        SetSecrets secrets = ofANewOperator();
+        SetSecrets secrets = afterOperatorRestart();
 
         assertThat(secrets.refresh(set)).containsExactly(Obstacle.of("exceeded quota"));
         assertThat(secrets.setPasswords()).hasSize(1);
@@ -53,7 +53,7 @@ final class SetSecretsTest {
     @ParameterizedTest
     @CsvSource({"cache-auth, 255, 32", "cache-auth, 120, 513", "cache-internal, 255, 32", "cache-internal, 120, 513"})
     void an_invalid_password_is_reported_and_starts_no_rotation(String name, int octet, int count) {
-        SetSecrets secrets = ofANewOperator();
+        SetSecrets secrets = afterOperatorRestart();
         assertThat(secrets.refresh(set)).isEmpty();
         byte[] invalid = new byte[count];
         Arrays.fill(invalid, (byte) octet);
@@ -66,7 +66,7 @@ final class SetSecretsTest {
                 .returns(Obstacle.Cause.SECRET_INVALID, Obstacle::cause)
                 .extracting(Obstacle::failure)
                 .asString()
-                .startsWith("Secret " + name + "[password]: wanted");
+                .startsWith("Secret " + name + "[password]: expected");
         assertThat(secrets.desired().passwords().size()
                         + secrets.desired().setPassword().stream().count())
                 .isOne();
@@ -74,9 +74,9 @@ final class SetSecretsTest {
 
     @ParameterizedTest
     @CsvSource({"0, yes", "3, "})
-    void a_missing_profile_announces_the_master_port_only_in_a_set_that_never_started(long epoch, String announces) {
+    void a_set_without_stored_config_announces_the_master_port_only_if_it_never_started(long epoch, String announces) {
         set.setStatus(set.getStatus().toBuilder().epoch(epoch).build());
-        SetSecrets secrets = ofANewOperator();
+        SetSecrets secrets = afterOperatorRestart();
 
         assertThat(secrets.refresh(set)).isEmpty();
 
@@ -85,10 +85,10 @@ final class SetSecretsTest {
     }
 
     @Test
-    void without_a_password_for_the_nodes_a_refusal_ends_the_pass() {
+    void a_rejected_secret_write_fails_the_reconcile_if_there_is_no_node_password() {
         api.refusesWrites = true;
 
-        assertThatThrownBy(() -> ofANewOperator().refresh(set)).hasMessage("exceeded quota");
+        assertThatThrownBy(() -> afterOperatorRestart().refresh(set)).hasMessage("exceeded quota");
     }
 
     @Test
@@ -97,7 +97,7 @@ final class SetSecretsTest {
         foreign.getMetadata().setOwnerReferences(List.of());
         foreign.getMetadata().setLabels(Map.of());
         stored.put("cache-connection", foreign);
-        SetSecrets secrets = ofANewOperator();
+        SetSecrets secrets = afterOperatorRestart();
 
         List<Obstacle> reported = secrets.refresh(set);
 

@@ -45,7 +45,7 @@ final class TlsSecretsTest {
     }
 
     @Test
-    void a_second_operator_finds_all_made_and_writes_nothing() {
+    void a_second_operator_reuses_the_existing_secrets_and_writes_nothing() {
         TlsSecrets first = readByANewOperator(OWN, NOW);
         api.refusesWrites = true;
 
@@ -119,13 +119,13 @@ final class TlsSecretsTest {
 
         assertThat(secrets.refusal())
                 .contains(new Obstacle(
-                        Obstacle.Cause.SECRET_INVALID, "spec.tls.secretName: wanted a Secret mine, got none"));
+                        Obstacle.Cause.SECRET_INVALID, "spec.tls.secretName: expected a Secret mine, got none"));
         assertThat(secrets.isUsable()).isFalse();
         assertThat(api.stored).isEmpty();
     }
 
     @Test
-    void a_secret_that_breaks_reaches_no_node_and_leaves_even_a_new_operator_its_links() {
+    void a_corrupted_secret_is_not_deployed_and_a_new_operator_can_still_connect_to_the_nodes() {
         runningWithMine();
         api.stored.put("mine", TlsSecret.holding(THEIRS, "mine", Map.of("tls.crt", "oops")));
 
@@ -138,7 +138,7 @@ final class TlsSecretsTest {
     }
 
     @Test
-    void the_secret_of_the_nodes_comes_back_as_it_was() {
+    void a_deleted_node_tls_secret_is_recreated_with_the_same_content() {
         TlsSecrets secrets = runningWithMine();
         api.stored.clear();
 
@@ -149,7 +149,7 @@ final class TlsSecretsTest {
     }
 
     @Test
-    void an_unowned_secret_of_that_name_is_left_alone() {
+    void an_unowned_secret_with_the_same_name_is_not_modified() {
         Secret foreign = TlsSecret.holding(OWN, "cache-tls-ca", Map.of());
         foreign.getMetadata().setOwnerReferences(List.of());
         foreign.getMetadata().setLabels(Map.of());
@@ -163,7 +163,7 @@ final class TlsSecretsTest {
     }
 
     @Test
-    void an_orphaned_authority_is_adopted_with_its_key() {
+    void an_orphaned_ca_is_adopted_with_its_key() {
         readByANewOperator(OWN, NOW);
         Secret orphan = Objects.requireNonNull(api.stored.get("cache-tls-ca"));
         orphan.getMetadata().setOwnerReferences(List.of());
@@ -175,7 +175,7 @@ final class TlsSecretsTest {
     }
 
     @Test
-    void the_way_back_to_plain_keeps_a_certificate_that_is_valid_and_replaces_one_that_has_ended() {
+    void disabling_tls_keeps_a_valid_certificate_and_replaces_an_expired_one() {
         RedisReplicaSet plain = SpecYaml.set("cache", "{}");
         Instant later = mine.notAfter().plusSeconds(1);
         runningWithMine();

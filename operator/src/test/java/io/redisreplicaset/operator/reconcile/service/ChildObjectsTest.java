@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class ChildObjectsTest {
     @Test
-    void a_dead_webhook_is_a_refusal_that_lasts_and_a_conflict_is_not() {
+    void a_failing_webhook_is_a_persistent_error_and_a_conflict_is_transient() {
         assertThat(ApiErrors.isLasting(new KubernetesClientException("failed calling webhook", 500, null)))
                 .isTrue();
         assertThat(ApiErrors.isLasting(new KubernetesClientException("conflict", 409, null)))

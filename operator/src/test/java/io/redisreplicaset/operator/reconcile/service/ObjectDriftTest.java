@@ -37,7 +37,7 @@ final class ObjectDriftTest {
     }
 
     @Test
-    void an_empty_desired_object_requires_nothing() throws JsonProcessingException {
+    void an_empty_desired_object_never_drifts() throws JsonProcessingException {
         assertThat(holds("{metadata: {annotations: {}}, status: {}}", "{metadata: {}}"))
                 .isTrue();
     }

@@ -56,7 +56,7 @@ final class PvcRepairsTest {
     }
 
     @Test
-    void a_pvc_without_a_volume_is_deleted_when_the_spec_asks_for_another() {
+    void an_unbound_pvc_is_deleted_when_the_persistence_spec_changes() {
         PersistentVolumeClaim pending = pvc(TYPO, "Pending");
 
         for (String now : List.of(CORRECT, "enabled: true, size: 1Gi", TYPO.replace("1Gi", "1Mi"), "")) {
@@ -84,7 +84,7 @@ final class PvcRepairsTest {
     }
 
     @Test
-    void a_class_that_admission_has_changed_is_no_reason_to_delete() {
+    void a_pvc_is_not_deleted_because_admission_changed_its_storage_class() {
         PersistentVolumeClaim mutated = pvc(CORRECT, "Pending");
         mutated.getSpec().setStorageClassName("encrypted");
 
@@ -92,7 +92,7 @@ final class PvcRepairsTest {
     }
 
     @Test
-    void a_pvc_of_an_earlier_release_is_judged_by_its_fields() {
+    void a_pvc_of_an_earlier_release_is_compared_with_the_spec_by_its_fields() {
         PersistentVolumeClaim old = pvc(TYPO, "Pending");
         old.getMetadata().getAnnotations().remove(PvcRequest.ANNOTATION);
 
@@ -101,7 +101,7 @@ final class PvcRepairsTest {
     }
 
     @Test
-    void only_a_wanted_pending_pod_gets_its_missing_pvc() {
+    void a_missing_pvc_is_recreated_only_for_a_pending_pod_that_is_still_desired() {
         assertThat(repairs(
                         CORRECT,
                         pvc(CORRECT, "Bound"),
@@ -113,7 +113,7 @@ final class PvcRepairsTest {
     }
 
     @Test
-    void a_terminating_pvc_takes_a_scheduled_pending_pod_with_it_and_no_running_one() {
+    void a_pod_with_a_terminating_pvc_is_deleted_only_if_it_is_scheduled_and_pending() {
         PersistentVolumeClaim terminating = pvc(CORRECT, "Bound");
         terminating.getMetadata().setDeletionTimestamp("2026-01-01T00:00:00Z");
         Pod pod = pod(0, "Pending");

@@ -37,7 +37,7 @@ final class ShardingSimTest {
     }
 
     @Test
-    void random_faults_break_no_rule() {
+    void random_faults_violate_no_invariant() {
         runSeeds(false);
     }
 
@@ -65,7 +65,7 @@ final class ShardingSimTest {
 
     @ParameterizedTest
     @EnumSource
-    void an_injected_bug_breaks_a_rule_in_a_run_that_is_correct_without_it(SlotBug bug) {
+    void an_injected_bug_violates_an_invariant_in_a_run_that_passes_without_it(SlotBug bug) {
         long seed = LongStream.range(bug.seed, bug.seed + MAX_SEARCH)
                 .filter(candidate -> exposes(candidate, bug))
                 .findFirst()

@@ -7,23 +7,23 @@ import org.junit.jupiter.api.Test;
 /// Checks the relations that must hold between the timeouts, whatever their values.
 final class DeadlinesTest {
     @Test
-    void a_command_is_over_before_it_is_tried_again() {
+    void the_command_timeout_is_shorter_than_the_retry_interval() {
         assertThat(Deadlines.COMMAND).isLessThan(Deadlines.COMMAND_RETRY);
     }
 
     @Test
-    void an_attempt_has_time_for_several_rounds_of_commands() {
+    void the_election_timeout_allows_several_command_retries() {
         assertThat(Deadlines.COMMAND_RETRY.multipliedBy(4)).isLessThan(Deadlines.ATTEMPT);
     }
 
     @Test
-    void a_switchover_gives_the_writes_back_before_its_attempt_is_over() {
+    void the_switchover_write_pause_ends_before_the_election_timeout() {
         assertThat(Deadlines.LATE_SWITCHOVER).isBetween(Deadlines.SWITCHOVER, Deadlines.ATTEMPT.minusSeconds(2));
         assertThat(Deadlines.SWITCHOVER_POLL).isLessThan(Deadlines.COMMAND);
     }
 
     @Test
-    void the_wait_after_failures_is_bounded() {
+    void the_failure_backoff_is_bounded() {
         assertThat(Deadlines.BACKOFF).isLessThan(Deadlines.BACKOFF_MAX);
         assertThat(Deadlines.BACKOFF_MAX).isLessThanOrEqualTo(Deadlines.ATTEMPT);
     }

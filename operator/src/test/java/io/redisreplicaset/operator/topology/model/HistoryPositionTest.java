@@ -11,13 +11,13 @@ final class HistoryPositionTest {
     }
 
     @Test
-    void within_an_epoch_the_greater_offset_holds_more() {
+    void within_an_epoch_the_higher_offset_ranks_higher() {
         assertThat(new HistoryPosition(2, 11)).isGreaterThan(new HistoryPosition(2, 10));
         assertThat(new HistoryPosition(2, 11)).isEqualByComparingTo(new HistoryPosition(2, 11));
     }
 
     @Test
-    void reads_as_epoch_and_offset() {
+    void a_position_is_printed_as_epoch_and_offset() {
         assertThat(new HistoryPosition(2, 11)).hasToString("2:11");
     }
 }

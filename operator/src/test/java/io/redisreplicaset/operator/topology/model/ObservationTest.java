@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /// Tests which observations a [ClusterView] considers fresh enough to act on.
 final class ObservationTest {
     @Test
-    void unknown_is_not_absent() {
+    void a_node_with_an_unknown_status_is_not_treated_as_absent() {
         SetFixture set = SetFixture.running(3).with(1, NodeFixture::silent);
 
         assertThat(set.view().observed().node("cache-1")).isPresent();
@@ -27,14 +27,14 @@ final class ObservationTest {
     }
 
     @Test
-    void an_old_status_still_tells_which_disk_it_was() {
+    void a_stale_status_still_identifies_the_disk() {
         SetFixture set = SetFixture.running(3).later(Duration.ofMinutes(5));
 
         assertThat(set.view().observed().statusOf(set.voter(1))).isPresent();
     }
 
     @Test
-    void a_disk_is_gone_when_another_one_answers_under_its_name() {
+    void a_disk_is_lost_when_its_node_reports_a_different_disk() {
         SetFixture set = SetFixture.running(3);
         assertThat(set.view().isGone(set.voter(1))).isFalse();
 
@@ -45,7 +45,7 @@ final class ObservationTest {
     }
 
     @Test
-    void a_disk_is_not_gone_while_nobody_answers_or_no_node_exists() {
+    void a_disk_is_not_lost_while_its_node_is_unreachable_or_missing() {
         SetFixture silent = SetFixture.running(3).with(1, NodeFixture::silent);
         SetFixture absent = SetFixture.running(3).without(1);
 
@@ -54,7 +54,7 @@ final class ObservationTest {
     }
 
     @Test
-    void the_serving_master_is_the_recorded_one_that_says_so_itself() {
+    void the_recorded_master_is_serving_only_if_it_confirms_its_role_and_epoch() {
         assertThat(SetFixture.running(3).view().servingMaster()).isPresent();
         assertThat(SetFixture.running(3)
                         .with(0, node -> node.promised(2))
@@ -68,7 +68,7 @@ final class ObservationTest {
     }
 
     @Test
-    void a_replica_is_synced_in_the_present_epoch_only() {
+    void a_replica_counts_as_synced_only_in_the_current_epoch() {
         SetFixture set = SetFixture.running(3);
         assertThat(set.view().isSynced(set.node(1).status())).isTrue();
 
@@ -78,14 +78,14 @@ final class ObservationTest {
     }
 
     @Test
-    void holders_are_the_master_and_its_synced_replicas() {
+    void only_the_master_and_its_synced_replicas_count_as_holding_the_data() {
         SetFixture set = SetFixture.running(3).with(2, node -> node.synced = false);
 
         assertThat(set.view().holders(set.groupOf(0, 1, 2))).isEqualTo(2);
     }
 
     @Test
-    void a_refusal_is_remembered_for_as_long_as_it_takes_to_try_again() {
+    void a_rejected_command_is_remembered_for_the_retry_interval() {
         SetFixture set = SetFixture.running(3)
                 .with(
                         1,

@@ -37,7 +37,7 @@ final class ReachabilityTest {
     }
 
     @Test
-    void a_coordinator_in_the_minority_takes_no_node_out_of_service_until_its_pod_is_not_ready() {
+    void an_operator_in_a_minority_partition_keeps_nodes_in_service_until_their_pods_are_unready() {
         SetFixture set = SetFixture.running(3).with(0, NodeFixture::silent).with(1, NodeFixture::silent);
         set.node(2).reportsPeer(0, false, 9_000).reportsPeer(1, false, 9_000);
 

@@ -20,14 +20,14 @@ final class SetIntentTest {
     }
 
     @Test
-    void a_majority_commits_where_nothing_else_is_wanted() {
+    void the_write_quorum_defaults_to_a_majority() {
         SetIntent intent = SetFixture.newlyCreated(3).intent();
 
         assertThat(IntStream.rangeClosed(1, 5).map(intent::writeQuorumOf)).containsExactly(1, 2, 2, 3, 3);
     }
 
     @Test
-    void a_wanted_quorum_is_never_more_than_there_are_voters() {
+    void the_write_quorum_is_capped_at_the_number_of_voters() {
         SetFixture set = SetFixture.newlyCreated(5);
         set.writeQuorum = OptionalInt.of(4);
 
@@ -35,7 +35,7 @@ final class SetIntentTest {
     }
 
     @Test
-    void in_mode_async_the_quorum_guards_changes_of_voters_only_and_is_a_majority() {
+    void in_async_mode_the_write_quorum_is_always_a_majority() {
         SetFixture set = SetFixture.newlyCreated(5).async();
         set.writeQuorum = OptionalInt.of(1);
 
@@ -43,10 +43,10 @@ final class SetIntentTest {
     }
 
     @Test
-    void refuses_a_set_without_a_node() {
+    void rejects_zero_replicas() {
         SetFixture set = SetFixture.newlyCreated(1);
         set.replicas = 0;
 
-        assertThatThrownBy(set::intent).hasMessage("replicas: wanted 1 or more, got 0");
+        assertThatThrownBy(set::intent).hasMessage("replicas: expected 1 or more, got 0");
     }
 }

@@ -14,7 +14,7 @@ final class SetRecordTest {
     private final VoterGroup config = set.groupOf(0, 1, 2);
 
     @Test
-    void a_set_that_was_never_begun_has_no_voters() {
+    void an_uninitialized_set_has_no_voters() {
         SetRecord initial = SetRecord.initial("v1");
 
         assertThat(initial.groups()).isEmpty();
@@ -22,7 +22,7 @@ final class SetRecordTest {
     }
 
     @Test
-    void an_unfinished_change_gives_a_say_to_both_groups() {
+    void old_and_new_voters_both_vote_during_a_voter_change() {
         VoterGroup newer = set.groupOf(0, 1);
 
         SetRecord record = set.record.withVoters(config, Optional.of(newer));
@@ -32,14 +32,14 @@ final class SetRecordTest {
     }
 
     @Test
-    void the_first_voters_are_unfinished_and_the_only_group() {
+    void during_bootstrap_the_pending_voters_are_the_only_voter_group() {
         SetRecord record = SetRecord.initial("v1").withVoters(VoterGroup.NONE, Optional.of(config));
 
         assertThat(record.groups()).isEqualTo(List.of(config));
     }
 
     @Test
-    void a_reserved_epoch_outlives_its_attempt() {
+    void a_reserved_epoch_is_kept_after_its_election_is_aborted() {
         SetRecord reserved =
                 set.record.withAttempt(Optional.of(set.attempt(4, FailoverKind.FAILOVER, FailoverStage.FENCING)));
 
@@ -51,7 +51,7 @@ final class SetRecordTest {
     }
 
     @Test
-    void a_written_target_is_remembered_as_one_that_may_have_been_master() {
+    void the_epoch_of_a_chosen_winner_is_kept_after_its_election_is_aborted() {
         Attempt attempt = set.attempt(4, FailoverKind.FAILOVER, FailoverStage.FENCING);
 
         SetRecord written = set.record
@@ -64,7 +64,7 @@ final class SetRecordTest {
     }
 
     @Test
-    void a_recorded_master_ends_the_attempt() {
+    void recording_a_master_ends_the_election() {
         SetRecord begun =
                 set.record.withAttempt(Optional.of(set.attempt(4, FailoverKind.FAILOVER, FailoverStage.FENCING)));
 
@@ -76,7 +76,7 @@ final class SetRecordTest {
     }
 
     @Test
-    void a_promoting_attempt_names_target_and_voters_and_keeps_the_rest() {
+    void entering_the_promoting_stage_sets_winner_and_voters_and_keeps_the_other_fields() {
         Attempt attempt = set.attempt(4, FailoverKind.FAILOVER, FailoverStage.FENCING);
 
         Attempt promoting = attempt.promoting(set.voter(2), config);

@@ -34,13 +34,13 @@ final class VoterGroupTest {
     }
 
     @Test
-    void refuses_a_quorum_that_the_voters_cannot_reach() {
-        assertThatThrownBy(() -> group(3, 4)).hasMessage("writeQuorum: wanted 1 to 3 (the voters), got 4");
+    void rejects_a_write_quorum_above_the_number_of_voters() {
+        assertThatThrownBy(() -> group(3, 4)).hasMessage("writeQuorum: expected 1 to 3 (the voters), got 4");
         assertThatThrownBy(() -> group(3, 0)).hasMessageContaining("got 0");
     }
 
     @Test
-    void is_the_same_in_whatever_order_but_not_with_another_quorum() {
+    void group_equality_ignores_voter_order_but_not_the_write_quorum() {
         VoterGroup group = group(3, 2);
         VoterGroup reversed = new VoterGroup(group.voters().reversed(), 2);
 
@@ -50,7 +50,7 @@ final class VoterGroupTest {
     }
 
     @Test
-    void a_voter_is_a_disk_and_not_a_name() {
+    void a_voter_is_identified_by_its_disk_id_and_not_by_its_name() {
         VoterGroup group = new VoterGroup(List.of(new Voter("disk-0", "cache-0")), 1);
 
         assertThat(group.contains("disk-0")).isTrue();

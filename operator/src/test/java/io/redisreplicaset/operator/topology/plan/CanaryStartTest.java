@@ -44,7 +44,7 @@ final class CanaryStartTest {
     }
 
     @Test
-    void all_begin_at_once_where_there_is_nothing_to_refuse() {
+    void all_nodes_start_together_without_a_custom_config() {
         set.hasOwnConfig = false;
 
         assertThat(created(set)).containsExactly("cache-0", "cache-1", "cache-2");
@@ -57,7 +57,7 @@ final class CanaryStartTest {
     }
 
     @Test
-    void the_others_follow_as_soon_as_it_answers() {
+    void the_other_nodes_start_once_the_canary_responds() {
         assertThat(created(withOne())).containsExactly("cache-1", "cache-2");
     }
 
@@ -70,7 +70,7 @@ final class CanaryStartTest {
     }
 
     @Test
-    void another_configuration_gets_another_try() {
+    void a_changed_config_gets_a_new_canary_attempt() {
         SetFixture fixed = withOne().with(0, node -> node.crashLooping("no such value"));
         fixed.revision = "r2";
 
@@ -80,14 +80,14 @@ final class CanaryStartTest {
     }
 
     @Test
-    void one_that_is_late_for_another_reason_does_not_hold_up_the_rest_for_long() {
+    void a_slow_canary_delays_the_other_nodes_only_for_a_limited_time() {
         SetFixture late = withOne().with(0, NodeFixture::silent);
 
         assertThat(created(late.later(Deadlines.BOOTSTRAP_TIMEOUT))).containsExactly("cache-1", "cache-2");
     }
 
     @Test
-    void a_node_of_a_set_with_data_is_made_again_whatever_the_others_do() {
+    void an_initialized_set_recreates_a_missing_node_without_a_canary() {
         SetFixture running =
                 SetFixture.running(3).without(2).with(0, NodeFixture::silent).with(1, NodeFixture::silent);
         running.hasOwnConfig = true;

@@ -46,7 +46,7 @@ final class ObservedChangesTest {
     }
 
     @Test
-    void each_runtime_change_on_the_master_is_reported_once() {
+    void each_runtime_config_change_on_the_master_is_reported_once() {
         assertThat(observe(ObservedNodeBuilder.master(0).changedAtRuntime(List.of("timeout"), List.of())))
                 .containsExactly("RuntimeChangeDetected cache-0: A client changed cache-0 with CONFIG SET or ACL, and"
                         + " the next failover or switchover drops that. To keep the change, put it into spec.config:"
@@ -62,7 +62,7 @@ final class ObservedChangesTest {
     }
 
     @Test
-    void a_setting_that_spec_config_refuses_is_not_recommended_for_it() {
+    void a_setting_that_spec_config_rejects_is_not_suggested_for_spec_config() {
         List<String> settings = List.of("hz", "replicaset-quorum-timeout");
 
         assertThat(observe(ObservedNodeBuilder.master(0).changedAtRuntime(settings, List.of())))
@@ -72,13 +72,13 @@ final class ObservedChangesTest {
     }
 
     @Test
-    void a_priority_belongs_to_one_data_node_and_is_not_reported() {
+    void a_runtime_change_of_replica_priority_is_not_reported() {
         assertThat(observe(ObservedNodeBuilder.master(0).changedAtRuntime(List.of("replica-priority"), List.of())))
                 .isEmpty();
     }
 
     @Test
-    void a_runtime_change_on_a_replica_is_reported_at_its_promotion() {
+    void a_runtime_config_change_on_a_replica_is_reported_at_its_promotion() {
         assertThat(observe(ObservedNodeBuilder.replica(1).changedAtRuntime(List.of("hz"), List.of())))
                 .isEmpty();
 
@@ -113,7 +113,7 @@ final class ObservedChangesTest {
     }
 
     @Test
-    void a_node_that_was_unknown_in_between_is_compared_with_what_it_said_before() {
+    void a_node_that_was_unreachable_is_compared_with_its_last_known_status() {
         observe(ObservedNodeBuilder.replica(1));
         assertThat(observe(ObservedNodeBuilder.replica(1).silent())).isEmpty();
         assertThat(observe()).isEmpty();
@@ -139,7 +139,7 @@ final class ObservedChangesTest {
     }
 
     @Test
-    void a_master_that_promised_a_later_epoch_takes_no_more_writes() {
+    void fencing_a_master_is_reported_once() {
         observe(ObservedNodeBuilder.master(0));
 
         assertThat(observe(ObservedNodeBuilder.master(0).fenced(2)))
@@ -150,14 +150,14 @@ final class ObservedChangesTest {
     }
 
     @Test
-    void a_replica_that_promised_a_later_epoch_had_no_writes_to_take() {
+    void fencing_a_replica_is_not_reported() {
         observe(ObservedNodeBuilder.replica(1));
 
         assertThat(observe(ObservedNodeBuilder.replica(1).fenced(2))).isEmpty();
     }
 
     @Test
-    void a_change_of_voters_gives_the_master_back_what_it_takes() {
+    void fencing_a_master_for_a_voter_change_is_not_reported() {
         observe(ObservedNodeBuilder.master(0));
         Attempt attempt = new Attempt(
                 2,
@@ -177,7 +177,7 @@ final class ObservedChangesTest {
     }
 
     @Test
-    void a_master_that_was_away_and_heard_of_its_successor_has_promised_nothing() {
+    void a_master_that_learned_of_a_later_epoch_is_reported_as_fenced_for_that_reason() {
         observe(ObservedNodeBuilder.master(0));
 
         assertThat(observe(ObservedNodeBuilder.master(0).fenced(1)))
@@ -209,7 +209,7 @@ final class ObservedChangesTest {
     }
 
     @Test
-    void a_disk_that_fails_is_named_as_long_as_it_does() {
+    void a_failing_disk_is_reported_until_it_recovers() {
         assertThat(states(
                         ObservedNodeBuilder.master(0).withDiskError("No space left on device"),
                         ObservedNodeBuilder.replica(1)))

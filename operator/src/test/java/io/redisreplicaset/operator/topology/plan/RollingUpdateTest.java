@@ -53,12 +53,12 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void a_set_at_its_revision_is_left_alone() {
+    void an_up_to_date_set_needs_no_action() {
         assertThat(plan(SetFixture.running(3)).actions()).isEmpty();
     }
 
     @Test
-    void the_beginning_is_written_down_before_a_node_is_touched() {
+    void the_start_of_an_update_is_recorded_before_any_node_is_replaced() {
         SetFixture set = SetFixture.running(3);
         set.revision = "r2";
 
@@ -71,13 +71,13 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void replicas_go_first_from_the_highest_ordinal_down_one_at_a_time() {
+    void replicas_are_replaced_first_one_at_a_time_from_the_highest_ordinal() {
         assertThat(deleted(updating(3))).containsExactly("cache-2");
         assertThat(deleted(updating(3).with(2, node -> node.revision = "r2"))).containsExactly("cache-1");
     }
 
     @Test
-    void the_next_one_waits_until_all_others_serve() {
+    void the_next_replacement_waits_until_all_other_nodes_serve() {
         assertThat(deleted(updating(3).with(1, node -> node.synced = false))).isEmpty();
         assertThat(deleted(updating(3).with(1, NodeFixture::silent))).isEmpty();
         assertThat(deleted(updating(3).with(1, node -> node.deleting = true))).isEmpty();
@@ -85,7 +85,7 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void a_new_node_that_can_not_apply_its_masters_writes_halts_the_update_at_once_and_says_why() {
+    void an_updated_node_that_cannot_apply_replicated_writes_halts_the_update_with_the_reason() {
         // The node has since completed a full sync, and is synced and intact again.
         SetFixture set = updating(3).with(2, node -> {
             node.revision = "r2";
@@ -126,7 +126,7 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void the_next_one_waits_until_the_others_have_been_stable_for_a_while() {
+    void the_next_replacement_waits_until_the_other_nodes_are_stable() {
         SetFixture set = updating(3).with(1, node -> node.readySince = Optional.of(SetFixture.NOW));
 
         assertThat(deleted(set)).isEmpty();
@@ -134,7 +134,7 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void a_node_that_clients_may_still_be_routed_to_stays() {
+    void a_node_is_not_replaced_while_clients_may_still_be_routed_to_it() {
         SetFixture set = updating(3).clientsRoutedTo("cache-0", Deadlines.ENDPOINT_PROPAGATION.minusMillis(1));
 
         assertThat(deleted(set)).isEmpty();
@@ -142,7 +142,7 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void the_next_one_waits_until_the_others_have_their_votes() {
+    void the_next_replacement_waits_until_the_other_nodes_are_voters() {
         SetFixture set = updating(3);
         set.record(record -> record.withVoters(set.groupOf(0, 2), Optional.empty()));
 
@@ -150,7 +150,7 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void the_next_one_waits_until_a_change_of_voters_is_committed() {
+    void the_next_replacement_waits_until_a_voter_change_is_committed() {
         SetFixture set = updating(3);
         set.record(record -> record.withVoters(record.config(), Optional.of(set.groupOf(0, 1))));
 
@@ -158,12 +158,12 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void a_replica_that_does_not_serve_itself_is_replaced_all_the_same() {
+    void an_outdated_replica_is_replaced_even_if_it_is_not_synced() {
         assertThat(deleted(updating(3).with(2, node -> node.synced = false))).containsExactly("cache-2");
     }
 
     @Test
-    void a_replica_that_comes_back_from_a_failure_is_waited_for() {
+    void a_replica_that_is_recovering_from_a_failure_is_not_replaced_yet() {
         SetFixture set = updating(3).with(2, node -> {
             node.synced = false;
             node.intact = false;
@@ -176,7 +176,7 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void a_voter_that_will_lose_its_disk_loses_its_vote_first() {
+    void a_node_without_a_persistent_disk_is_removed_from_the_voters_before_replacement() {
         SetFixture set = updating(3);
         set.persistent = false;
 
@@ -189,7 +189,7 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void in_mode_async_a_disk_may_go_with_its_vote() {
+    void in_async_mode_a_voter_without_a_persistent_disk_is_replaced_directly() {
         SetFixture set = updating(3).async();
         set.persistent = false;
 
@@ -208,7 +208,7 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void the_only_node_is_replaced_where_its_disk_stays() {
+    void the_only_node_is_replaced_if_its_disk_is_persistent() {
         assertThat(deleted(updating(1))).containsExactly("cache-0");
     }
 
@@ -222,7 +222,7 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void the_end_is_written_down_when_all_serve() {
+    void the_update_is_recorded_as_complete_when_all_nodes_serve() {
         SetFixture set = updating(2).with(0, node -> node.revision = "r2").with(1, node -> node.revision = "r2");
 
         Plan plan = plan(set);
@@ -233,7 +233,7 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void the_end_waits_for_the_last_one_to_serve() {
+    void the_update_is_not_complete_until_the_last_node_serves() {
         SetFixture set = updating(2)
                 .with(0, node -> node.revision = "r2")
                 .with(1, node -> node.revision = "r2")
@@ -244,16 +244,17 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void a_replica_that_refuses_the_new_configuration_halts_the_update_at_once_and_in_its_own_words() {
+    void a_replica_that_rejects_the_new_config_halts_the_update_with_its_error() {
         SetFixture set = SetFixture.running(3).record(record -> record.withUpdatingTo(Optional.of("r2")));
         set.revision = "r2";
-        set.node(2).crashLooping("tls-port: wanted 0").revision = "r2";
+        set.node(2).crashLooping("tls-port: expected 0").revision = "r2";
 
         assertThat(deleted(set)).isEmpty();
         assertThat(plan(set).actions())
                 .containsExactly(Action.emit(
                         Reason.ROLLING_UPDATE_HALTED,
-                        "cache-2 ended with code 1: tls-port: wanted 0; the update is halted until it is " + "healthy",
+                        "cache-2 ended with code 1: tls-port: expected 0; the update is halted until it is "
+                                + "healthy",
                         "cache-2"));
     }
 
@@ -273,7 +274,7 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void an_update_that_was_taken_back_before_a_node_was_touched_comes_to_its_end() {
+    void an_update_reverted_before_any_replacement_completes() {
         SetFixture set = updating(3);
         set.revision = SetFixture.REVISION;
 
@@ -281,7 +282,7 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void a_newer_revision_in_the_middle_of_an_update_begins_it_anew() {
+    void a_newer_revision_restarts_a_running_update() {
         SetFixture set = updating(3).with(2, node -> node.revision = "r2");
         set.revision = "r3";
 
@@ -300,7 +301,7 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void an_update_waits_without_a_word_while_its_pod_is_tried() {
+    void an_update_waits_without_an_event_during_the_pod_dry_run() {
         SetFixture set = updating(3);
         set.rolloutGates = MaintenanceIntent.DEFAULT
                 .withUpdateHeld(new RolloutGates.Hold.Undecided())
@@ -310,7 +311,7 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void an_update_that_is_held_touches_no_node_and_no_vote() {
+    void a_rejected_pod_dry_run_halts_the_update_without_changing_nodes_or_voters() {
         SetFixture set = updating(3);
         set.rolloutGates = MaintenanceIntent.DEFAULT
                 .withUpdateHeld(new RolloutGates.Hold.Refused("the pod is refused"))
@@ -336,7 +337,7 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void the_others_must_have_been_ready_for_as_long_as_the_user_says() {
+    void the_next_replacement_waits_for_the_configured_minimum_ready_time() {
         SetFixture set = updating(3);
         set.rolloutGates = new RolloutGates(true, Duration.ofSeconds(61), Long.MAX_VALUE, Optional.empty());
 
@@ -345,7 +346,7 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void a_replica_that_lags_holds_the_update_and_is_asked_again_if_its_answer_is_the_older_one() {
+    void a_lagging_replica_delays_the_update_and_is_polled_again_if_its_status_is_older() {
         SetFixture set = updating(3).with(1, node -> node.offset = 89);
         set.rolloutGates = new RolloutGates(true, Deadlines.STABLE, 10, Optional.empty());
         assertThat(plan(set).actions()).isEmpty();

@@ -24,39 +24,39 @@ final class SwitchoverTargetsTest {
     }
 
     @Test
-    void not_a_node_that_is_not_synced() {
+    void an_unsynced_node_is_not_eligible() {
         isNoTargetWhen(node -> node.synced = false);
     }
 
     @Test
-    void not_a_node_that_may_have_forgotten_something() {
+    void a_node_that_may_have_lost_writes_is_not_eligible() {
         isNoTargetWhen(node -> node.intact = false);
     }
 
     @Test
-    void not_a_node_that_is_about_to_end() {
+    void a_terminating_node_is_not_eligible() {
         isNoTargetWhen(node -> node.deleting = true);
         isNoTargetWhen(node -> node.shuttingDown = true);
     }
 
     @Test
-    void not_a_node_that_is_busy_or_stalled() {
+    void a_busy_or_stalled_node_is_not_eligible() {
         isNoTargetWhen(node -> node.busy(Activity.Work.KILLABLE_SCRIPT, 2_000));
         isNoTargetWhen(node -> node.stalled(2_000));
     }
 
     @Test
-    void not_a_node_that_does_not_answer() {
+    void an_unresponsive_node_is_not_eligible() {
         isNoTargetWhen(NodeFixture::silent);
     }
 
     @Test
-    void not_a_name_that_came_back_on_another_disk() {
+    void a_node_that_returned_on_a_new_disk_is_not_eligible() {
         isNoTargetWhen(node -> node.disk = "disk-1b");
     }
 
     @Test
-    void not_a_learner_and_not_a_node_that_is_scaled_away() {
+    void a_non_voter_or_a_node_being_scaled_away_is_not_eligible() {
         SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 2;
 
@@ -64,14 +64,14 @@ final class SwitchoverTargetsTest {
     }
 
     @Test
-    void of_two_that_are_as_good_the_one_that_has_run_for_a_while() {
+    void a_stable_node_is_preferred_to_a_recently_started_one() {
         SetFixture set =
                 SetFixture.running(3).with(1, node -> node.readySince = Optional.of(SetFixture.NOW.minusSeconds(1)));
         assertThat(SwitchoverTargets.best(set.view())).contains(set.voter(2));
     }
 
     @Test
-    void the_best_is_of_the_current_revision_then_of_the_lower_priority_then_of_the_lower_ordinal() {
+    void targets_are_ranked_by_current_revision_then_replica_priority_then_ordinal() {
         SetFixture set = SetFixture.running(4);
         assertThat(SwitchoverTargets.best(set.view())).contains(set.voter(1));
 

@@ -47,7 +47,7 @@ final class TopologyPlannerTest {
     }
 
     @Test
-    void a_set_that_is_as_it_should_be_gives_an_empty_plan() {
+    void a_set_in_its_desired_state_gives_an_empty_plan() {
         Plan plan = plan(SetFixture.running(3));
 
         assertThat(plan.actions()).isEmpty();
@@ -57,7 +57,7 @@ final class TopologyPlannerTest {
     // ------------------------------------------------------------------ nodes
 
     @Test
-    void wanted_nodes_that_do_not_exist_are_made() {
+    void missing_nodes_are_created() {
         SetFixture set = SetFixture.running(3).without(2);
         set.replicas = 4;
 
@@ -66,7 +66,7 @@ final class TopologyPlannerTest {
     }
 
     @Test
-    void a_node_that_is_scaled_away_is_deleted_when_it_has_no_vote_any_more() {
+    void a_scale_down_deletes_a_node_once_it_is_no_longer_a_voter() {
         SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 3;
 
@@ -87,7 +87,7 @@ final class TopologyPlannerTest {
     }
 
     @Test
-    void a_node_with_a_vote_is_not_deleted() {
+    void a_voter_is_not_deleted() {
         SetFixture set = SetFixture.running(3);
         set.replicas = 2;
 
@@ -96,7 +96,7 @@ final class TopologyPlannerTest {
     }
 
     @Test
-    void a_node_with_a_vote_in_an_unfinished_group_is_not_deleted() {
+    void a_voter_of_a_pending_voter_change_is_not_deleted() {
         SetFixture set = SetFixture.running(3).learner(3);
         set.record(record -> record.withVoters(record.config(), Optional.of(set.groupOf(0, 1, 2, 3))));
         set.replicas = 3;
@@ -173,14 +173,14 @@ final class TopologyPlannerTest {
     }
 
     @Test
-    void a_node_that_promised_a_later_epoch_is_not_asked_to_break_that() {
+    void a_node_that_voted_in_a_later_epoch_is_not_told_to_follow_the_current_master() {
         SetFixture set = SetFixture.running(3).with(1, node -> node.promised(5));
 
         assertThat(actions(plan(set), Action.Follow.class)).isEmpty();
     }
 
     @Test
-    void a_node_that_has_just_refused_is_left_alone_for_a_while() {
+    void a_rejected_command_is_not_resent_immediately() {
         SetFixture set = SetFixture.running(3).with(1, node -> {
             node.startedAgain();
             node.refusal = Optional.of(new RejectedCommand("FOLLOW", 1, "STALEEPOCH promised 5", SetFixture.NOW));
@@ -258,7 +258,7 @@ final class TopologyPlannerTest {
     // ------------------------------------------------------------------ epoch change requests
 
     @Test
-    void a_node_that_promised_an_epoch_without_a_master_is_freed_by_a_later_one() {
+    void a_node_that_voted_in_an_aborted_election_triggers_a_new_epoch_with_the_same_voters() {
         SetFixture set = SetFixture.running(3).with(1, node -> node.promised(5));
 
         EpochChangeRequest request = plan(set).request().orElseThrow();
@@ -300,7 +300,7 @@ final class TopologyPlannerTest {
     }
 
     @Test
-    void mastership_does_not_go_from_one_bad_disk_to_the_next() {
+    void a_master_with_a_failing_disk_does_not_switch_over_to_another_failing_disk() {
         SetFixture set = SetFixture.running(3)
                 .with(0, node -> node.diskError = "No space left on device")
                 .with(1, node -> node.diskError = "No space left on device")
@@ -312,7 +312,7 @@ final class TopologyPlannerTest {
     }
 
     @Test
-    void the_user_names_the_next_master() {
+    void a_requested_switchover_targets_the_named_node() {
         SetFixture set = SetFixture.running(3);
         set.switchoverTo = Optional.of("cache-2");
 
@@ -334,7 +334,7 @@ final class TopologyPlannerTest {
     }
 
     @Test
-    void the_user_does_not_get_a_master_that_is_about_to_be_replaced() {
+    void a_requested_switchover_waits_until_its_target_is_updated() {
         SetFixture set = SetFixture.running(3).with(2, node -> node.revision = "r2");
         set.revision = "r2";
         set.switchoverTo = Optional.of("cache-1");
@@ -345,7 +345,7 @@ final class TopologyPlannerTest {
     }
 
     @Test
-    void voters_come_before_an_update() {
+    void a_voter_change_takes_precedence_over_a_rolling_update() {
         SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 4;
         set.node(3).revision = "r2";
@@ -374,7 +374,7 @@ final class TopologyPlannerTest {
     }
 
     @Test
-    void the_always_safe_actions_only_create_nodes_and_send_peers() {
+    void the_actions_allowed_in_any_state_only_create_nodes_and_send_peer_lists() {
         SetFixture set = SetFixture.running(3).without(2).with(1, NodeFixture::startedAgain);
         set.node(1).label = Optional.of(NodeRole.MASTER);
         set.node(0).peers.clear();

@@ -39,14 +39,14 @@ final class TreeLayoutTest {
     }
 
     @Test
-    void the_stream_enters_each_zone_once() {
+    void the_replication_stream_enters_each_zone_once() {
         assertThat(shape("abcabca", 2)).isEqualTo("030123");
         assertThat(shape("abcabca", 3)).isEqualTo("000123");
         assertThat(shape("abab", 1)).isEqualTo("201");
     }
 
     @Test
-    void one_zone_is_as_none() {
+    void a_single_zone_gives_the_same_tree_as_unknown_zones() {
         assertThat(shape("aaaaaaa", 2)).isEqualTo(shape("???????", 2)).isEqualTo("001122");
     }
 
@@ -56,12 +56,12 @@ final class TreeLayoutTest {
     }
 
     @Test
-    void orphans_follow_the_node_above_the_dead_one_whatever_its_zone() {
+    void replicas_of_a_dead_node_follow_its_upstream_regardless_of_zone() {
         assertThat(shape("abcabca", 2, 3)).isEqualTo("000120");
     }
 
     @Test
-    void no_spread_makes_a_needless_crossing_or_a_fan_out_too_wide() {
+    void no_zone_distribution_causes_extra_cross_zone_links_or_exceeds_the_fan_out() {
         Random random = new Random(13);
         for (int round = 0; round < 300; round++) {
             int fanOut = 1 + random.nextInt(3);

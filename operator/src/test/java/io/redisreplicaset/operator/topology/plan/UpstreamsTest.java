@@ -40,18 +40,18 @@ final class UpstreamsTest {
     }
 
     @Test
-    void in_a_star_all_follow_the_master() {
+    void in_a_star_all_replicas_follow_the_master() {
         assertThat(upstreams(SetFixture.running(3))).isEqualTo(Map.of("cache-1", "cache-0", "cache-2", "cache-0"));
     }
 
     @Test
-    void in_a_chain_each_follows_the_one_before() {
+    void in_a_chain_each_replica_follows_its_predecessor() {
         assertThat(upstreams(chainOfFour()))
                 .isEqualTo(Map.of("cache-1", "cache-0", "cache-2", "cache-1", "cache-3", "cache-2"));
     }
 
     @Test
-    void a_chain_runs_from_the_master_wherever_that_is() {
+    void a_chain_starts_at_the_master_regardless_of_its_ordinal() {
         SetFixture set = chainOfFour()
                 .record(record -> record.withMaster(new MasterRecord(new Voter("disk-2", "cache-2"), 1), 1));
         set.node(0).asReplicaIn(1, 2);
@@ -68,14 +68,14 @@ final class UpstreamsTest {
     }
 
     @Test
-    void a_terminating_node_is_no_upstream() {
+    void a_terminating_node_is_not_used_as_upstream() {
         SetFixture set = chainOfFour().with(1, node -> node.deleting = true);
 
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-0");
     }
 
     @Test
-    void a_node_that_is_scaled_away_is_no_upstream() {
+    void a_node_being_scaled_away_is_not_used_as_upstream() {
         SetFixture set = chainOfFour();
         set.replicas = 2;
 
@@ -90,7 +90,7 @@ final class UpstreamsTest {
     }
 
     @Test
-    void a_replica_without_a_link_for_the_detection_timeout_is_no_upstream() {
+    void a_replica_disconnected_for_the_detection_timeout_is_not_used_as_upstream() {
         SetFixture set = chainOfFour().with(1, node -> node.synced = false);
         set.node(1).linkDownMillis = SetFixture.TIMEOUT.toMillis() - 300;
         ClusterView view = set.view();
@@ -104,7 +104,7 @@ final class UpstreamsTest {
     }
 
     @Test
-    void a_replica_that_misses_heartbeats_is_no_upstream_although_its_link_seems_up() {
+    void a_replica_that_misses_heartbeats_is_not_used_as_upstream_even_if_its_link_is_up() {
         SetFixture set = chainOfFour().with(1, node -> node.reportsPeer(0, true, SetFixture.TIMEOUT.toMillis()));
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-0");
 
@@ -113,7 +113,7 @@ final class UpstreamsTest {
     }
 
     @Test
-    void a_replica_that_cannot_apply_the_stream_is_no_upstream() {
+    void a_replica_that_cannot_apply_the_replication_stream_is_not_used_as_upstream() {
         SetFixture set = chainOfFour()
                 .with(1, node -> node.synced = false)
                 .with(1, node -> node.upstreamError = "could not apply 'hset' of its master");
@@ -148,7 +148,7 @@ final class UpstreamsTest {
     }
 
     @Test
-    void a_node_goes_back_below_a_replica_only_when_neither_is_far_ahead_of_the_other() {
+    void a_node_is_reattached_to_its_planned_upstream_only_when_their_offsets_are_close() {
         SetFixture set = bypassed().with(2, node -> node.offset = 5_000_000);
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-0");
 
@@ -160,7 +160,7 @@ final class UpstreamsTest {
     }
 
     @Test
-    void only_answers_of_the_same_moment_are_compared_and_both_are_asked_once_a_second() {
+    void reattaching_compares_only_simultaneous_offsets_and_polls_both_nodes_once_a_second() {
         SetFixture set = bypassed().later(Duration.ofMillis(400));
         set.node(1).askedAt = set.now;
         assertThat(plan(set))
@@ -176,12 +176,12 @@ final class UpstreamsTest {
     }
 
     @Test
-    void a_node_catches_up_before_it_goes_back() {
+    void a_node_catches_up_before_it_is_reattached_to_its_planned_upstream() {
         assertThat(upstreams(bypassed().with(2, node -> node.synced = false))).containsEntry("cache-2", "cache-0");
     }
 
     @Test
-    void a_node_finishes_its_full_sync_before_it_goes_back() {
+    void a_node_finishes_its_full_sync_before_it_is_reattached_to_its_planned_upstream() {
         SetFixture set = bypassed().with(2, node -> node.synced = false);
         set.node(2).linkStatus = LinkStatus.SYNC;
         set.node(2).linkDownMillis = 30_000;
@@ -205,7 +205,7 @@ final class UpstreamsTest {
     }
 
     @Test
-    void a_node_that_gets_nothing_where_it_is_goes_back_at_once() {
+    void a_node_with_a_broken_link_is_reattached_to_its_planned_upstream_immediately() {
         SetFixture set = bypassed().with(1, node -> node.offset = 5_000_000);
         set.node(2).reportsPeer(0, true, SetFixture.TIMEOUT.toMillis());
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-1");
@@ -236,13 +236,13 @@ final class UpstreamsTest {
     }
 
     @Test
-    void orphans_move_up_and_nobody_else_moves() {
+    void only_the_replicas_of_a_failed_node_move_up_the_tree() {
         assertThat(shape(tree(9).with(3, NodeFixture::silent))).isEqualTo("0 0 1 1 2 2 1 1");
         assertThat(shape(tree(9).without(1))).isEqualTo("0 0 0 2 2 3 3");
     }
 
     @Test
-    void a_fenced_node_is_no_upstream() {
+    void a_fenced_node_is_not_used_as_upstream() {
         SetFixture set = tree(7);
         set.fenced = Set.of("cache-2");
 

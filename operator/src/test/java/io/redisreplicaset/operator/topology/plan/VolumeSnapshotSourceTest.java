@@ -14,7 +14,7 @@ final class VolumeSnapshotSourceTest {
     }
 
     @Test
-    void a_synced_replica_is_taken_and_the_master_only_where_there_is_none() {
+    void a_synced_replica_is_chosen_with_the_master_as_fallback() {
         SetFixture set = SetFixture.running(3).with(1, node -> node.synced = false);
         assertThat(source(set)).contains("cache-2");
 
@@ -22,7 +22,7 @@ final class VolumeSnapshotSourceTest {
     }
 
     @Test
-    void without_a_master_nobody_knows_which_data_are_current() {
+    void no_node_is_chosen_while_the_master_is_unreachable() {
         assertThat(source(SetFixture.running(3).with(0, NodeFixture::silent))).isEmpty();
     }
 }

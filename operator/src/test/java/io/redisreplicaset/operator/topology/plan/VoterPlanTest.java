@@ -28,12 +28,12 @@ final class VoterPlanTest {
     }
 
     @Test
-    void a_set_that_is_complete_wants_nothing() {
+    void a_complete_set_needs_no_voter_change() {
         assertThat(VoterPlan.nextChange(SetFixture.running(3).view())).isEmpty();
     }
 
     @Test
-    void a_synced_node_without_a_vote_gets_one() {
+    void a_synced_non_voter_becomes_a_voter() {
         SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 4;
 
@@ -41,7 +41,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void a_node_that_is_not_synced_yet_gets_none() {
+    void an_unsynced_node_does_not_become_a_voter() {
         SetFixture set = SetFixture.running(3).learner(3).with(3, node -> node.synced = false);
         set.replicas = 4;
 
@@ -49,7 +49,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void a_node_that_cannot_prove_what_it_holds_gets_none() {
+    void a_node_that_may_have_lost_writes_does_not_become_a_voter() {
         SetFixture set = SetFixture.running(3).learner(3).with(3, node -> node.intact = false);
         set.replicas = 4;
 
@@ -57,7 +57,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void a_node_that_has_not_saved_its_copy_gets_a_vote_only_if_a_voter_is_missing() {
+    void a_node_with_an_unsaved_full_sync_becomes_a_voter_only_if_one_is_missing() {
         SetFixture set = SetFixture.running(3).learner(3).with(3, node -> node.awaitsSave = true);
         set.replicas = 4;
         assertThat(wantedVoters(set)).isEmpty();
@@ -68,7 +68,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void one_voter_comes_at_a_time() {
+    void voters_are_added_one_at_a_time() {
         SetFixture set = SetFixture.running(3).learner(3).learner(4);
         set.replicas = 5;
 
@@ -76,7 +76,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void a_lost_disk_is_replaced_by_the_one_that_came_under_its_name() {
+    void a_lost_disk_is_replaced_as_voter_by_the_new_disk_of_the_same_node() {
         SetFixture set = SetFixture.running(3);
         isReplaced(set, 1);
 
@@ -91,7 +91,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void a_replacement_comes_before_an_addition() {
+    void replacing_a_voter_takes_precedence_over_adding_one() {
         SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 4;
         isReplaced(set, 2);
@@ -100,7 +100,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void a_node_that_is_scaled_away_loses_its_vote_the_highest_ordinal_first() {
+    void a_scale_down_removes_voters_from_the_highest_ordinal_first() {
         SetFixture set = SetFixture.running(5);
         set.replicas = 3;
 
@@ -108,7 +108,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void the_master_keeps_its_vote_until_it_is_master_no_more() {
+    void the_current_master_is_never_removed_from_the_voters() {
         SetFixture set = SetFixture.running(3);
         set.record(record -> record.withMaster(new MasterRecord(set.voter(2), 1), 1));
         set.node(0).asReplicaIn(1, 2);
@@ -119,7 +119,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void nothing_is_changed_while_a_change_is_unfinished() {
+    void no_voter_change_starts_while_another_is_pending() {
         SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 4;
         set.record(record -> record.withVoters(record.config(), Optional.of(set.groupOf(0, 1))));
@@ -128,7 +128,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void nothing_is_begun_that_could_not_be_committed() {
+    void no_voter_change_starts_that_could_not_be_committed() {
         SetFixture set =
                 SetFixture.running(3).with(1, node -> node.synced = false).with(2, NodeFixture::silent);
         set.replicas = 2;
@@ -137,7 +137,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void another_write_quorum_is_a_change_of_voters() {
+    void a_new_write_quorum_requires_a_voter_change() {
         SetFixture set = SetFixture.running(3);
         set.writeQuorum = OptionalInt.of(3);
 
@@ -149,7 +149,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void where_no_single_step_can_be_committed_all_are_taken_at_once() {
+    void several_voters_are_replaced_together_if_no_single_change_could_commit() {
         SetFixture set = SetFixture.running(4);
         set.writeQuorum = OptionalInt.of(4);
         set.record(record -> record.withVoters(set.groupOf(0, 1, 2, 3), Optional.empty()));
@@ -160,7 +160,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void two_nodes_that_are_scaled_away_and_lost_go_together_where_the_quorum_leaves_no_other_way() {
+    void a_scale_down_removes_two_lost_voters_together_if_the_quorum_requires_it() {
         SetFixture set = SetFixture.running(5).without(3).without(4);
         set.writeQuorum = OptionalInt.of(4);
         set.record(record -> record.withVoters(set.groupOf(0, 1, 2, 3, 4), Optional.empty()));
@@ -170,7 +170,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void the_node_that_is_replaced_next_gets_no_vote_before_that() {
+    void the_next_node_of_a_rolling_update_does_not_become_a_voter_before_its_replacement() {
         SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 4;
         set.revision = "r2";
@@ -179,7 +179,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void a_node_that_an_update_will_replace_later_gets_its_vote_or_the_update_could_never_go_on() {
+    void a_node_that_a_rolling_update_replaces_later_still_becomes_a_voter() {
         SetFixture set = SetFixture.running(3).learner(3).learner(4);
         set.replicas = 5;
         set.revision = "r2";
@@ -188,7 +188,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void the_fallback_for_two_groups_that_cannot_commit_is_a_third_that_can() {
+    void fallback_voters_are_proposed_if_neither_the_old_nor_the_new_voters_can_commit() {
         SetFixture set = SetFixture.running(3);
         VoterGroup lost = new VoterGroup(
                 IntStream.range(0, 3)
@@ -204,7 +204,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void the_fallback_is_never_one_of_the_two_groups() {
+    void the_fallback_voters_never_equal_the_old_or_the_new_voters() {
         SetFixture set = SetFixture.running(3);
         set.record(record -> record.withVoters(set.groupOf(0, 1), Optional.of(set.groupOf(0, 1, 2))));
 
@@ -212,7 +212,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void a_change_waits_for_a_full_sync_from_the_source_unless_a_voter_is_missing() {
+    void a_voter_change_waits_for_a_full_sync_from_the_import_source_unless_a_voter_is_missing() {
         SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 4;
         set.node(0).source = new SourceReport(

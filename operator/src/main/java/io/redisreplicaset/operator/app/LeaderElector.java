@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /// stands by instead of exiting. The Operator SDK's leader election allows neither.
 ///
 /// The Lease is held under the pod's name, so a restarted container leads again at once.
-final class LeaderElectionConfig implements AutoCloseable {
+final class LeaderElector implements AutoCloseable {
     private static final int LEASE_SECONDS = 8;
 
     /// A leader that has not renewed the lease for this long stops reconciling until a renewal succeeds.
@@ -39,7 +39,7 @@ final class LeaderElectionConfig implements AutoCloseable {
     /// How often a standby reads the lease. Also the retry delay after a failed request.
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderElectionConfig.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderElector.class);
 
     /// Connects leader election to the operator. The operator reports how urgently it needs the Lease, and is
     /// notified when it gains or loses leadership.
@@ -65,7 +65,7 @@ final class LeaderElectionConfig implements AutoCloseable {
     private String lastFailure = "";
 
     /// @param clock measures the Lease's timeouts, so it must be monotonic
-    LeaderElectionConfig(KubernetesClient client, String name, String namespace, String identity, InstantSource clock) {
+    LeaderElector(KubernetesClient client, String name, String namespace, String identity, InstantSource clock) {
         this.client = client;
         this.name = name;
         this.namespace = namespace;

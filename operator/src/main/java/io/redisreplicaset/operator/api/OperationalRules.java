@@ -7,10 +7,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The part of [SpecRules] that validates topology, volumes, hibernation, updates, networking, pods and TLS.
-final class UpkeepRules {
+final class OperationalRules {
     private final SpecRules rules;
 
-    UpkeepRules(SpecRules rules) {
+    OperationalRules(SpecRules rules) {
         this.rules = rules;
     }
 
@@ -37,7 +37,7 @@ final class UpkeepRules {
         }
         rules.range("spec.topology.maxFanOut", fanOut, 1, Bounds.MAX_FAN_OUT);
         if (topology.type() != TopologyType.TREE) {
-            rules.problem("spec.topology.maxFanOut", "nothing, or type Tree", fanOut.toString());
+            rules.problem("spec.topology.maxFanOut", "no value unless type is Tree", fanOut.toString());
         }
     }
 
@@ -46,11 +46,11 @@ final class UpkeepRules {
         if (growth == null) {
             return;
         }
-        BigDecimal most = SpecRules.amount(growth.maxSize());
+        BigDecimal max = SpecRules.amount(growth.maxSize());
         BigDecimal size = SpecRules.amount(persistence.size());
         if (!persistence.enabled()) {
             rules.problem("spec.persistence.autoGrow", "persistence.enabled", "a set without volumes");
-        } else if (most == null || (size != null && most.compareTo(size) < 0)) {
+        } else if (max == null || (size != null && max.compareTo(size) < 0)) {
             rules.problem(
                     "spec.persistence.autoGrow.maxSize",
                     "a quantity of at least persistence.size",
@@ -70,7 +70,7 @@ final class UpkeepRules {
             rules.problem("spec.hibernated", "false, or persistence.enabled", "true without volumes");
         }
         if (spec.hibernated() && spec.config().containsKey("shutdown-on-sigterm")) {
-            rules.problem("spec.hibernated", "false, or no shutdown-on-sigterm in spec.config", "both");
+            rules.problem("spec.hibernated", "either hibernation or shutdown-on-sigterm in spec.config", "both");
         }
     }
 
@@ -115,16 +115,16 @@ final class UpkeepRules {
                 || (services.allNodes() != null && services.typeOf(services.allNodes()) == ServiceType.LOAD_BALANCER);
         list("spec.services.loadBalancerSourceRanges", services.loadBalancerSourceRanges(), Syntax.CIDR);
         if (!services.loadBalancerSourceRanges().isEmpty() && !hasLoadBalancer) {
-            rules.problem("spec.services.loadBalancerSourceRanges", "nothing, or type LoadBalancer", type);
+            rules.problem("spec.services.loadBalancerSourceRanges", "no value unless type is LoadBalancer", type);
         }
         text("spec.services.announcedHost", services.announcedHost(), Syntax.ADDRESS);
         if (services.announcedHost() != null && services.externalType() == ServiceType.CLUSTER_IP) {
-            rules.problem("spec.services.announcedHost", "nothing, or type NodePort or LoadBalancer", type);
+            rules.problem("spec.services.announcedHost", "no value unless type is NodePort or LoadBalancer", type);
         }
         if (services.nodePort() != null) {
             rules.range("spec.services.nodePort", services.nodePort(), 1, Bounds.MAX_PORT);
             if (ofMaster == ServiceType.CLUSTER_IP) {
-                rules.problem("spec.services.nodePort", "nothing, or type NodePort or LoadBalancer", type);
+                rules.problem("spec.services.nodePort", "no value unless type is NodePort or LoadBalancer", type);
             }
         }
     }
@@ -170,10 +170,12 @@ final class UpkeepRules {
         list("spec.tls.dnsNames", tls.dnsNames(), Syntax.HOST);
         if (tls.clientAuth() != ClientAuth.NONE && tls.secretName() == null && tls.caSecretName() == null) {
             rules.problem(
-                    "spec.tls.clientAuth", "None, or secretName or caSecretName", "no CA for client certificates");
+                    "spec.tls.clientAuth",
+                    "None unless secretName or caSecretName is set",
+                    "no CA for client certificates");
         }
         if (!tls.dnsNames().isEmpty() && tls.secretName() != null) {
-            rules.problem("spec.tls.dnsNames", "nothing, or no secretName", "both");
+            rules.problem("spec.tls.dnsNames", "either dnsNames or secretName", "both");
         }
     }
 
