@@ -100,4 +100,10 @@ public record MemoryBudget(
     long lowWaterBytes() {
         return marginBytes() + usableBytes / 32;
     }
+
+    /// How far small writes may go below [#lowWaterBytes] during a snapshot. It is 0 in small pods, where a few network
+    /// buffers would then be enough to abort the snapshot.
+    long snapshotReserveBytes() {
+        return Math.max(0, lowWaterBytes() - 3 * marginBytes()) / 2;
+    }
 }

@@ -45,7 +45,7 @@ public final class WriteThrottle {
     // ---- Following the running snapshot
 
     public void snapshotBegan(long nowNanos) {
-        snapshot = new SnapshotThrottle(use.spareBytes(), use.budget().lowWaterBytes() / 3, nowNanos);
+        snapshot = new SnapshotThrottle(use.spareBytes(), use.budget().snapshotReserveBytes(), nowNanos);
         snapshotDelays = 0;
         onSnapshotBegan.run();
     }
