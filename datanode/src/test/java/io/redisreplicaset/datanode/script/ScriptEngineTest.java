@@ -2,8 +2,6 @@ package io.redisreplicaset.datanode.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.management.ThreadMXBean;
-import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -315,14 +313,11 @@ final class ScriptEngineTest {
 
     @Test
     void format_does_not_copy_its_template_for_each_argument() {
-        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        long before = threads.getTotalThreadAllocatedBytes();
-
         String reply =
                 script.run("string.format(('%d'):rep(7000)..('x'):rep(1e6),('x'):rep(7000):byte(1,-1)) return 1");
 
         assertThat(reply).isEqualTo(":1\r\n");
-        assertThat(threads.getTotalThreadAllocatedBytes() - before)
+        assertThat(script.allocatedBytes)
                 .as("bytes allocated for a template of 1 MB and 7,000 arguments")
                 .isBetween(1_000_000L, 1_000_000_000L);
     }

@@ -1,8 +1,10 @@
 package io.redisreplicaset.datanode.script;
 
+import com.sun.management.ThreadMXBean;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.script.lua.Meter;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +25,10 @@ final class ScriptUnderTest implements ScriptHost {
 
     /// The RESP version of the calling client, used to encode the script's reply.
     int protocol = 2;
+
+    /// The heap that the last script allocated. Its own thread measures it, because the total of the JVM can miss a
+    /// thread that is exiting.
+    long allocatedBytes;
 
     private int killChecks;
 
@@ -52,7 +58,11 @@ final class ScriptUnderTest implements ScriptHost {
     /// @return its RESP reply, one byte per character, or `-` followed by its error
     String run(String source, String... arguments) {
         AtomicReference<String> answer = new AtomicReference<>("");
-        Thread mainThread = new Thread(null, () -> answer.set(answer(source, arguments)), "main-loop", 16L << 20);
+        Runnable measured = () -> {
+            answer.set(answer(source, arguments));
+            allocatedBytes = ((ThreadMXBean) ManagementFactory.getThreadMXBean()).getCurrentThreadAllocatedBytes();
+        };
+        Thread mainThread = new Thread(null, measured, "main-loop", 16L << 20);
         mainThread.start();
         try {
             mainThread.join();
