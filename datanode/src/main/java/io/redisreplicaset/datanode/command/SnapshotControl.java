@@ -15,6 +15,9 @@ public interface SnapshotControl {
     /// @throws ErrorReply if a save is already running
     String saveInBackground(boolean schedule, boolean isInTransaction);
 
+    /// Lets the next save start without waiting for defragmentation or for delayed writes.
+    void expediteNextSave();
+
     /// BGSAVE CANCEL: cancels the running save, or else the scheduled one.
     ///
     /// @return the status reply for the client

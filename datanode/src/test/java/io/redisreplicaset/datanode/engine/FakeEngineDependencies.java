@@ -275,6 +275,9 @@ public final class FakeEngineDependencies {
         }
 
         @Override
+        public void expediteNextSave() {}
+
+        @Override
         public String saveInBackground(boolean schedule, boolean isInTransaction) {
             recordedCalls.add("bgsave" + (schedule ? " schedule" : "") + (isInTransaction ? " in transaction" : ""));
             return "Background saving started";

@@ -65,6 +65,10 @@ final class SnapshotThrottle {
         withheldBytes = Math.max(withheldBytes, spare * WITHHELD_SHARE * remaining);
     }
 
+    boolean isStalled() {
+        return isStalled;
+    }
+
     private long usable(long spareBytes) {
         return usesReserve ? spareBytes + reserveBytes : spareBytes;
     }

@@ -93,8 +93,9 @@ public final class WriteThrottle {
         return true;
     }
 
+    /// A replicated argument does not wait through a stall, because the whole stream would wait behind it.
     boolean argumentWaitsForSnapshot(int length) {
-        return waitsForSnapshot(peakBytes(length));
+        return snapshot != null && !snapshot.isStalled() && waitsForSnapshot(peakBytes(length));
     }
 
     /// The most memory that a large argument may need. Its command is not known yet.

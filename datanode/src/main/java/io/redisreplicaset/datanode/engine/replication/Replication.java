@@ -126,7 +126,10 @@ public final class Replication
     /// Creates the components that need the engine. It does not start replicating.
     public void connect(EngineWiring wiring) {
         engine = wiring;
-        snapshots.savesBy(() -> wiring.snapshots().saveInBackground(true, false));
+        snapshots.savesBy(() -> {
+            wiring.snapshots().expediteNextSave();
+            wiring.snapshots().saveInBackground(true, false);
+        });
         UpstreamLoads loads = new UpstreamLoads(
                 env,
                 dataset,

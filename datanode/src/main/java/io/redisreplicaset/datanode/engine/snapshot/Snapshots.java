@@ -39,6 +39,8 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     /// Whether the next snapshot job must also save the RDB to disk.
     private boolean isScheduled;
 
+    private boolean isExpedited;
+
     /// Whether the scheduled save exists only to keep data deleted by FLUSHALL from returning after a restart.
     private boolean isFlushSave;
 
@@ -192,8 +194,14 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
         }
     }
 
+    @Override
+    public void expediteNextSave() {
+        isExpedited = true;
+    }
+
     private boolean isPostponed() {
-        return !fileHasFlushedKeys
+        return !isExpedited
+                && !fileHasFlushedKeys
                 && (scheduler.isCoolingDown()
                         || scheduler.awaitsDefrag(env.clock().nanos()));
     }
@@ -209,6 +217,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
             return false;
         }
         isScheduled = false;
+        isExpedited = false;
         status.began();
         if (!isAwaited) {
             env.log()

@@ -94,7 +94,7 @@ public final class LoopbackClient implements Closeable {
         while (reply == null) {
             int count = socket.getInputStream().read(input);
             if (count < 0) {
-                throw new IOException("the sessions closed the connection");
+                throw new IOException("the engine closed the connection");
             }
             replies.feed(input, 0, count);
             reply = replies.next();

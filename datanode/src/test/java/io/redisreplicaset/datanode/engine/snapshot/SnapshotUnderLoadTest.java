@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
+import io.redisreplicaset.datanode.engine.limits.UpstreamThrottle;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.persistence.disk.ManualDiskWorker;
 import io.redisreplicaset.datanode.persistence.disk.ManualSnapshotExecutor;
@@ -223,5 +224,17 @@ final class SnapshotUnderLoadTest {
         passTime(1);
         scheduler.tick(node.clock.nanos());
         assertThat(scheduler.isCoolingDown()).isFalse();
+    }
+
+    @Test
+    void a_hung_disk_does_not_hold_the_replication_stream_behind_a_large_value() {
+        fillAndBegin("SET key", VALUE);
+        UpstreamThrottle upstream =
+                new UpstreamThrottle(node.core.memoryLimits().writeThrottle(), memory);
+        assertThat(upstream.pausesArgument(5 * MIB)).isTrue();
+
+        passTime(1001);
+
+        assertThat(upstream.holds(false, node.clock.nanos())).isFalse();
     }
 }

@@ -540,4 +540,19 @@ final class SnapshotsTest {
         disk.snapshots.saveInBackground(false, false);
         assertThat(disk.snapshots.cancelSave()).isEqualTo("Background saving cancelled");
     }
+
+    @Test
+    void only_an_expedited_bgsave_starts_right_after_a_snapshot_that_delayed_writes() {
+        disk.snapshots.saveInBackground(false, false);
+        node.core.memoryLimits().use().budget(new MemoryBudget(1, true, 1, 1, 1, 1, 1));
+        assertThat(node.core.memoryLimits().writeThrottle().waitsForSnapshot()).isTrue();
+        node.clock.advanceMillis(100);
+        disk.tick();
+        disk.runIterations(5);
+        assertThat(disk.snapshots.saveInBackground(false, false)).isEqualTo("Background saving scheduled");
+
+        disk.snapshots.expediteNextSave();
+
+        assertThat(disk.snapshots.saveInBackground(false, false)).isEqualTo("Background saving started");
+    }
 }

@@ -197,6 +197,10 @@ public final class AdminCommands {
         if (in.count() > 2 || (in.count() == 2 && !schedule)) {
             throw ErrorReply.syntax();
         }
+        if (in.client().isControl()) {
+            // The operator repeats BGSAVE until one starts at once, which a postponed save never does.
+            in.node().snapshots().expediteNextSave();
+        }
         in.reply().simple(in.node().snapshots().saveInBackground(schedule, in.isInTransaction()));
     }
 
