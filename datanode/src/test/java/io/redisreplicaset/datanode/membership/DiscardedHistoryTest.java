@@ -92,7 +92,7 @@ final class DiscardedHistoryTest {
     }
 
     @Test
-    void discarding_on_an_empty_node_has_no_effect() {
+    void an_empty_replica_stays_intact_when_a_full_sync_discards_its_data() {
         NodeUnderTest learner = NodeUnderTest.quorum().asReplicaIn(3);
 
         assertThat(learner.node.replica().historyDiscarded(learner.now)).isEmpty();

@@ -210,7 +210,7 @@ final class CutoverTest {
     }
 
     @Test
-    void warns_that_scripts_could_still_write_on_an_old_source() {
+    void the_outcome_warns_if_scripts_can_bypass_the_write_block_on_the_source() {
         scripts = Scripts.WOULD_PASS_FENCE;
         untilPaused();
         scripts = Scripts.OBEY_FENCE;

@@ -72,7 +72,7 @@ final class StatusDiffTest {
     }
 
     @Test
-    void becoming_unreachable_is_a_change_and_staying_unreachable_is_not() {
+    void a_data_node_status_differs_when_reachability_changes_but_not_when_only_the_error_does() {
         Observation<NodeStatus> known = observation(ObservedNodeBuilder.replica(1));
         Observation<NodeStatus> unknown =
                 observation(ObservedNodeBuilder.replica(1).silent());

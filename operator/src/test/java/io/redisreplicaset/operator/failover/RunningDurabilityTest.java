@@ -46,7 +46,7 @@ final class RunningDurabilityTest {
     }
 
     @Test
-    void a_set_that_still_ran_async_is_not_blocked_because_the_spec_says_quorum() {
+    void failover_follows_async_rules_until_a_change_to_quorum_has_been_applied() {
         assertThat(winner(failover(recorded(allKilled(), Durability.ASYNC)))).isEqualTo("cache-0");
     }
 

@@ -214,7 +214,7 @@ final class UpstreamLoadsTest {
     }
 
     @Test
-    void a_standalone_replica_keeps_the_received_snapshot_on_disk() throws IOException {
+    void a_standalone_replica_keeps_the_rdb_of_a_full_sync_as_its_dump_file() throws IOException {
         syncAsStandaloneReplica();
 
         assertThat(disk.loaded()).isEqualTo(master.digest());

@@ -51,7 +51,7 @@ final class SetHostsTest {
     }
 
     @Test
-    void condition_taints_and_prefer_no_schedule_move_no_master() {
+    void a_not_ready_or_prefer_no_schedule_taint_does_not_count_as_a_drain() {
         assertThat(leaving("{taints: [{key: node.kubernetes.io/not-ready, effect: NoSchedule}]}", ""))
                 .isEmpty();
         assertThat(leaving("{taints: [{key: idle, effect: PreferNoSchedule}]}", ""))
