@@ -299,6 +299,7 @@ final class TlsIT {
         assertThat(node.callText("INFO")).doesNotContain("tls_");
         assertThat(Files.readAllLines(classes))
                 .anyMatch(line -> line.contains("ClientSession"))
+                .filteredOn(line -> !line.contains("/TlsPolicy'")) // it decides whether TLS is enabled
                 .noneMatch(line -> line.matches(".*Initializing '\\S*/(ssl|tls)/.*"));
 
         List<String> words = new ArrayList<>(List.of("CONFIG", "SET"));
