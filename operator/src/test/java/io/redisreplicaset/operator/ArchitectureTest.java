@@ -325,7 +325,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void only_code_that_calls_kubernetes_classifies_an_obstacle_by_its_text() {
+    void only_the_reconcile_and_failure_packages_classify_an_error_by_its_message_text() {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(ROOT + ".failure", ROOT + ".reconcile..")

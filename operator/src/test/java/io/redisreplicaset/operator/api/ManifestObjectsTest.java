@@ -58,7 +58,7 @@ final class ManifestObjectsTest {
     }
 
     @Test
-    void errors_name_their_position() {
+    void a_parse_error_reports_its_line_and_column() {
         assertThat(refusal("a: &b 1\n---\na: *b"))
                 .isEqualTo("line 3, column 4: expected YAML, got an error: found undefined alias b");
         assertThat(refusal("a: &b [*b]"))

@@ -121,7 +121,7 @@ final class ManifestTest {
     }
 
     @Test
-    void a_name_that_the_first_release_allowed_is_still_accepted() {
+    void a_set_name_ending_in_sentinel_is_accepted_as_in_the_first_release() {
         assertThat(Manifest.read("""
                 apiVersion: redisreplicaset.io/v1alpha1
                 kind: RedisReplicaSet

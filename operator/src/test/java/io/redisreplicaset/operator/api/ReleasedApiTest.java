@@ -71,7 +71,7 @@ final class ReleasedApiTest {
     /// With the CRD of a release, the operator omits optional status fields and conditions that the CRD rejects. It
     /// cannot omit a required field, nor shorten a value.
     @TestFactory
-    Stream<DynamicTest> every_status_can_be_reduced_to_one_that_the_crds_of_a_release_accept() throws IOException {
+    Stream<DynamicTest> no_status_limit_or_required_enum_is_wider_than_in_a_released_crd() throws IOException {
         Map<String, JsonNode> today = new TreeMap<>();
         documents("crds", "*.redisreplicaset.io.yaml").forEach(crd -> today.putAll(SchemaFields.of(crd)));
         return Recording.each(release -> {

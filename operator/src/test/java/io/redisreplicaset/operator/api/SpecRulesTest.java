@@ -48,7 +48,7 @@ final class SpecRulesTest {
     }
 
     @Test
-    void linearizable_reads_need_a_quorum() {
+    void linearizable_reads_are_rejected_with_async_durability() {
         String config = "config: {linearizable-reads: 'yes'}";
 
         assertThat(SpecRules.problems(spec(SpecYaml.tree(config + "\ndurability: Quorum")), null))

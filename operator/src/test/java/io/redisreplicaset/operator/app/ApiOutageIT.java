@@ -106,7 +106,7 @@ final class ApiOutageIT {
     }
 
     @Test
-    void the_operator_recovers_from_an_outage_at_startup_and_from_one_that_costs_its_lease() throws IOException {
+    void the_operator_recovers_from_api_server_outages_at_startup_and_while_it_is_leader() throws IOException {
         KubernetesClient client = SERVER.client();
         var settings = new OperatorSettings(Set.of("waiting"), "node:1", "operator:1", true, "lease", "waiting", 0);
         try (OperatedNamespace here = OperatedNamespace.open(client, "waiting", disks);

@@ -26,7 +26,7 @@ final class AutoGrowIT {
     private final KubernetesClient client = SERVER.client();
 
     @Test
-    void a_volume_that_fills_is_reported_and_grows_by_half(@TempDir Path disks) throws IOException {
+    void a_nearly_full_pvc_emits_disk_filling_and_is_expanded_by_50_percent(@TempDir Path disks) throws IOException {
         client.resource("""
                 ---
                 {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: filling},

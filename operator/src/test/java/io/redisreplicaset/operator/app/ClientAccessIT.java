@@ -35,7 +35,7 @@ final class ClientAccessIT {
     private final OperatedSet set = new OperatedSet(client, NAMESPACE);
 
     @Test
-    void services_metadata_and_the_default_user_change_without_a_restart(@TempDir Path disks) throws IOException {
+    void changing_services_labels_or_the_default_user_restarts_no_pod(@TempDir Path disks) throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(client, NAMESPACE, disks)) {
             set.create("{replicas: 1, %s, %s}".formatted(BASE, OPEN));
             set.awaitRunning();

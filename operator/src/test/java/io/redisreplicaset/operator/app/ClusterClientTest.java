@@ -13,7 +13,7 @@ final class ClusterClientTest {
     private final KubernetesSerialization serialization = ClusterClient.serialization();
 
     @Test
-    void managed_fields_are_not_kept() {
+    void metadata_managed_fields_are_dropped_when_an_object_is_parsed() {
         Pod pod = serialization.unmarshal("""
                 {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "cache-0", "labels": {"a": "b"},
                  "managedFields": [{"manager": "kubelet", "operation": "Update"}]}}""", Pod.class);

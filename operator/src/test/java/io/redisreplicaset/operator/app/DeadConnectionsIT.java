@@ -41,7 +41,7 @@ final class DeadConnectionsIT {
     }
 
     @Test
-    void requests_recover_from_dead_pooled_connection() throws IOException {
+    void api_requests_recover_after_a_pooled_connection_dies_silently() throws IOException {
         create("before-the-connection-died");
         try (ApiServerProxy path = new ApiServerProxy(direct.getConfiguration());
                 KubernetesClient client = path.client()) {

@@ -22,7 +22,8 @@ final class DefaultResourcesIT {
     static final ApiServer SERVER = new ApiServer();
 
     @Test
-    void a_new_set_gets_requests_and_a_maxmemory_that_its_config_can_raise(@TempDir Path disks) throws IOException {
+    void a_new_set_gets_default_resource_requests_and_a_maxmemory_that_spec_config_can_raise(@TempDir Path disks)
+            throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), "defaulted", disks)) {
             here.set().create("{replicas: 1}");
             here.set().awaitRunning();
@@ -47,7 +48,7 @@ final class DefaultResourcesIT {
     }
 
     @Test
-    void a_limit_range_keeps_its_defaults_and_limits_the_data_directory(@TempDir Path disks) throws IOException {
+    void limit_range_defaults_override_operator_defaults_and_cap_dir_max_size(@TempDir Path disks) throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), "limit-range", disks)) {
             createLimitRange(here, "memory: 256Mi, ephemeral-storage: 100Mi");
 
@@ -76,7 +77,8 @@ final class DefaultResourcesIT {
     }
 
     @Test
-    void a_set_that_was_not_given_defaults_is_never_shrunk_and_gets_a_warning(@TempDir Path disks) throws IOException {
+    void removing_spec_resources_emits_a_warning_and_adds_no_default_requests_or_maxmemory(@TempDir Path disks)
+            throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), "undefaulted", disks)) {
             here.set()
                     .create("{replicas: 1, persistence: {enabled: true, size: 1Gi}, resources: {requests: {cpu: 1}}}");
@@ -138,7 +140,8 @@ final class DefaultResourcesIT {
     }
 
     @Test
-    void the_storage_request_is_omitted_where_it_keeps_a_pod_from_running(@TempDir Path disks) throws IOException {
+    void the_ephemeral_storage_request_is_omitted_if_it_prevents_the_pod_from_running(@TempDir Path disks)
+            throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), "no-storage", disks)) {
             // Without a kubelet the pods stay pending.
             here.kubelet().close();

@@ -196,7 +196,7 @@ final class DisasterRecoveryIT {
     }
 
     @TestFactory
-    Stream<DynamicTest> a_copy_in_another_namespace_never_touches_the_original() {
+    Stream<DynamicTest> a_set_restored_into_another_namespace_does_not_disturb_the_original() {
         return lossesOfCopies()
                 .map(lost -> dynamicTest("without " + lost, () -> {
                     String namespace = namespaceOfCopy(lost);
@@ -291,7 +291,7 @@ final class DisasterRecoveryIT {
     }
 
     @Test
-    void a_restore_waits_for_a_pvc_that_a_scale_down_left_and_names_it() {
+    void a_leftover_pvc_of_a_scale_down_blocks_a_restore_until_it_is_deleted() {
         OperatedSet set = new OperatedSet(client(), DRY, "leftover");
         PersistentVolumeClaim leftover = retainedPvc(set, 1);
         set.create("{replicas: 1, bootstrap: {fromBackup: {store: {claimName: b}, path: a.rdb}}, " + VOLUMES + "}");

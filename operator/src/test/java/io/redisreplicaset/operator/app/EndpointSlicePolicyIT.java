@@ -67,13 +67,13 @@ final class EndpointSlicePolicyIT {
     }
 
     @Test
-    void a_copy_from_another_namespace_is_refused() {
+    void an_endpoint_slice_copied_from_another_namespace_is_rejected() {
         assertThatThrownBy(() -> client.resource(slice("copy", "shop")).create())
                 .hasMessageContaining("in another namespace");
     }
 
     @Test
-    void a_restored_slice_is_refused_in_its_own_namespace_too() {
+    void creating_an_endpoint_slice_without_an_owner_is_rejected() {
         EndpointSlice restored = slice("restored", NAMESPACE);
         restored.getMetadata().setOwnerReferences(List.of());
 
@@ -81,7 +81,7 @@ final class EndpointSlicePolicyIT {
     }
 
     @Test
-    void the_operator_and_the_garbage_collector_may_write_and_a_copy_may_not_overwrite() {
+    void an_endpoint_slice_can_be_updated_but_not_overwritten_by_a_copy_from_another_namespace() {
         client.resource(slice("own", NAMESPACE)).create();
 
         assertThatThrownBy(() -> client.resource(slice("own", "shop")).update())

@@ -133,7 +133,7 @@ final class FirstReleaseUpgradeIT {
     }
 
     @Test
-    void a_stopped_set_starts_by_itself() {
+    void a_stopped_set_of_the_first_release_comes_up_after_the_upgrade_automatically() {
         awaitNewEpoch(stopped);
 
         assertUpgraded(stopped);

@@ -25,7 +25,7 @@ final class HangingSecretsIT {
     private Path disks;
 
     @Test
-    void a_running_operator_needs_no_secret_for_a_failover() throws IOException {
+    void failover_succeeds_while_api_requests_for_secrets_hang() throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(client, "hanging", disks);
                 ApiServerProxy path = new ApiServerProxy(client.getConfiguration());
                 OperatorProcess operator = replaceOperator(here, path)) {
@@ -42,7 +42,8 @@ final class HangingSecretsIT {
     }
 
     @Test
-    void a_restarted_operator_fails_over_with_only_one_node_password_and_the_tls_certificate() throws IOException {
+    void a_restarted_operator_fails_over_if_only_the_internal_password_and_tls_secrets_are_readable()
+            throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(client, "hanging-at-start", disks);
                 ApiServerProxy path = new ApiServerProxy(client.getConfiguration())) {
             OperatedSet set = here.set();

@@ -85,7 +85,7 @@ final class InvalidSpecIT {
     }
 
     @Test
-    void an_approval_of_data_loss_is_removed_from_a_healthy_set(@TempDir Path disks) throws IOException {
+    void the_allow_data_loss_annotation_is_cleared_from_a_healthy_set(@TempDir Path disks) throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(client, "early-approval", disks)) {
             OperatedSet set = here.set();
             set.create("{replicas: 1}");

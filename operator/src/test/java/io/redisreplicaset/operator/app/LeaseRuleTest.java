@@ -21,7 +21,7 @@ final class LeaseRuleTest {
     }
 
     @Test
-    void a_lease_that_is_not_renewed_is_taken_before_expiry_only_if_a_set_needs_an_operator() {
+    void an_unrenewed_lease_is_taken_over_after_2_seconds_if_urgent_and_otherwise_at_expiry() {
         assertThat(rule.claim(lease("other", 0), Takeover.IF_SILENT, at(0))).isEmpty();
         assertThat(rule.claim(lease("other", 0), Takeover.IF_SILENT, at(1_999))).isEmpty();
         assertThat(rule.claim(lease("other", 0), Takeover.IF_SILENT, at(2_000))).isPresent();

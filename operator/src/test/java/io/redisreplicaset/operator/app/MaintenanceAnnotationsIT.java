@@ -18,7 +18,7 @@ final class MaintenanceAnnotationsIT {
     static final ApiServer SERVER = new ApiServer();
 
     @Test
-    void an_update_waits_for_a_fenced_node_and_then_for_the_approval_of_its_revision(@TempDir Path disks)
+    void a_supervised_update_waits_until_no_node_is_fenced_and_the_master_update_is_approved(@TempDir Path disks)
             throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), "supervised", disks)) {
             OperatedSet set = here.set();

@@ -78,7 +78,7 @@ final class NodeLossIT {
     }
 
     @Test
-    void a_member_gets_a_new_volume_only_after_the_wait_and_its_old_pvc_is_kept(@TempDir Path disks)
+    void a_pod_on_a_lost_kubernetes_node_receives_a_new_pvc_after_a_delay_and_the_old_pvc_is_kept(@TempDir Path disks)
             throws IOException {
         try (OperatedNamespace here =
                 start("loss-disk", disks, "persistence: {enabled: true, size: 1Gi}", "a", "b", "c")) {
@@ -153,7 +153,7 @@ final class NodeLossIT {
     }
 
     @Test
-    void voters_on_one_kubernetes_node_are_reported_and_one_moves_when_a_second_node_appears(@TempDir Path disks)
+    void two_voters_sharing_a_kubernetes_node_are_reported_and_spread_out_when_a_node_is_added(@TempDir Path disks)
             throws IOException {
         try (OperatedNamespace here =
                 start("loss-crowd", disks, "nodeSelector: {node-loss: loss-crowd}", "a", "a", "b")) {

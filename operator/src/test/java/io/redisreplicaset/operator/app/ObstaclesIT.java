@@ -91,7 +91,8 @@ final class ObstaclesIT {
     }
 
     @Test
-    void an_exceeded_quota_an_unowned_pod_and_an_unattached_volume_are_shown(@TempDir Path disks) throws IOException {
+    void the_status_reports_a_pod_name_collision_an_exceeded_quota_and_an_unattached_volume(@TempDir Path disks)
+            throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(client, "crowded", disks)) {
             here.kubelet().close();
             var pods = client.pods().inNamespace("crowded");

@@ -119,7 +119,7 @@ final class OutdatedCrdsIT {
     }
 
     @Test
-    void status_fields_that_the_crd_lacks_are_not_retried_early_and_appear_after_the_crd_upgrade() throws Exception {
+    void status_fields_pruned_by_an_old_crd_are_written_after_the_crd_upgrade_without_a_retry_loop() throws Exception {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
         OperatorMetrics metrics = new OperatorMetrics(new SimpleMeterRegistry());
         try (UpgradeCluster cluster = new UpgradeCluster(directory);

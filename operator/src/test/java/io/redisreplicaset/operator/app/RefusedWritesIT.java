@@ -41,7 +41,7 @@ final class RefusedWritesIT {
     }
 
     @Test
-    void a_policy_against_changes_of_pods_stops_no_failover(@TempDir Path disks) throws IOException {
+    void failover_succeeds_while_an_admission_policy_denies_pod_updates(@TempDir Path disks) throws IOException {
         try (OperatedNamespace here = running("frozen-pods", disks)) {
             deny(here, "pods", "false");
             awaitRefusal(() -> touch(here.pods().getFirst()));
@@ -60,7 +60,7 @@ final class RefusedWritesIT {
     }
 
     @Test
-    void a_webhook_that_hangs_stops_no_failover(@TempDir Path disks) throws IOException {
+    void failover_succeeds_although_an_admission_webhook_hangs(@TempDir Path disks) throws IOException {
         try (OperatedNamespace here = running("silent-webhook", disks);
                 ServerSocket webhook = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             create("""
@@ -94,7 +94,7 @@ final class RefusedWritesIT {
     }
 
     @Test
-    void an_invalid_annotation_that_cannot_be_removed_stops_no_failover(@TempDir Path disks) throws IOException {
+    void failover_works_while_an_invalid_annotation_cannot_be_removed(@TempDir Path disks) throws IOException {
         try (OperatedNamespace here = running("kept-annotations", disks)) {
             deny(here, "redisreplicasets", "has(object.metadata.annotations)");
             awaitRefusal(() -> here.set().patch("{}"));
@@ -107,7 +107,7 @@ final class RefusedWritesIT {
     }
 
     @Test
-    void a_service_account_that_cannot_be_recreated_stops_no_failover(@TempDir Path disks) throws IOException {
+    void failover_succeeds_while_the_service_account_cannot_be_recreated(@TempDir Path disks) throws IOException {
         try (OperatedNamespace here = running("no-accounts", disks)) {
             var accounts = client.serviceAccounts().inNamespace("no-accounts");
             HasMetadata account = accounts.list().getItems().getFirst();

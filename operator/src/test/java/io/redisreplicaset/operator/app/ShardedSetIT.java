@@ -130,7 +130,8 @@ final class ShardedSetIT {
     }
 
     @Test
-    void a_set_created_before_the_sharding_permissions_becomes_a_shard_online(@TempDir Path disks) throws Exception {
+    void a_running_set_is_adopted_by_a_sharded_set_once_the_sharding_rbac_rules_are_granted(@TempDir Path disks)
+            throws Exception {
         String spec = "{replicas: 2, " + FAILOVER + "}";
         try (OperatedNamespace here =
                 open("adopting", disks, rule -> !rule.getResources().contains("redisshardedsets"))) {

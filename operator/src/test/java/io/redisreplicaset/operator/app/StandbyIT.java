@@ -37,7 +37,7 @@ final class StandbyIT {
     private Path disks;
 
     @Test
-    void the_standby_fails_over_when_the_leader_dies_with_the_master() throws IOException {
+    void the_standby_operator_runs_the_failover_when_the_leader_and_the_master_both_die() throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(client, "silent", disks)) {
             runSetOfAnotherLeader(here);
             try (OperatorProcess standby = start(here, "standby", ClusterClient.open(client.getConfiguration()))) {

@@ -179,7 +179,7 @@ final class UpgradeIT {
 
     @Test
     @Tag("long")
-    void a_long_script_on_a_released_data_node_is_recognised_by_its_busy_replies() throws Exception {
+    void a_long_script_on_a_data_node_of_an_earlier_release_is_detected_from_its_busy_errors() throws Exception {
         try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), "released-script", directory)) {
             here.kubelet().useProgram(OLDEST.build().node());
             OperatedSet set = here.set();

@@ -44,7 +44,7 @@ final class BackupMachineTest {
     }
 
     @Test
-    void the_master_is_backed_up_only_if_no_replica_is_synced() {
+    void a_backup_is_taken_from_the_master_only_if_no_replica_is_synced() {
         backup.setStatus(BackupStatus.NEW);
         set = Optional.of(set(POLICY, 1));
         assertThat(after(NO_JOB).node()).isEqualTo("cache-1");
@@ -146,7 +146,7 @@ final class BackupMachineTest {
     }
 
     @Test
-    void the_pod_of_a_job_passes_the_sets_network_policy_and_is_in_none_of_its_services() {
+    void a_backup_job_pod_is_allowed_by_the_network_policy_and_selected_by_no_service() {
         Map<String, String> labels = BackupJobs.saving(backup, set.orElseThrow(), "operator:1")
                 .getSpec()
                 .getTemplate()
@@ -164,7 +164,7 @@ final class BackupMachineTest {
     }
 
     @Test
-    void a_set_is_not_backed_up_before_its_full_sync_from_the_source() {
+    void a_backup_of_an_importing_set_stays_pending_until_its_first_full_sync_is_done() {
         RedisReplicaSet own = set.orElseThrow();
         backup.setStatus(BackupStatus.NEW);
 

@@ -39,7 +39,7 @@ final class BackupPolicyTest {
     }
 
     @Test
-    void the_first_backup_is_due_immediately_and_only_the_latest_missed_one_is_run() {
+    void the_first_scheduled_backup_is_due_immediately_and_missed_runs_collapse_into_one() {
         assertThat(due(BackupFixtures.CREATED)).contains("cache-202605011200");
         assertThat(due(day(1).minusMillis(1))).contains("cache-202605011200");
         assertThat(due(day(1))).contains("cache-202605020300");
@@ -107,7 +107,7 @@ final class BackupPolicyTest {
     }
 
     @Test
-    void a_backup_taken_while_the_set_was_being_emptied_does_not_expire_the_last_full_one() {
+    void retention_keeps_the_last_large_backup_when_later_backups_shrink_in_steps() {
         assertThat(surplus(sized(1, 900_000), sized(2, 40_000), sized(3, 200), sized(4, 200)))
                 .isEmpty();
     }

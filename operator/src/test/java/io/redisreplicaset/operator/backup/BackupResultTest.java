@@ -61,7 +61,7 @@ final class BackupResultTest {
     }
 
     @Test
-    void a_restored_backup_neither_expires_nor_displaces_a_later_one() {
+    void retention_ignores_a_recreated_backup_object_and_sorts_it_by_its_original_time() {
         RedisReplicaSetBackup restored = restored(1, BackupPhase.COMPLETED);
         restored.setStatus(next(restored));
         List<RedisReplicaSetBackup> all =

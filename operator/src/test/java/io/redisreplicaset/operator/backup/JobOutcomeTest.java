@@ -68,7 +68,7 @@ final class JobOutcomeTest {
     }
 
     @Test
-    void an_injected_init_container_that_fails_is_named() {
+    void the_job_failure_reason_names_a_failed_injected_init_container() {
         Pod pod = new PodBuilder()
                 .withNewStatus()
                 .withPhase("Failed")
@@ -81,7 +81,7 @@ final class JobOutcomeTest {
     }
 
     @Test
-    void a_started_job_without_a_pod_points_to_its_events() {
+    void the_message_for_a_started_job_without_a_pod_suggests_kubectl_describe_job() {
         Job started = JOB.edit()
                 .withNewStatus()
                 .withStartTime(BackupFixtures.CREATED.toString())

@@ -61,7 +61,7 @@ final class ShardedBackupsTest {
     }
 
     @Test
-    void a_backup_waits_for_all_members_and_for_migrations_and_retries_with_other_replicas() {
+    void a_sharded_backup_waits_for_all_shards_and_slot_migrations_and_retries_on_other_replicas() {
         start(new MigrationStatus(0, 1, "5", "Copying", 1));
         assertThat(step(parent, shards.subList(0, 1), 0).message()).contains("does not serve all slots");
         assertThat(step(parent, shards, 0).message()).contains("migrations have not finished");
@@ -92,7 +92,7 @@ final class ShardedBackupsTest {
     }
 
     @Test
-    void only_shards_created_before_the_first_slot_assignment_restore_a_file() {
+    void only_shards_created_before_the_first_slot_assignment_are_restored_from_the_backup() {
         assertThat(plan(shard(1)))
                 .isInstanceOfSatisfying(
                         RestorePlan.From.class,

@@ -65,7 +65,8 @@ final class FailoverE2E {
     }
 
     @Test
-    void an_unready_master_that_its_replicas_reach_stays_master() throws IOException, InterruptedException {
+    void a_master_whose_pod_is_unready_stays_master_if_its_replicas_can_reach_it()
+            throws IOException, InterruptedException {
         String master = set.awaitIntactVoters(3).master();
         long epoch = set.status().epoch();
 

@@ -46,7 +46,7 @@ final class NodeLossE2E {
 
     @Test
     @Order(1)
-    void the_sets_survive_the_loss_of_the_leading_operators_node_and_its_return()
+    void no_write_is_lost_when_the_kubernetes_node_of_the_operator_leader_fails_and_returns()
             throws IOException, InterruptedException {
         Workers workers = CLUSTER.workers();
         // Kubernetes must not notice the loss yet, or it would remove the endpoints in the operator's place.

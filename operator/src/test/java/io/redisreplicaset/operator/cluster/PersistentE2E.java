@@ -20,7 +20,7 @@ final class PersistentE2E {
     static final KubernetesCluster CLUSTER = new KubernetesCluster();
 
     @Test
-    void a_node_comes_back_on_its_own_disk_and_keeps_its_vote() throws IOException, InterruptedException {
+    void a_deleted_pod_returns_on_its_pvc_and_stays_a_voter() throws IOException, InterruptedException {
         UserSet set = CLUSTER.set("books")
                 .apply("{replicas: 3, durability: Quorum, persistence: {enabled: true, size: 100Mi}}")
                 .awaitRunning(3);

@@ -29,7 +29,7 @@ final class TlsE2E {
     private static final String QUORUM = "durability: Quorum, terminationGracePeriodSeconds: 5";
 
     @Test
-    void a_set_with_tls_changes_its_ca_under_an_open_connection_and_fails_over()
+    void a_ca_rotation_keeps_tls_connections_open_and_a_later_failover_loses_no_write()
             throws IOException, InterruptedException {
         UserSet set = CLUSTER.set("sealed").apply("{" + QUORUM + ", tls: {}}").awaitRunning(3);
         BoundApplication application = new BoundApplication(CLUSTER, "sealed");

@@ -180,7 +180,7 @@ final class ImportPlannerTest {
     }
 
     @Test
-    void resharding_the_source_stops_the_import_until_the_slots_are_back() {
+    void resharding_the_source_blocks_the_cutover_until_its_original_slot_layout_is_restored() {
         nodes = List.of(B, new SourceNode("a", A.address(), true, 1, A.slots(), true));
         assertNoCutoverBegins(SourceState.FAILING, "A slot is migrating on a:6379");
         nodes = List.of(node("a", "0-8000", 3), node("b", "8001-16383", 2));
@@ -240,7 +240,7 @@ final class ImportPlannerTest {
     }
 
     @Test
-    void after_the_source_is_removed_only_a_forced_cutover_with_the_correct_data_name_succeeds() {
+    void without_spec_source_only_a_forced_cutover_that_names_the_imported_data_succeeds() {
         spec = null;
         assertNoCutoverBegins(SourceState.DETACHED, "cutover=force:" + stored.dataName());
         request("force:guessed");
@@ -256,7 +256,7 @@ final class ImportPlannerTest {
     }
 
     @Test
-    void a_forced_cutover_finishes_a_safe_one_during_which_the_source_was_removed() {
+    void a_safe_cutover_interrupted_by_removing_spec_source_can_be_finished_by_force() {
         beginSafely();
         spec = null;
         shards.putAll(Map.of(0, WITHOUT_IMPORT, 1, cutOver(true)));

@@ -58,7 +58,7 @@ final class ActionRunnerTest {
     }
 
     @Test
-    void an_action_that_hangs_is_reported_and_no_longer_waited_for() {
+    void a_hanging_api_call_is_reported_as_api_unavailable_and_does_not_block_the_runner() {
         actions.begin(LABEL_ONE);
         begun.acquireUninterruptibly();
         assertThat(actions.failuresOf(List.of(LABEL_ONE))).isEmpty();
@@ -74,7 +74,7 @@ final class ActionRunnerTest {
     }
 
     @Test
-    void a_command_that_hangs_is_not_blamed_on_the_api_server() {
+    void a_hanging_data_node_command_is_reported_as_no_answer_from_the_data_node() {
         NodeLinks links = new NodeLinks(runtime, clock, () -> {});
         ActionRunner stuck = new ActionRunner("me", runtime, links, clock, () -> {}, _ -> {}, _ -> {});
         Action fence = new Action.Fence("cache-1", 2);
@@ -152,7 +152,7 @@ final class ActionRunnerTest {
     }
 
     @Test
-    void every_completion_is_signalled_before_the_runner_reports_idle() {
+    void the_completion_callback_runs_before_the_runner_reports_idle() {
         Thread asking = Thread.currentThread();
         AtomicBoolean foundIdle = new AtomicBoolean();
         AtomicBoolean notified = new AtomicBoolean();

@@ -88,7 +88,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_master_suspected_in_two_consecutive_steps_far_apart_emits_an_event() {
+    void a_master_still_suspected_at_the_next_check_20_seconds_later_emits_an_event() {
         events.fresh(List.of(SUSPECTED));
         pass(20_000);
 
@@ -119,7 +119,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_full_sync_that_is_requested_but_not_needed_emits_no_event() {
+    void the_node_resyncing_event_is_emitted_only_if_the_sync_lasts_a_second() {
         Action.Emit copying = Action.emit(Reason.NODE_RESYNCING, "cache-1 copies the data of cache-0", "cache-1");
 
         assertThat(events.fresh(List.of(copying))).isEmpty();
@@ -132,7 +132,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_flapping_state_emits_one_event() {
+    void a_flapping_warning_is_emitted_once() {
         assertThat(events.fresh(List.of(RISK))).hasSize(1);
         for (int flicker = 0; flicker < 50; flicker++) {
             pass(300);
@@ -143,7 +143,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_state_that_ends_and_returns_emits_its_event_again() {
+    void a_warning_that_clears_and_later_recurs_is_emitted_again() {
         assertThat(events.fresh(List.of(RISK))).hasSize(1);
         events.fresh(List.of());
         pass(2_000);
@@ -153,7 +153,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_state_event_with_a_reworded_message_is_a_duplicate() {
+    void an_ongoing_warning_is_not_emitted_again_when_only_its_message_changes() {
         assertThat(events.fresh(List.of(RISK))).hasSize(1);
 
         assertThat(events.fresh(List.of(Action.emit(Reason.DATA_LOSS_RISK, "three beginnings"))))
@@ -161,7 +161,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_persistent_state_repeats_its_event_after_30_seconds() {
+    void an_ongoing_warning_is_emitted_again_after_30_seconds() {
         assertThat(events.fresh(List.of(RISK))).hasSize(1);
         pass(30_000);
         assertThat(events.fresh(List.of(RISK))).hasSize(1);
@@ -169,7 +169,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_state_event_and_an_action_event_for_the_same_node_are_both_emitted() {
+    void two_events_with_different_reasons_for_the_same_node_are_each_emitted_once() {
         Action.Emit halted = Action.emit(Reason.ROLLING_UPDATE_HALTED, "cache-1 does not serve", "cache-1");
 
         assertThat(events.fresh(List.of(halted, repointed("cache-1", "cache-0"))))

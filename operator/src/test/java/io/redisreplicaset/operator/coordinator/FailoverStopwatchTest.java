@@ -30,7 +30,7 @@ final class FailoverStopwatchTest {
     private SetRecord record = set.record;
 
     @Test
-    void the_stages_follow_one_another_without_a_gap() {
+    void a_completed_failover_reports_its_total_time_and_the_duration_of_each_stage() {
         begin(FailoverKind.FAILOVER, EPOCH);
         select();
         complete(ROUTE);
@@ -46,7 +46,7 @@ final class FailoverStopwatchTest {
     }
 
     @Test
-    void the_routing_stage_can_end_with_a_pod_label_before_the_status_is_written() {
+    void the_routing_stage_ends_when_the_master_pod_is_labelled_even_before_the_status_write() {
         Action label = new Action.Label(SetFixture.name(1), NodeRole.MASTER);
         begin(FailoverKind.FAILOVER, EPOCH);
         select();
@@ -70,7 +70,7 @@ final class FailoverStopwatchTest {
     }
 
     @Test
-    void a_failover_whose_clients_were_never_routed_is_reported_when_the_next_begins() {
+    void a_failover_without_a_routing_stage_is_reported_when_the_next_failover_begins() {
         begin(FailoverKind.FAILOVER, EPOCH);
         select();
         complete(ROUTE);

@@ -56,7 +56,7 @@ final class FailoverTimesIT {
     }
 
     @Test
-    void the_total_includes_the_absence_of_the_operator_although_the_master_has_restarted()
+    void the_failover_duration_includes_operator_downtime_even_if_the_old_master_has_restarted()
             throws IOException, InterruptedException {
         first.die();
         String master = set.master();

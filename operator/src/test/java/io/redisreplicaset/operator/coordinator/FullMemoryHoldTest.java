@@ -20,7 +20,7 @@ final class FullMemoryHoldTest {
     }
 
     @Test
-    void freeing_a_tenth_of_memory_clears_the_full_state_sooner_despite_later_growth() {
+    void memory_full_clears_after_30_seconds_once_a_tenth_of_maxmemory_is_freed() {
         assertThat(isFullAt(0, master(80).full())).isTrue();
         assertThat(isFullAt(29, master(70))).isTrue();
         assertThat(isFullAt(30, master(70))).isFalse();

@@ -145,7 +145,7 @@ final class NodeLinkIT {
 
     @Test
     @Order(5)
-    void keep_alives_of_a_real_master_match_the_byte_template() throws IOException {
+    void status_keep_alives_of_a_real_master_match_the_template_of_the_parser_fast_path() throws IOException {
         Duration timeout = ofSeconds(20);
         try (NodeConnection watch = TestNodeClient.open(node.port(), RealNode.SET_PASSWORD)) {
             watch.call(timeout, List.of("REPLICASET", "WATCH"));
@@ -182,7 +182,7 @@ final class NodeLinkIT {
 
     @Test
     @Order(7)
-    void a_node_of_another_set_at_the_address_gives_an_unknown_status_that_names_it() {
+    void the_status_is_unknown_if_the_address_belongs_to_a_node_of_another_set() {
         NodeLink foreign = linkTo("another", "cache-0");
         foreign.start();
 
@@ -194,7 +194,7 @@ final class NodeLinkIT {
 
     @Test
     @Order(8)
-    void the_wrong_node_of_the_set_at_the_address_gives_an_unknown_status_that_names_it() {
+    void the_status_is_unknown_if_the_address_belongs_to_another_node_of_the_same_set() {
         NodeLink mistaken = linkTo(SET_ID, "cache-1");
         mistaken.start();
 

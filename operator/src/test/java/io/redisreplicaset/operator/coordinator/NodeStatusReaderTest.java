@@ -90,7 +90,7 @@ final class NodeStatusReaderTest {
     }
 
     @Test
-    void the_can_promise_field_defaults_to_true() {
+    void a_node_that_omits_the_can_promise_field_is_assumed_able_to_vote() {
         fields.remove("canPromise");
         assertThat(parsed().canPromise()).isTrue();
 
@@ -133,7 +133,7 @@ final class NodeStatusReaderTest {
     }
 
     @Test
-    void missing_fields_get_conservative_defaults_except_can_promise() {
+    void missing_optional_status_fields_get_their_default_values() {
         fields.keySet().retainAll(WITHOUT_DEFAULT);
 
         assertThat(parsed())

@@ -86,7 +86,7 @@ final class NodeTlsIT {
     }
 
     @Test
-    void a_node_is_fenced_over_tls_and_a_watch_reports_it_before_the_next_poll() {
+    void the_fence_command_and_status_pushes_work_over_tls() {
         NodeLink watching = link(Optional.of(first), Duration.ofMinutes(10));
         awaitStatus(watching, status -> status.promisedEpoch() == 0);
         NodeLink steering = links.getFirst();

@@ -27,7 +27,7 @@ final class NodeWatchTest {
     };
 
     @Test
-    void a_watch_that_receives_nothing_is_opened_again() throws IOException {
+    void a_status_watch_connection_that_stays_silent_is_reopened() throws IOException {
         try (ServerSocket node = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> accept(node));
             Address address = new Address(node.getInetAddress().getHostAddress(), node.getLocalPort());

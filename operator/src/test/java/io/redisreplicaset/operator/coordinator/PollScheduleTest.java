@@ -57,7 +57,7 @@ final class PollScheduleTest {
     }
 
     @Test
-    void a_late_status_push_does_not_replace_a_poll() {
+    void a_node_is_still_polled_if_its_status_push_arrives_late() {
         assertThat(schedule.confirms(seen(master(0), 0), seen(master(0), 1400))).isFalse();
     }
 

@@ -59,7 +59,7 @@ final class RecordedStatusTest {
     }
 
     @Test
-    void an_earlier_release_reports_no_memory_budget() throws IOException {
+    void the_memory_budget_is_empty_in_the_status_of_an_earlier_release() throws IOException {
         assertThat(NodeStatusReader.read(TestNodeClient.reply(recorded("0.2")), "2f6c0f3e", "cache-1"))
                 .isInstanceOfSatisfying(
                         Reading.Parsed.class,

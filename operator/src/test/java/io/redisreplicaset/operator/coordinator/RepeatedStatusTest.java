@@ -92,7 +92,7 @@ final class RepeatedStatusTest {
     }
 
     @Test
-    void the_fast_path_accepts_exactly_one_complete_keep_alive() {
+    void the_fast_path_rejects_a_truncated_keep_alive_and_trailing_bytes() {
         String push = ALIVE + status;
         for (int length = 0; length < push.length(); length++) {
             assertThat(accepts(push.substring(0, length), 0)).isFalse();

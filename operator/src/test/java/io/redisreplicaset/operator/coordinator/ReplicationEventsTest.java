@@ -44,7 +44,7 @@ final class ReplicationEventsTest {
     }
 
     @Test
-    void a_change_in_the_time_that_the_backlog_covers_triggers_no_reconcile() {
+    void a_changed_backlog_duration_triggers_no_reconcile() {
         assertThat(StatusDiff.differ(
                         master(0).withBacklog(1, "", "").observed(Instant.EPOCH).status(),
                         master(0)

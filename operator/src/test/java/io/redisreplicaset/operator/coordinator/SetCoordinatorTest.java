@@ -135,7 +135,7 @@ final class SetCoordinatorTest {
     }
 
     @Test
-    void pending_changes_advance_once_per_reconcile_before_the_status_is_reported() throws InterruptedException {
+    void a_reconcile_calls_advance_changes_once_before_it_reports_the_status() throws InterruptedException {
         List<Integer> reportsBefore = new ArrayList<>();
         FakeRuntime runtime = new FakeRuntime() {
             @Override

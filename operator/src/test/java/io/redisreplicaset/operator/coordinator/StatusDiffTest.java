@@ -34,7 +34,7 @@ final class StatusDiffTest {
     }
 
     @Test
-    void the_memory_budget_of_the_master_is_compared_and_its_usage_is_not() {
+    void changed_memory_limits_or_full_memory_count_as_a_status_change_but_mere_usage_does_not() {
         ObservedNodeBuilder before = ObservedNodeBuilder.master(0).withMemory(80, 0, 256);
 
         assertThat(differ(

@@ -14,7 +14,7 @@ final class UnreportedScriptsTest {
     private final UnreportedScripts scripts = new UnreportedScripts();
 
     @Test
-    void a_script_is_assumed_to_start_one_busy_reply_threshold_before_the_first_busy_error() {
+    void the_run_time_of_a_script_includes_the_busy_reply_threshold_before_the_first_busy_error() {
         assertThat(scripts.activity(BUSY, START)).isEqualTo(Activity.busy(Activity.Work.UNREPORTED_SCRIPT, 5_000));
         assertThat(scripts.activity(BUSY, START.plusSeconds(25)).busyMillis()).isEqualTo(30_000);
     }

@@ -176,7 +176,7 @@ final class ViewBuilderTest {
     }
 
     @Test
-    void remembers_since_when_clients_are_routed_to_a_node() {
+    void the_master_endpoint_timestamp_changes_only_when_the_target_pod_changes() {
         assertThat(routedTo("cache-0", NOW)).isEqualTo(new MasterEndpoint("cache-0", NOW));
         assertThat(routedTo("cache-0", NOW.plusSeconds(9))).isEqualTo(new MasterEndpoint("cache-0", NOW));
         assertThat(routedTo("cache-1", NOW.plusSeconds(9)))

@@ -23,7 +23,7 @@ final class ClientServicesTest {
     }
 
     @Test
-    void an_annotation_of_one_service_reaches_no_other() {
+    void labels_and_annotations_of_the_master_service_are_not_applied_to_the_read_service() {
         Map<String, Service> services = services("""
                 services:
                   annotations: {shared: a, scheme: internal}
@@ -98,7 +98,7 @@ final class ClientServicesTest {
     }
 
     @Test
-    void after_a_scale_up_from_one_readers_stay_on_the_master_until_a_replica_is_ready() {
+    void after_scaling_up_a_single_node_the_read_service_selects_the_master_until_a_replica_is_ready() {
         RedisReplicaSet set = SpecYaml.set("cache", "replicas: 3");
         Optional<Service> onMaster = Optional.ofNullable(services("replicas: 1").get("cache-ro"));
         Optional<Service> onReplicas = Optional.of(NodeServices.replicas(set));

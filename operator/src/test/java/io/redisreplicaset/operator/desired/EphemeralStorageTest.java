@@ -43,7 +43,7 @@ final class EphemeralStorageTest {
     }
 
     @Test
-    void a_lower_size_limit_of_the_data_volume_wins() {
+    void usable_storage_is_the_empty_dir_size_limit_if_that_is_below_the_container_limit() {
         String volumes = "volumes: [{name: data, emptyDir: {sizeLimit: 500Mi}}, {name: tmp, emptyDir: {sizeLimit: 1}}]";
 
         assertThat(usableMib(volumes + ", containers: [" + limited("node", "1Gi") + "]"))

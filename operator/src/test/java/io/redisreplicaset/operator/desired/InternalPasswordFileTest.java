@@ -14,7 +14,7 @@ final class InternalPasswordFileTest {
     private final Pod pod = NodePods.pod(SpecYaml.set("cache", "{}"), 0, NodeRole.JOINING, "node:1", TlsSetup.PLAIN);
 
     @Test
-    void a_pod_finds_the_file_in_its_own_namespace() {
+    void the_password_file_argument_matches_a_mounted_file_in_the_original_namespace() {
         assertThat(mountedFiles()).contains(fileOnTheCommandLine());
         assertThat(InternalPasswordFile.isOfOtherNamespace(pod)).isFalse();
     }

@@ -89,7 +89,7 @@ final class MasterEndpointSliceTest {
     }
 
     @Test
-    void has_no_target_pod_after_the_pod_ip_changes() {
+    void a_slice_resolves_to_no_pod_after_the_ip_of_its_pod_changes() {
         EndpointSlice slice = slice(pod(1, "10.0.0.1"), 7);
 
         assertThat(MasterEndpointSlice.targetPod(slice, List.of(pod(0, "10.0.0.0"), pod(1, "10.0.0.1"))))
@@ -130,7 +130,7 @@ final class MasterEndpointSliceTest {
     }
 
     @Test
-    void a_pod_with_two_addresses_has_a_slice_for_each() {
+    void a_dual_stack_pod_gets_an_ipv4_and_an_ipv6_slice() {
         Pod pod = pod(1, "10.0.0.1")
                 .edit()
                 .editStatus()

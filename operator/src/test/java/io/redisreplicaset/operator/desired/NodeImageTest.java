@@ -64,7 +64,7 @@ final class NodeImageTest {
     }
 
     @Test
-    void a_blocked_set_drops_its_image_only_if_the_edit_removed_it_from_the_spec() {
+    void a_blocked_set_switches_to_the_default_image_only_if_spec_image_was_removed() {
         assertThat(nextAfterEditOf(named)).isEqualTo(NEW);
         assertThat(nextAfterEditOf(withoutImage)).isEqualTo(OLD);
     }

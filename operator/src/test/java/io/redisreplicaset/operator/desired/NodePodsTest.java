@@ -177,7 +177,7 @@ final class NodePodsTest {
     }
 
     @Test
-    void a_set_is_spread_over_kubernetes_nodes_with_or_without_an_affinity() {
+    void pods_get_the_default_hostname_spread_constraint_even_if_an_affinity_is_set() {
         assertThat(pod("{}", 0, NodeRole.MASTER).getSpec().getTopologySpreadConstraints())
                 .singleElement()
                 .satisfies(spread -> {
@@ -197,7 +197,7 @@ final class NodePodsTest {
     }
 
     @Test
-    void a_spread_constraint_of_the_user_selects_the_set_and_replaces_the_default_of_its_key() {
+    void a_user_spread_constraint_gets_the_pod_selector_and_replaces_the_default_for_its_topology_key() {
         String spec = "{topology: {zoneSpread: Preferred}, topologySpreadConstraints:"
                 + " [{topologyKey: kubernetes.io/hostname, maxSkew: 1, whenUnsatisfiable: DoNotSchedule}]}";
 
@@ -209,7 +209,7 @@ final class NodePodsTest {
     }
 
     @Test
-    void a_pod_with_a_volume_has_no_empty_dir_unless_a_sidecar_could_read_its_shared_memory() {
+    void a_pod_with_a_pvc_gets_a_tmp_empty_dir_only_if_it_has_a_sidecar() {
         String volume = "persistence: {enabled: true, size: 1Gi}";
         String sidecar = "{" + volume + ", podTemplate: {containers: [{name: beside, image: a}]}}";
 
@@ -229,13 +229,14 @@ final class NodePodsTest {
             {podAnnotations: {cluster-autoscaler.kubernetes.io/safe-to-evict: "false"}} | false
             {inheritedMetadata: {annotations: {cluster-autoscaler.kubernetes.io/safe-to-evict: "false"}}} | false
             """)
-    void the_autoscaler_may_evict_a_pod_within_the_budget_unless_it_holds_the_only_copy(String spec, String safe) {
+    void safe_to_evict_is_true_unless_the_pod_holds_the_only_copy_or_has_no_pdb_or_the_user_overrides_it(
+            String spec, String safe) {
         assertThat(pod(spec, 0, NodeRole.MASTER).getMetadata().getAnnotations())
                 .containsEntry("cluster-autoscaler.kubernetes.io/safe-to-evict", safe);
     }
 
     @Test
-    void heap_and_buffers_are_shares_of_the_memory_limit_where_there_is_one() {
+    void jvm_heap_and_direct_memory_sizes_are_set_only_if_the_pod_has_a_memory_limit() {
         assertThat(container("resources: {limits: {memory: 1Gi}}").getEnv()).anySatisfy(variable -> {
             assertThat(variable.getName()).isEqualTo("JDK_JAVA_OPTIONS");
             assertThat(variable.getValue()).isEqualTo("-Xmx204m -XX:MaxDirectMemorySize=204m");

@@ -79,7 +79,7 @@ final class NodeSecretTest {
     }
 
     @Test
-    void the_connection_secret_has_a_uri_whatever_the_password_is() {
+    void the_connection_secret_percent_encodes_the_password_in_its_uri() {
         RedisReplicaSet set = SpecYaml.set("cache", "{}");
         set.getMetadata().setNamespace("shop");
 

@@ -92,7 +92,7 @@ final class PodRevisionTest {
     }
 
     @Test
-    void a_config_value_that_imitates_two_entries_gets_a_different_revision() {
+    void a_config_value_containing_separators_does_not_collide_with_the_revision_of_two_entries() {
         assertThat(PodRevision.of(SpecYaml.spec("config: {databases: \"1 config/transport 1 2\"}"), "image"))
                 .isNotEqualTo(PodRevision.of(SpecYaml.spec("config: {databases: \"1\", transport: \"2\"}"), "image"));
     }

@@ -39,7 +39,7 @@ final class ShardSetsTest {
             2, shard(ORIGINAL, 2, Phase.RUNNING)));
 
     @Test
-    void a_template_reaches_the_next_shard_only_when_the_previous_one_runs_it() {
+    void a_template_change_is_applied_to_the_next_shard_only_after_the_previous_shard_is_updated() {
         assertThat(ShardRollout.next(ORIGINAL, shards, false)).isEmpty();
         assertThat(ShardRollout.next(CHANGED, shards, true)).isEmpty();
         for (int index = 0; index < 3; index++) {
@@ -71,7 +71,7 @@ final class ShardSetsTest {
     }
 
     @Test
-    void shards_that_are_down_get_the_template_although_an_updated_one_is_unhealthy() {
+    void a_template_change_is_applied_to_shards_that_are_down_even_if_an_updated_shard_is_degraded() {
         shards.put(0, shard(CHANGED, 0, Phase.DEGRADED));
         shards.put(2, shard(ORIGINAL, 2, Phase.BLOCKED));
         shards.put(3, shard(ORIGINAL, 3, Phase.CREATING));
@@ -81,7 +81,7 @@ final class ShardSetsTest {
     }
 
     @Test
-    void pausing_reaches_all_shards_at_once_without_the_rest_of_the_template() {
+    void paused_is_applied_to_all_shards_at_once_without_other_pending_template_changes() {
         assertThat(ShardRollout.next(parent("replicas: 5, paused: true"), shards, true)
                         .values())
                 .hasSize(3)
@@ -95,7 +95,7 @@ final class ShardSetsTest {
     }
 
     @Test
-    void the_entry_service_and_the_network_policy_select_the_masters_of_other_shards() {
+    void a_shard_master_is_selected_by_the_entry_service_and_allowed_by_other_shards_network_policies() {
         Pod master = SampleObjectsTest.pod(shard(ORIGINAL, 1, Phase.RUNNING), 0, NodeRole.MASTER, "image");
         Map<String, String> labels = master.getMetadata().getLabels();
         NetworkPolicy policy = SetNetworkPolicy.policy(
@@ -109,7 +109,7 @@ final class ShardSetsTest {
     }
 
     @Test
-    void a_shard_with_the_users_certificate_is_announced_by_name() {
+    void a_shard_with_a_user_supplied_certificate_announces_its_dns_name_instead_of_its_ip() {
         List<String> ips = List.of("10.0.0.7");
 
         assertThat(ShardSets.announcedHost(ShardSets.set(parent("tls: {}"), 1), ips))
@@ -138,7 +138,7 @@ final class ShardSetsTest {
     }
 
     @Test
-    void only_a_running_set_is_adopted_and_only_by_the_operator() {
+    void spec_adopt_requires_a_running_set_and_users_cannot_set_spec_shard_themselves() {
         RedisShardedSet parent = SpecYaml.shardedSet("orders", "{shards: 1, adopt: cache}");
         RedisReplicaSet cache = SpecYaml.set("cache", "{}");
         RedisReplicaSet adopted = ShardSets.set(parent, 0);
@@ -153,7 +153,7 @@ final class ShardSetsTest {
     }
 
     @Test
-    void later_shards_read_the_password_of_the_adopted_set() {
+    void added_shards_use_the_password_secret_of_the_adopted_set() {
         RedisShardedSet parent = SpecYaml.shardedSet("orders", "{shards: 2, adopt: cache}");
 
         assertThat(NodeSecret.reference(ShardSets.set(parent, 1)))
@@ -161,7 +161,7 @@ final class ShardSetsTest {
     }
 
     @Test
-    void a_set_that_is_created_again_must_name_the_same_first_shard() {
+    void a_recreated_sharded_set_is_blocked_if_it_omits_its_earlier_spec_adopt() {
         RedisShardedSet earlier =
                 SpecYaml.shardedSet("orders", "{shards: 2, adopt: cache, template: {" + VOLUMES + "}}");
         RedisReplicaSet cache = shard(earlier, 0, Phase.RUNNING);
@@ -189,7 +189,7 @@ final class ShardSetsTest {
     }
 
     @Test
-    void all_shards_accept_tls_and_plaintext_before_any_refuses_one_of_them() {
+    void enabling_or_disabling_tls_first_moves_every_shard_to_preferred_mode() {
         assertThat(rollOut(parent("tls: {secretName: mine}")))
                 .containsExactly("0 preferred", "1 preferred", "2 preferred", "0 required", "1 required", "2 required");
         assertThat(ShardRollout.next(ORIGINAL, shards, false).values())

@@ -67,7 +67,7 @@ final class TlsSetupTest {
     }
 
     @Test
-    void without_a_valid_certificate_the_current_step_towards_tls_finishes_but_no_new_one_starts() {
+    void without_a_valid_certificate_the_tls_migration_stops_after_its_current_step() {
         TlsSetup asking = new TlsSetup(REQUIRED, ClientAuth.REQUIRED);
 
         assertThat(in(REQUIRED).nextFrom(pods(NO, NO), false)).isEqualTo(TlsSetup.PLAIN);
@@ -93,7 +93,7 @@ final class TlsSetupTest {
     }
 
     @Test
-    void applications_are_offered_only_a_mode_that_every_pod_accepts() {
+    void clients_are_told_to_use_tls_or_plaintext_only_when_every_pod_accepts_it() {
         assertThat(in(REQUIRED).isOfferedBy(pods(NO, ALLOWED))).isFalse();
         assertThat(in(REQUIRED).isOfferedBy(pods(ALLOWED, PREFERRED))).isTrue();
         assertThat(TlsSetup.PLAIN.isOfferedBy(pods(REQUIRED, PREFERRED))).isTrue();
@@ -101,7 +101,7 @@ final class TlsSetupTest {
     }
 
     @Test
-    void the_setup_can_be_read_from_a_pod_and_each_setup_has_its_own_revision() {
+    void each_tls_setup_round_trips_through_the_pod_spec_and_has_a_distinct_revision() {
         List<TlsSetup> all = Stream.of(TlsMode.values())
                 .flatMap(mode -> Stream.of(ClientAuth.values()).map(auth -> new TlsSetup(mode, auth)))
                 .distinct()

@@ -86,7 +86,7 @@ final class TransferPodsTest {
     }
 
     @Test
-    void jobs_and_their_pods_take_labels_and_annotations_and_the_most_specific_wins() {
+    void job_metadata_from_the_backup_overrides_the_backup_policy_which_overrides_inherited_metadata() {
         RedisReplicaSetBackup backup = backup(ROLE);
         backup.setSpec(new BackupSpec(
                 "cache", null, new MetadataSpec(Map.of("c", "backup", BackupJobs.SET_LABEL, "other"), Map.of())));
@@ -154,7 +154,7 @@ final class TransferPodsTest {
 
     /// Other arguments would make an upgrade of the operator replace a pod that is restoring.
     @Test
-    void a_restore_with_access_keys_keeps_its_released_arguments_and_service_account() {
+    void a_restore_pod_with_s3_access_keys_has_the_arguments_and_service_account_of_earlier_releases() {
         Pod pod = restoring("{s3: {bucket: b, region: r, endpoint: 'https://s3', secretName: k}}");
 
         assertThat(pod.getSpec().getServiceAccountName()).isEqualTo("cache");

@@ -61,7 +61,7 @@ final class UserMetadataTest {
     }
 
     @Test
-    void operator_metadata_is_written_even_when_user_metadata_is_left_unchanged() {
+    void operator_labels_and_annotations_can_be_updated_without_applying_user_metadata_changes() {
         ObjectMeta actual = MasterEndpointSlice.metadata(SpecYaml.set("cache", SPEC), "cache-master")
                 .addToLabels("foreign", "stays")
                 .removeFromLabels(MasterEndpointSlice.SERVICE_LABEL)

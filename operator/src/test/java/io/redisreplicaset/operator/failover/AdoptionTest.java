@@ -81,7 +81,7 @@ final class AdoptionTest {
     }
 
     @Test
-    void adopting_the_recorded_election_winner_keeps_the_pending_voter_change() {
+    void a_pending_voter_change_is_kept_when_the_winner_of_an_aborted_election_is_recorded_as_master() {
         SetFixture set = behind();
         set.record(record -> record.withTarget(
                         set.attempt(4, FailoverKind.FAILOVER, FailoverStage.FENCING)

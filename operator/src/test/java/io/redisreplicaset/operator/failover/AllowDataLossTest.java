@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /// Tests which elections the `allow-data-loss` annotation permits, and for which epochs.
 final class AllowDataLossTest {
     @Test
-    void a_set_that_starts_on_new_volumes_records_the_approval() {
+    void a_bootstrap_with_allow_data_loss_is_recorded_as_an_approved_data_loss() {
         SetFixture set = SetFixture.newlyCreated(1);
 
         set.allowDataLoss = OptionalLong.of(0);
@@ -33,7 +33,7 @@ final class AllowDataLossTest {
     }
 
     @Test
-    void approval_allows_an_election_without_a_quorum_under_new_voters() {
+    void allow_data_loss_elects_a_master_without_a_quorum_and_replaces_the_voters() {
         SetFixture set = twoPromised().with(2, NodeFixture::silent);
         set.allowDataLoss = OptionalLong.of(1);
 
@@ -45,7 +45,7 @@ final class AllowDataLossTest {
     }
 
     @Test
-    void an_approval_is_valid_only_for_epochs_since_the_last_election_winner() {
+    void allow_data_loss_is_ignored_if_its_epoch_is_outdated_or_in_the_future() {
         SetFixture set = twoPromised().with(2, NodeFixture::silent);
         set.record(record -> record.withMaster(new MasterRecord(set.voter(0), 5), 1));
 
@@ -58,7 +58,7 @@ final class AllowDataLossTest {
     }
 
     @Test
-    void a_blocked_set_says_that_it_ignores_the_approval_of_another_epoch() {
+    void the_phase_reason_reports_an_allow_data_loss_annotation_with_the_wrong_epoch() {
         SetFixture set = SetFixture.running(3).with(0, NodeFixture::silent).with(2, NodeFixture::silent);
         set.allowDataLoss = OptionalLong.of(999);
 
@@ -73,7 +73,7 @@ final class AllowDataLossTest {
     }
 
     @Test
-    void an_approved_election_prefers_the_sets_own_data_to_unrelated_data() {
+    void an_election_with_allow_data_loss_prefers_a_node_with_this_sets_data_to_one_with_unrelated_data() {
         SetFixture set = twoPromised().with(0, node -> node.onNewDisk().promised(EPOCH));
         set.node(1).intact = false;
         set.node(2).intact = false;
@@ -85,7 +85,7 @@ final class AllowDataLossTest {
     }
 
     @Test
-    void approval_is_not_used_if_there_is_a_quorum() {
+    void allow_data_loss_has_no_effect_if_there_is_a_quorum() {
         SetFixture set = twoPromised();
         set.allowDataLoss = OptionalLong.of(1);
 
@@ -93,7 +93,7 @@ final class AllowDataLossTest {
     }
 
     @Test
-    void an_approved_election_excludes_a_replica_with_an_earlier_data_set_from_the_voters() {
+    void an_election_with_allow_data_loss_drops_a_voter_that_holds_an_earlier_data_set() {
         SetFixture set = twoPromised();
         set.record(record -> record.withMaster(record.master().orElseThrow(), 2));
         set.node(1).rootEpoch = 2;

@@ -34,7 +34,7 @@ final class BootstrapElectionTest {
     }
 
     @Test
-    void a_bootstrap_with_a_missing_node_reports_why_it_skips_epochs() {
+    void a_bootstrap_with_a_missing_node_skips_1000_epochs_and_emits_an_event() {
         SetFixture set = SetFixture.newlyCreated(3).with(2, node -> node.crashLooping("no such value"));
         for (int ordinal : List.of(0, 1)) {
             set.node(ordinal).seenSince = set.now.minus(Deadlines.BOOTSTRAP_TIMEOUT);
@@ -69,7 +69,7 @@ final class BootstrapElectionTest {
     }
 
     @Test
-    void a_restored_set_that_loses_its_first_master_before_any_full_sync_needs_approval() {
+    void failover_reports_data_loss_risk_if_restored_data_is_lost_before_any_replica_has_synced() {
         SetFixture set = SetFixture.running(3).async().with(0, NodeFixture::onNewDisk);
         for (int i = 0; i < 3; i++) {
             set.node(i).holds(0, 0).empty = true;
@@ -85,7 +85,7 @@ final class BootstrapElectionTest {
     }
 
     @Test
-    void inherited_volumes_without_data_need_the_users_approval() {
+    void bootstrap_on_empty_retained_volumes_requires_allow_data_loss() {
         SetFixture set = allPromisedFirst(3);
         set.volumes = StorageKind.INHERITED_VOLUMES;
         assertThat(lacking(result(set, FailoverKind.BOOTSTRAP)).isRisk()).isTrue();

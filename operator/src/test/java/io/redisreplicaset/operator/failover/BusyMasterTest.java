@@ -88,7 +88,7 @@ final class BusyMasterTest {
 
     /// Both replicas are applying the long command that the master has just finished.
     @Test
-    void busy_replicas_do_not_vote_against_a_master_that_answers() {
+    void heartbeats_missed_by_busy_replicas_do_not_fail_over_a_responsive_master() {
         SetFixture set = SetFixture.running(3)
                 .with(1, node -> node.busy(Work.WRITING_SCRIPT, 6_000).reportsPeer(0, true, 6_000))
                 .with(2, node -> node.busy(Work.WRITING_SCRIPT, 6_000).reportsPeer(0, true, 6_000));

@@ -71,7 +71,7 @@ final class BusyReplicaTest {
     }
 
     @Test
-    void after_the_busy_timeout_async_mode_skips_the_replica_and_quorum_mode_needs_approval() {
+    void an_election_skips_a_stuck_replica_in_async_mode_but_needs_allow_data_loss_in_quorum_mode() {
         SetFixture set = twoPromised().with(2, node -> node.holds(1, 101).busy(Work.WRITING_SCRIPT, 30_000));
         assertThat(lacking(failover(set)).isRisk()).isTrue();
 
@@ -83,7 +83,7 @@ final class BusyReplicaTest {
     }
 
     @Test
-    void a_script_that_the_fence_kills_does_not_delay_the_failover() {
+    void a_killable_script_on_a_replica_does_not_delay_the_failover() {
         SetFixture set = SetFixture.running(3)
                 .with(0, NodeFixture::silent)
                 .with(1, node -> node.reportsPeer(0, false, 100))
@@ -160,7 +160,7 @@ final class BusyReplicaTest {
     }
 
     @Test
-    void a_busy_replica_is_restarted_only_if_a_majority_of_voters_keeps_its_data() {
+    void a_busy_replica_is_not_restarted_while_the_master_or_a_needed_voter_is_unhealthy() {
         assertThat(restarted(stuck(3, 1).with(2, node -> node.intact = false))).isEmpty();
         assertThat(restarted(stuck(3, 1).with(2, NodeFixture::silent))).isEmpty();
         assertThat(restarted(stuck(3, 1).with(2, node -> node.deleting = true))).isEmpty();

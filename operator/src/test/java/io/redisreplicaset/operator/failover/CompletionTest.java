@@ -102,7 +102,7 @@ final class CompletionTest {
     }
 
     @Test
-    void completing_the_failover_of_another_operator_does_not_mix_their_clocks() {
+    void the_duration_of_another_operators_failover_is_computed_from_data_node_timings() {
         SetFixture set = promoted(FailoverKind.FAILOVER, "operator/0", 1);
         set.node(1).timing = new NodeStatus.Timing(1, 9_000, 1_000);
         set.node(2).timing = new NodeStatus.Timing(EPOCH, 10, -1);

@@ -82,7 +82,7 @@ final class ElectionRuleTest {
     }
 
     @Test
-    void the_vote_of_the_latest_master_suffices_if_it_never_restarted() {
+    void the_vote_of_the_latest_master_alone_decides_an_election_if_it_never_restarted() {
         ElectionRule rule = new ElectionRule(Durability.QUORUM, disks(0), disks(0), Set.of(), true);
 
         assertThat(isEnough(rule, group(2, 0, 1, 2), group(3, 0, 1, 2, 3))).isTrue();

@@ -110,7 +110,7 @@ final class ElectionTest {
     }
 
     @Test
-    void a_missing_quorum_is_no_data_loss_risk_while_an_unreachable_voter_may_return() {
+    void no_data_loss_risk_is_reported_while_an_unreachable_voter_could_complete_the_quorum() {
         SetFixture set = twoPromised().with(2, node -> node.intact = false);
 
         assertThat(lacking(failover(set)).isRisk()).isFalse();
@@ -158,7 +158,7 @@ final class ElectionTest {
 
     /// An unreserved epoch means that the record is lost or stale, so another node may have been master since.
     @Test
-    void a_master_that_saw_an_unrecorded_epoch_is_not_reelected_by_its_own_vote() {
+    void a_master_is_not_reelected_by_its_own_vote_if_its_peers_report_a_later_epoch() {
         SetFixture set = SetFixture.running(3)
                 .with(
                         0,
@@ -371,7 +371,7 @@ final class ElectionTest {
     }
 
     @Test
-    void fallback_voters_must_catch_up_with_the_master_before_they_take_over() {
+    void replacements_for_lost_voters_must_catch_up_with_the_master_before_they_become_voters() {
         SetFixture set = SetFixture.running(3).with(0, node -> node.promised(EPOCH));
         VoterGroup lost = new VoterGroup(
                 List.of(set.voter(0), new Voter("lost-1", "cache-1"), new Voter("lost-2", "cache-2")), 2);

@@ -56,7 +56,7 @@ final class FailoverMachineTest {
     /// The annotation was left in the manifest by an earlier set of the same name. With a master in that epoch,
     /// this set would accept data loss without approval whenever too few voters respond.
     @Test
-    void an_election_skips_an_epoch_for_which_data_loss_was_approved_in_advance() {
+    void an_election_skips_a_future_epoch_that_allow_data_loss_already_names() {
         SetFixture set = masterGone();
         set.allowDataLoss = OptionalLong.of(2);
 
@@ -205,7 +205,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void a_switchover_that_waits_for_a_node_does_not_block_an_update_that_may_fix_it() {
+    void a_waiting_switchover_does_not_block_the_update_of_a_crash_looping_replica() {
         SetFixture set = SetFixture.running(3)
                 .with(0, NodeFixture::onReadOnlyDisk)
                 .with(2, node -> node.crashLooping("bad configuration").revision = "r0");
@@ -381,7 +381,7 @@ final class FailoverMachineTest {
     // ------------------------------------------------------------------ phase
 
     @Test
-    void the_stale_status_of_a_replaced_master_does_not_count_as_serving() {
+    void a_deposed_master_with_a_stale_status_is_not_counted_among_the_serving_nodes() {
         SetFixture set = SetFixture.running(3);
         set.record = set.record.withMaster(new MasterRecord(set.voter(1), 2), 1);
         set.node(1).asMasterOf(2, set.record.config());
@@ -425,7 +425,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void labels_follow_the_roles() {
+    void an_outdated_role_label_is_corrected_to_the_role_of_the_node() {
         StepUnderTest step =
                 StepUnderTest.of(SetFixture.running(3).with(1, node -> node.label = Optional.of(NodeRole.JOINING)));
 

@@ -31,7 +31,7 @@ final class LostCacheTest {
     }
 
     @Test
-    void a_cache_that_lost_all_data_bootstraps_again_without_approval() {
+    void a_set_without_persistence_that_lost_all_data_bootstraps_again_without_approval() {
         SetFixture set = onNewDisks(cache());
 
         StepUnderTest step = StepUnderTest.of(set);
@@ -43,7 +43,7 @@ final class LostCacheTest {
     }
 
     @Test
-    void a_cache_that_restarts_empty_reports_the_data_loss() {
+    void a_set_without_persistence_that_restarts_empty_reports_the_data_loss() {
         SetFixture set = onNewDisks(cache());
         set.record(record ->
                 record.withAttempt(StepUnderTest.of(set).requireSaved().attempt()));
@@ -64,7 +64,7 @@ final class LostCacheTest {
     }
 
     @Test
-    void a_changed_spec_replaces_the_crash_looping_pod_with_the_only_snapshot_and_reports_the_loss() {
+    void a_spec_change_replaces_a_single_crash_looping_pod_and_reports_its_empty_dir_data_as_lost() {
         SetFixture set = SetFixture.running(1).with(0, node -> node.crashLooping("out of memory"));
         set.persistent = false;
         set.revision = "r2";
@@ -95,7 +95,7 @@ final class LostCacheTest {
 
     /// The voter's Kubernetes node may only be unreachable.
     @Test
-    void a_cache_does_not_restart_empty_while_a_voter_is_only_unreachable() {
+    void a_set_without_persistence_does_not_restart_empty_while_a_voter_is_merely_unreachable() {
         SetFixture set = onNewDisks(cache()).with(2, NodeFixture::silent);
 
         assertThat(StepUnderTest.of(set).saved()).isEmpty();
@@ -104,7 +104,7 @@ final class LostCacheTest {
 
     /// A restarted container still has its pod's disk and the data saved there.
     @Test
-    void a_cache_waits_for_a_voter_whose_process_only_restarted() {
+    void a_set_without_persistence_does_not_restart_empty_while_a_restarted_voter_has_its_disk() {
         SetFixture set = onNewDisks(cache());
         set.node(2).disk = SetFixture.disk(2);
         set.node(2).holds(1, 50);
@@ -115,7 +115,7 @@ final class LostCacheTest {
 
     /// The coordinator saw the old pod disappear, and its replacement cannot be scheduled.
     @Test
-    void does_not_wait_for_a_new_pod_that_cannot_be_started() {
+    void an_empty_restart_does_not_wait_for_a_replacement_pod_that_cannot_start() {
         SetFixture set = onNewDisks(cache()).without(2);
         CoordinatorState memory = StepUnderTest.of(set).step().memory();
         SetFixture later = onNewDisks(cache()).with(2, NodeFixture::silent);
@@ -127,7 +127,7 @@ final class LostCacheTest {
 
     /// A local data directory outlives its process, so a missing node does not prove that its data is gone.
     @Test
-    void a_directory_counts_as_lost_only_when_its_node_reports_another_disk() {
+    void a_set_on_local_directories_does_not_restart_empty_while_a_node_is_missing() {
         SetFixture set = onNewDisks(cache());
         set.ephemeralStorage = StorageKind.LOCAL_DIRECTORIES;
         assertThat(StepUnderTest.of(set).requireSaved().attempt()).isPresent();
@@ -138,7 +138,7 @@ final class LostCacheTest {
     }
 
     @Test
-    void abandons_the_bootstrap_if_a_voter_returns() {
+    void an_empty_restart_does_not_proceed_if_a_voter_returns_with_its_data() {
         SetFixture set = onNewDisks(cache());
         set.record(record ->
                 record.withAttempt(StepUnderTest.of(set).requireSaved().attempt()));

@@ -62,7 +62,7 @@ final class MasterHealthTest {
     }
 
     @Test
-    void a_master_that_restarted_in_the_joining_role_counts_as_absent_without_down_reports() {
+    void a_restarted_master_that_reports_the_joining_role_counts_as_absent_immediately() {
         SetFixture set = SetFixture.running(3).with(0, NodeFixture::startedAgain);
 
         assertThat(judge(set))
@@ -158,7 +158,7 @@ final class MasterHealthTest {
     }
 
     @Test
-    void down_reports_alone_mark_the_master_dead_after_twice_the_detection_timeout() {
+    void a_master_that_its_replicas_report_down_for_twice_the_detection_timeout_is_dead() {
         assertThat(isSuspected(missesHeartbeatsFor(SetFixture.running(3), 3_999, 1, 2)))
                 .isTrue();
         assertThat(isDead(missesHeartbeatsFor(SetFixture.running(3), 4_000, 1, 2)))
@@ -305,7 +305,7 @@ final class MasterHealthTest {
     }
 
     @Test
-    void the_initial_voters_can_report_the_master_down_before_they_are_committed() {
+    void a_dead_master_is_detected_before_the_initial_voter_list_is_committed() {
         SetFixture set = losesConnection(SetFixture.running(3), 1, 2).with(0, NodeFixture::silent);
         set.record(record -> record.withVoters(VoterGroup.NONE, Optional.of(set.groupOf(0, 1, 2))));
 

@@ -121,7 +121,7 @@ final class MissedSwitchoversTest {
     }
 
     @Test
-    void no_write_is_paused_and_no_client_is_rerouted_for_a_target_that_is_far_behind() {
+    void a_switchover_neither_pauses_writes_nor_reroutes_clients_while_its_target_lags_far_behind() {
         cordon("cache-0");
         set.node(0).offset = 50_000_000;
         step();
@@ -135,7 +135,7 @@ final class MissedSwitchoversTest {
     }
 
     @Test
-    void a_terminating_master_pauses_writes_however_far_behind_the_target_is() {
+    void switchover_of_a_terminating_master_pauses_writes_even_if_the_target_lags_far_behind() {
         set.node(0).shuttingDown = true;
         set.node(0).offset = 50_000_000;
         step();

@@ -57,7 +57,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void label_based_routing_needs_no_route_action() {
+    void a_promotion_updates_no_endpoints_if_clients_are_routed_by_pod_label() {
         assertThat(StepUnderTest.of(promoting()).all(Action.RouteClients.class)).isEmpty();
     }
 
@@ -107,7 +107,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void a_master_that_cannot_persist_its_vote_is_fenced_only_after_a_fresh_poll_of_the_replicas() {
+    void a_master_with_a_read_only_disk_is_fenced_only_after_the_replicas_answer_a_new_poll() {
         SetFixture set = switchingOver().with(0, NodeFixture::onReadOnlyDisk);
         assertThat(StepUnderTest.of(set).effects())
                 .containsExactly(new Action.PollStatus("cache-1"), new Action.PollStatus("cache-2"));
@@ -203,7 +203,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void votes_are_requested_however_long_the_api_server_took_to_store_the_epoch() {
+    void a_slow_status_write_does_not_time_out_the_election_before_votes_are_requested() {
         SetFixture set = fencing();
         passes(set, Deadlines.ATTEMPT);
 
@@ -213,7 +213,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void the_winner_is_promoted_however_long_the_api_server_took_to_store_it() {
+    void a_slow_status_write_does_not_time_out_the_election_before_the_winner_is_promoted() {
         SetFixture set = promoting();
         passes(set, Deadlines.ATTEMPT);
 
@@ -269,7 +269,7 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void the_previous_voters_count_until_the_new_ones_have_committed() {
+    void a_voter_change_keeps_the_old_voters_and_records_the_new_voters_as_pending() {
         SetRecord saved = StepUnderTest.of(changing(0, 1, 2, 3)).requireSaved();
 
         assertThat(saved.config().size()).isEqualTo(3);

@@ -80,7 +80,7 @@ final class PausingStateTest {
     }
 
     @Test
-    void a_service_that_cannot_be_changed_does_not_stop_the_switchover() {
+    void a_switchover_proceeds_if_the_master_endpoint_cannot_be_updated() {
         SetFixture set = pausing().clientsRoutedTo("cache-0", Duration.ofHours(1));
 
         advanceClock(set, Deadlines.ENDPOINT_PROPAGATION.multipliedBy(2));
@@ -100,7 +100,7 @@ final class PausingStateTest {
     }
 
     @Test
-    void a_target_that_catches_up_late_is_still_announced_before_writes_are_paused() {
+    void clients_are_rerouted_before_writes_are_paused_even_if_the_target_catches_up_late() {
         SetFixture set = pausing().clientsRoutedTo("cache-0", Duration.ofHours(1));
         CoordinatorState memory = nearlyCatchesUpAfter(set, Duration.ofSeconds(3));
 
@@ -126,7 +126,7 @@ final class PausingStateTest {
     }
 
     @Test
-    void a_target_that_lags_again_after_clients_were_rerouted_has_until_the_extended_deadline() {
+    void a_switchover_whose_target_lags_again_after_rerouting_fails_only_at_the_extended_deadline() {
         SetFixture set = pausing().clientsRoutedTo("cache-0", Duration.ofHours(1));
         CoordinatorState memory = nearlyCatchesUpAfter(set, Duration.ofSeconds(4));
         advanceClock(set, Duration.ofMillis(1200));
@@ -192,7 +192,7 @@ final class PausingStateTest {
     }
 
     @Test
-    void the_lag_is_not_judged_by_a_master_offset_from_before_the_switchover() {
+    void a_switchover_polls_the_master_again_if_its_offset_predates_the_switchover() {
         SetFixture set = pausing().with(0, node -> node.askedAt = SetFixture.NOW.minusSeconds(1));
 
         assertThat(StepUnderTest.of(set).effects()).containsExactly(new Action.PollStatus("cache-0"));

@@ -59,7 +59,7 @@ final class PossibleLossTest {
     }
 
     @Test
-    void a_small_loss_does_not_hide_an_earlier_loss_of_replicated_data() {
+    void an_async_failover_keeps_the_record_of_an_earlier_loss_of_replicated_data() {
         SetFixture set = SetFixture.running(3).async().killed(0);
         set.record(record -> record.withLastDataLoss(new DataLoss(1, "approved", SetFixture.NOW)));
 
@@ -105,7 +105,7 @@ final class PossibleLossTest {
     }
 
     @Test
-    void the_election_still_waits_if_replicas_reach_the_restarted_master_before_the_operator_does() {
+    void no_replica_is_elected_while_replicas_reach_a_restarted_master_that_the_operator_cannot() {
         SetFixture set = restartedCleanly();
         set.record(record ->
                 record.withAttempt(StepUnderTest.of(set).requireSaved().attempt()));
@@ -132,7 +132,7 @@ final class PossibleLossTest {
     }
 
     @Test
-    void the_wait_for_the_previous_master_starts_when_the_replicas_return_and_needs_no_approval() {
+    void the_timeout_for_the_previous_master_to_return_starts_only_when_the_replicas_are_back() {
         SetFixture set = withLateMaster().with(1, NodeFixture::silent).with(2, NodeFixture::silent);
         CoordinatorState allStopped = StepUnderTest.of(set).step().memory();
 
@@ -146,7 +146,7 @@ final class PossibleLossTest {
     }
 
     @Test
-    void an_approved_empty_start_after_a_lost_status_is_reported() {
+    void starting_empty_with_allow_data_loss_after_a_lost_status_emits_data_lost() {
         SetFixture set =
                 SetFixture.newlyCreated(1).with(0, node -> node.startedAgain().promised(1));
         set.allowDataLoss = OptionalLong.of(0);
@@ -157,7 +157,7 @@ final class PossibleLossTest {
     }
 
     @Test
-    void a_master_that_dies_before_its_first_heartbeat_as_master_is_not_waited_for() {
+    void failover_starts_immediately_if_a_new_master_dies_before_its_first_heartbeat() {
         SetFixture set = SetFixture.running(3).async().killed(0);
         set.node(1).reportsPeer(0, false, 100).timing = NodeStatus.Timing.NONE;
         set.node(2).reportsPeer(0, false, 100).timing = NodeStatus.Timing.NONE;
@@ -166,7 +166,7 @@ final class PossibleLossTest {
     }
 
     @Test
-    void a_standby_set_also_waits_for_its_stopped_master_because_the_source_may_be_gone() {
+    void failover_of_a_set_with_spec_source_also_waits_for_its_stopped_master() {
         SetFixture set = withLateMaster();
         set.followsSource = true;
 
@@ -174,7 +174,7 @@ final class PossibleLossTest {
     }
 
     @Test
-    void no_approval_is_offered_while_no_data_node_could_be_promoted() {
+    void allow_data_loss_is_not_suggested_while_no_data_node_could_be_promoted() {
         StepUnderTest step = StepUnderTest.of(SetFixture.running(1).async().without(0));
 
         assertThat(step.step().phaseReason())
@@ -205,7 +205,7 @@ final class PossibleLossTest {
     }
 
     @Test
-    void an_empty_replica_of_an_unrecorded_master_needs_approval_to_bootstrap() {
+    void bootstrap_reports_data_loss_risk_if_an_empty_node_was_the_replica_of_an_unknown_master() {
         SetFixture set = SetFixture.newlyCreated(1).with(0, node -> node.promised(6));
         set.node(0).role = NodeRole.REPLICA;
         set.node(0).epoch = 6;
@@ -214,7 +214,7 @@ final class PossibleLossTest {
     }
 
     @Test
-    void a_bootstrap_that_found_data_waits_while_the_node_with_that_data_is_missing() {
+    void bootstrap_waits_if_the_only_node_with_data_disappears() {
         SetFixture set = SetFixture.newlyCreated(3).with(2, node -> node.empty = false);
         set.record = StepUnderTest.of(set).requireSaved();
         set.without(2).later(Duration.ofMinutes(1));

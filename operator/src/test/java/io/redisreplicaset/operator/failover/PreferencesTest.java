@@ -53,7 +53,7 @@ final class PreferencesTest {
     }
 
     @Test
-    void allow_data_loss_works_although_every_priority_is_0() {
+    void allow_data_loss_elects_a_node_with_replica_priority_0_if_no_other_is_reachable() {
         SetFixture set = twoPromised().with(1, NodeFixture::silent).with(2, node -> node.priority = 0);
         set.allowDataLoss = OptionalLong.of(1);
 
@@ -98,7 +98,7 @@ final class PreferencesTest {
     }
 
     @Test
-    void a_master_that_refuses_writes_hands_over_to_a_fenced_replica_if_there_is_no_other() {
+    void a_master_with_a_full_disk_switches_over_to_a_fenced_replica_only_as_a_last_resort() {
         SetFixture set = SetFixture.running(3).with(0, node -> node.diskError = "No space left on device");
         set.fenced = Set.of("cache-1");
         assertThat(switchoverTarget(set)).contains("cache-2");

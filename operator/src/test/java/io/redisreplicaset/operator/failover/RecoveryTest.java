@@ -46,7 +46,7 @@ final class RecoveryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_master_without_a_majority_gets_new_voters(boolean isTerminating) {
+    void a_voter_change_starts_when_both_replicas_return_on_new_disks(boolean isTerminating) {
         StepUnderTest step =
                 StepUnderTest.of(withBothReplicasReplaced().with(0, node -> node.deleting = isTerminating));
 
@@ -64,7 +64,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void a_possibly_deposed_master_does_not_complete_a_voter_change() {
+    void a_voter_change_stays_pending_if_an_aborted_failover_may_have_deposed_the_master() {
         SetFixture set = SetFixture.running(3).with(1, NodeFixture::silent).with(2, NodeFixture::silent);
         set.node(0).withMarkerVoters(set.groupOf(0, 1));
         set.record(record -> record.withVoters(record.config(), Optional.of(set.groupOf(0, 1))));
@@ -76,7 +76,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void a_cleanly_restarted_quorum_master_is_elected_once_another_voter_confirms_that_it_is_the_latest() {
+    void reelection_of_a_cleanly_restarted_quorum_master_waits_for_a_second_voter() {
         SetFixture set = SetFixture.running(3).with(1, NodeFixture::silent).with(2, NodeFixture::silent);
         set.node(0).startedAgain().intact = true;
         assertThat(StepUnderTest.of(set).saved()).isEmpty();
@@ -86,7 +86,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void a_blocked_set_reports_the_missing_voter_and_the_override_command_and_later_asks_for_approval() {
+    void a_blocked_failover_names_the_missing_voter_and_emits_data_loss_risk_after_a_timeout() {
         SetFixture set = SetFixture.running(3)
                 .async()
                 .with(0, NodeFixture::startedAgain)
@@ -107,7 +107,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void a_corrected_spec_reaches_two_broken_pods_at_once() {
+    void a_corrected_spec_replaces_two_failing_pods_at_once() {
         SetFixture set = withCorrectedSpec(3)
                 .with(1, NodeFixture::unschedulable)
                 .with(2, node -> node.crashLooping("bad value"));
@@ -116,7 +116,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void a_corrected_spec_reaches_a_broken_master() {
+    void a_corrected_spec_also_replaces_an_unschedulable_master_pod() {
         SetFixture set =
                 withCorrectedSpec(2).with(0, NodeFixture::unschedulable).with(1, NodeFixture::unschedulable);
 
@@ -135,7 +135,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void pods_that_are_only_unreachable_are_not_replaced_together() {
+    void a_spec_change_deletes_no_pod_while_two_replicas_are_unreachable() {
         SetFixture set = withCorrectedSpec(3).with(1, NodeFixture::silent).with(2, NodeFixture::silent);
         set.node(1).failure = Optional.of(SIDECAR);
 
@@ -143,7 +143,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void a_failing_spec_is_not_rolled_out_to_a_pod_that_has_run() {
+    void an_outdated_crashing_pod_is_not_replaced_while_the_new_revision_crashes_too() {
         SetFixture set = withCorrectedSpec(3).with(1, node -> node.crashLooping("disk error"));
         set.node(2).crashLooping("bad value").revision = "r2";
 
@@ -151,7 +151,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void a_set_that_lost_its_master_and_a_replica_for_good_is_blocked_and_obeys_an_approval() {
+    void a_set_that_permanently_lost_two_of_three_nodes_fails_over_only_with_allow_data_loss() {
         SetFixture set =
                 SetFixture.running(3).with(0, NodeFixture::unschedulable).with(1, NodeFixture::unschedulable);
         set.node(2).reportsPeer(0, false, 5_000);

@@ -57,7 +57,7 @@ final class RetainedVolumesTest {
     }
 
     @Test
-    void cleanly_stopped_nodes_elect_without_a_late_node_which_stays_a_voter() {
+    void cleanly_stopped_nodes_elect_a_master_without_a_missing_node_and_keep_it_as_voter() {
         SetFixture set = createdAgain(3, 3).with(1, node -> node.holds(4, 101)).with(2, NodeFixture::silent);
 
         ElectionResult result = forecast(set);
@@ -139,7 +139,7 @@ final class RetainedVolumesTest {
     /// Two of four would be enough if these four were certainly the last voters. But a fifth may have joined and
     /// committed writes with the other two.
     @Test
-    void the_election_quorum_allows_for_one_unrecorded_added_voter() {
+    void a_recreated_set_of_four_voters_needs_three_for_an_election() {
         SetFixture set = createdAgain(4, 4).with(0, NodeFixture::silent).with(1, NodeFixture::silent);
 
         assertThat(lacking(forecast(set)).why()).isEqualTo("3 intact of 4 voters are needed, 2 available");
@@ -157,7 +157,7 @@ final class RetainedVolumesTest {
 
     /// All processes were killed before anything was saved, and then the status was lost too.
     @Test
-    void a_killed_empty_node_that_has_voted_before_is_not_treated_as_new() {
+    void bootstrap_needs_allow_data_loss_if_a_killed_node_is_empty_but_has_voted_before() {
         SetFixture set = SetFixture.newlyCreated(3).with(1, RetainedVolumesTest::killed);
         assertThat(winner(forecast(set))).isEqualTo("cache-0");
 
@@ -184,7 +184,7 @@ final class RetainedVolumesTest {
     }
 
     @Test
-    void an_async_set_waits_for_a_late_volume_that_may_have_been_the_masters() {
+    void a_recreated_async_set_waits_for_a_missing_node_that_may_have_been_the_master() {
         SetFixture set = createdAgain(3, 3).async().with(2, NodeFixture::silent);
 
         assertThat(StepUnderTest.of(set).saved()).isEmpty();
@@ -192,7 +192,7 @@ final class RetainedVolumesTest {
     }
 
     @Test
-    void new_nodes_do_not_start_empty_because_the_one_with_the_data_is_slow_to_vote() {
+    void empty_nodes_elect_no_master_while_the_node_with_data_has_not_voted() {
         SetFixture set = SetFixture.newlyCreated(3);
         set.node(0).holds(4, 100).withMarkerVoters(set.groupOf(0)).promised(4);
         set.record = StepUnderTest.of(set).requireSaved();

@@ -39,7 +39,7 @@ final class RunningDurabilityTest {
     }
 
     @Test
-    void writes_acknowledged_by_a_quorum_are_not_given_up_because_the_spec_says_async() {
+    void failover_follows_quorum_rules_until_a_change_to_async_has_been_applied() {
         SetFixture set = recorded(allKilled().async(), Durability.QUORUM);
 
         assertThat(lacking(failover(set)).isRisk()).isTrue();
@@ -60,7 +60,7 @@ final class RunningDurabilityTest {
     }
 
     @Test
-    void a_quorum_mode_is_recorded_before_its_master_can_acknowledge_a_write() {
+    void the_status_records_quorum_durability_before_a_quorum_master_is_promoted() {
         SetFixture set = electing(Durability.ASYNC, Durability.QUORUM);
 
         assertThat(StepUnderTest.of(set).requireSaved().durability()).contains(Durability.QUORUM);

@@ -46,7 +46,7 @@ final class SafetyRulesTest {
     }
 
     @Test
-    void harmless_actions_pass() {
+    void actions_that_cannot_lose_data_pass_the_safety_check() {
         check(
                 new Action.Follow("cache-1", 1, "cache-0", SetFixture.address(0)),
                 new Action.Pause("cache-0", 100),
@@ -120,7 +120,7 @@ final class SafetyRulesTest {
     }
 
     @Test
-    void refuses_a_promotion_that_is_not_recorded() {
+    void rejects_a_promotion_that_differs_from_the_election_in_the_status() {
         refuses("only the recorded target", new Action.Promote("cache-1", 2, 2, disks, false));
 
         promoting();

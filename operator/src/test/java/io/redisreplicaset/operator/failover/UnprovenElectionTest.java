@@ -42,7 +42,7 @@ final class UnprovenElectionTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 5})
-    void an_async_failover_that_loses_only_the_master_needs_no_slot_confirmation(int nodes) {
+    void a_shard_master_is_promoted_without_the_unproven_flag_if_only_the_async_master_was_lost(int nodes) {
         SetFixture set = voted(nodes).async().killed(0);
 
         assertThat(promotion(set).isUnproven()).isFalse();
@@ -50,7 +50,7 @@ final class UnprovenElectionTest {
     }
 
     @Test
-    void an_async_election_with_too_few_voters_that_kept_their_data_needs_slot_confirmation() {
+    void a_shard_master_is_promoted_as_unproven_if_most_async_voters_were_killed() {
         SetFixture set = voted(3).async();
         killed(set.node(0));
         killed(set.node(1));
@@ -59,7 +59,7 @@ final class UnprovenElectionTest {
     }
 
     @Test
-    void reelecting_a_killed_single_voter_needs_slot_confirmation() {
+    void the_only_node_of_a_shard_is_promoted_as_unproven_after_it_was_killed() {
         SetFixture set = voted(1).async().with(0, UnprovenElectionTest::killed);
 
         assertThat(promotion(set).isUnproven()).isTrue();
@@ -75,7 +75,7 @@ final class UnprovenElectionTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
-    void a_data_loss_newer_than_the_winners_data_needs_slot_confirmation(long lossEpoch) {
+    void a_shard_master_is_promoted_as_unproven_if_its_data_predates_the_last_data_loss(long lossEpoch) {
         SetFixture set = voted(3).with(0, NodeFixture::silent);
         set.record(record -> record.withLastDataLoss(new DataLoss(lossEpoch, "approved", SetFixture.NOW)));
 
@@ -83,7 +83,7 @@ final class UnprovenElectionTest {
     }
 
     @Test
-    void priority_zero_does_not_outrank_the_replication_offset() {
+    void the_replica_with_the_highest_offset_is_promoted_despite_replica_priority_0() {
         SetFixture set = voted(3).async().killed(0);
         set.node(2).holds(1, 200).priority = 0;
 
@@ -91,7 +91,7 @@ final class UnprovenElectionTest {
     }
 
     @Test
-    void a_winner_whose_status_is_unknown_is_not_promoted() {
+    void the_election_winner_of_a_shard_is_not_promoted_while_it_is_unreachable() {
         SetFixture set = voted(3).with(0, NodeFixture::silent);
         assertThat(promotion(set).node()).isEqualTo("cache-1");
 

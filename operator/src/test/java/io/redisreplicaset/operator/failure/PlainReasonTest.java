@@ -71,7 +71,7 @@ final class PlainReasonTest {
     }
 
     @Test
-    void null_has_a_default_message() {
+    void a_null_exception_is_described_as_no_reason_was_given() {
         assertThat(PlainReason.of(null)).isEqualTo("No reason was given");
     }
 }

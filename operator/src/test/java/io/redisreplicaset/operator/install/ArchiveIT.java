@@ -90,7 +90,7 @@ final class ArchiveIT {
 
     /// A runtime with fewer modules than the JDK is another build as far as the AOT cache is concerned.
     @Test
-    void another_java_build_runs_without_warnings_and_gets_its_own_caches_from_rrs_train() throws Exception {
+    void rrs_works_on_another_jdk_build_and_rrs_train_rebuilds_the_aot_caches() throws Exception {
         Shell other = shell.with("JAVA25_HOME", directory.resolve("other java"));
         other.succeed("""
                 "$("$PROJECT/config/jdk25")/bin/jlink" --output "$JAVA25_HOME" --add-modules java.se,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported

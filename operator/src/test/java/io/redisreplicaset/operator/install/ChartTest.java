@@ -81,7 +81,7 @@ final class ChartTest {
     }
 
     @Test
-    void stays_in_its_own_namespace_with_namespace_scope() throws IOException {
+    void namespace_rbac_scope_renders_no_cluster_role_and_watches_only_the_release_namespace() throws IOException {
         Manifests manifests = Manifests.ofChart("rbac: {scope: namespace}");
 
         assertThat(manifests.all("ClusterRole")).isEmpty();
@@ -132,7 +132,7 @@ final class ChartTest {
     }
 
     @Test
-    void keeps_the_crd_when_it_is_uninstalled_unless_told_otherwise() throws IOException {
+    void crds_have_the_helm_keep_policy_unless_crds_keep_is_false() throws IOException {
         JsonNode kept = Manifests.ofChart("").one("CustomResourceDefinition", CRD);
         JsonNode plain = Manifests.ofChart("crds: {keep: false}").one("CustomResourceDefinition", CRD);
         JsonNode committed = new YAMLMapper().readTree(new CommittedFile("crds/" + CRD + ".yaml").text());

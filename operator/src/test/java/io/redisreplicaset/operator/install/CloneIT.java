@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class CloneIT {
     /// `--assume-old` keeps make from running Maven in the checkout whose classes this test runs from.
     @Test
-    void the_local_set_of_this_build_fails_over(@TempDir Path directory) throws Exception {
+    void make_run_starts_a_local_set_that_fails_over(@TempDir Path directory) throws Exception {
         Installation.failsOver(Shell.in(directory), """
                 exec make -C "$PROJECT" --assume-old=operator/target/dist/built run ARGS="--dir '$PWD/data' --port $PORT"
                 """);

@@ -143,7 +143,7 @@ final class ImagesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"node", "operator"})
-    void the_dockerfile_has_the_same_user_and_entry_point(String image) throws Exception {
+    void the_dockerfile_and_the_built_image_declare_the_same_user_and_entry_point(String image) throws Exception {
         JsonNode config = config(image);
         String entryPoint = Dockerfile.arguments(image, "ENTRYPOINT").getFirst();
 

@@ -104,7 +104,7 @@ final class MonitoringIT {
 
     /// RrsWritesClosed is silent for a set that is read-only on purpose.
     @Test
-    void an_alert_covers_a_set_that_handed_its_writes_to_another_set() {
+    void an_alert_queries_the_rrs_node_source_yielded_metric() {
         assertThat(alerts())
                 .anySatisfy(alert -> assertThat(alert.path("expr").asText()).contains("rrs_node_source_yielded"));
     }
@@ -127,7 +127,7 @@ final class MonitoringIT {
     }
 
     @Test
-    void missing_metrics_and_labels_are_detected() {
+    void the_promql_check_detects_unknown_metrics_and_labels() {
         assertThat(EXPORTED.missingFor("rate(redis_commands_total[5m] offset 1m) > 0.5"))
                 .containsExactly("redis_commands_total");
         assertThat(EXPORTED.missingFor("sum by (shard) (rrs_node_keys{set=\"$set\"})"))

@@ -113,7 +113,8 @@ final class PushIT {
             REGISTRY=HOST ARCHITECTURES=riscv64  | ARCHITECTURES: expected
             REGISTRY=HOST TLS_VERIFY=no          | TLS_VERIFY: expected
             """)
-    void an_invalid_setting_is_named(String settings, String message) throws Exception {
+    void the_push_script_refuses_an_invalid_setting_with_a_one_line_error(String settings, String message)
+            throws Exception {
         Shell.Result result =
                 Shell.in(directory).run(settings.replace("HOST", host) + " \"$PROJECT/config/image/push\" --check");
 

@@ -52,7 +52,7 @@ final class ReleaseFilesIT {
     }
 
     @Test
-    void the_index_has_an_image_for_each_architecture() throws Exception {
+    void the_oci_index_lists_an_image_for_each_architecture() throws Exception {
         succeed(IMAGE.replace("$1", "arm64") + IMAGE.replace("$1", "amd64"));
 
         String name = succeed("$CONFIG/image/index both.tar arm64.tar amd64.tar && tar -xf both.tar");
@@ -72,7 +72,7 @@ final class ReleaseFilesIT {
     }
 
     @Test
-    void krews_manifest_names_the_archive_and_the_launcher_in_it() throws Exception {
+    void the_krew_manifest_has_the_archive_url_checksum_and_launcher_path() throws Exception {
         String checksum = succeed("echo programs | tee redisreplicaset-1.2.3.tar.gz | sha256sum | cut -d' ' -f1");
 
         JsonNode spec = new YAMLMapper()

@@ -28,7 +28,8 @@ final class LocalCleanStopIT {
         """;
 
     @Test
-    void a_write_that_only_the_master_saved_survives(@TempDir Path directory) throws Exception {
+    void a_write_that_only_the_master_saved_survives_a_clean_restart_of_all_nodes(@TempDir Path directory)
+            throws Exception {
         RunningSet set = RunningSet.start(directory, SPEC);
         try {
             String master = set.awaitHealthy(3).master();

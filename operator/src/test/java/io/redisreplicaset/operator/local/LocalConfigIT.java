@@ -77,7 +77,8 @@ final class LocalConfigIT {
     }
 
     @Test
-    void keyspace_event_settings_and_scripts_survive_restarts_and_other_runtime_changes_warn() throws IOException {
+    void scripts_and_notify_keyspace_events_survive_restarts_and_other_config_set_calls_emit_a_warning()
+            throws IOException {
         RunningSet set = start(RunningSet.spec(3)).awaitHealthy(3);
         List<Long> before = set.nodePids();
         TestNodeClient.ask(set.port(), "CONFIG", "SET", "notify-keyspace-events", "Egx", "timeout", "4711");

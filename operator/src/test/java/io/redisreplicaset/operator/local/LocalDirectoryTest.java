@@ -13,7 +13,7 @@ final class LocalDirectoryTest {
     private Path parent;
 
     @Test
-    void an_unused_directory_is_new() throws Exception {
+    void a_directory_that_no_run_has_used_counts_as_new() throws Exception {
         assertThat(isNew()).isTrue();
     }
 

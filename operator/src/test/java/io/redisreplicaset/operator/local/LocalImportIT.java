@@ -73,8 +73,7 @@ final class LocalImportIT {
     }
 
     @Test
-    void a_cutover_changed_to_safe_blocks_writes_on_the_source_and_keeps_retrying_once_they_are_blocked()
-            throws IOException {
+    void changing_a_cutover_from_unfenced_to_safe_blocks_source_writes_and_retries_after_errors() throws IOException {
         try (RealRedis redis = new RealRedis(directory.resolve("redis"), FreePorts.findConsecutive(1))) {
             RunningSet set = start("set", spec(1, redis.port()));
             awaitState(set, SourceState.FOLLOWING);

@@ -20,7 +20,8 @@ final class LocalPagePortIT {
     }
 
     @Test
-    void the_default_is_the_master_port_plus_two_or_a_free_port_if_that_is_in_use() throws LocalRunException {
+    void the_page_port_defaults_to_the_master_port_plus_two_or_a_free_port_if_that_is_in_use()
+            throws LocalRunException {
         try (PageServer first = open(port + 10, OptionalInt.empty());
                 PageServer second = open(port + 10, OptionalInt.empty())) {
             assertThat(first.address()).isEqualTo("http://127.0.0.1:" + (port + 2) + "/");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A set of real data nodes whose master rejects writes because of a setting.
 final class LocalRejectedWritesIT {
     @Test
-    void a_full_set_stays_ready_and_reports_it_until_maxmemory_is_raised(@TempDir Path directory)
+    void a_set_at_maxmemory_stays_ready_and_reports_memory_full_until_maxmemory_is_raised(@TempDir Path directory)
             throws IOException, InterruptedException {
         RunningSet set = RunningSet.start(directory, RunningSet.spec(2, "config: {maxmemory: 32mb}"));
         try {

@@ -45,7 +45,7 @@ final class LocalServiceProxyIT {
     }
 
     @Test
-    void routes_to_the_node() throws IOException {
+    void a_client_connection_is_forwarded_to_the_backend() throws IOException {
         front.routeTo(List.of(echo("a")));
 
         assertThat(ask(connect(), "hello")).isEqualTo("a:hello");

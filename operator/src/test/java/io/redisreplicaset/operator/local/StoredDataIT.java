@@ -79,7 +79,7 @@ final class StoredDataIT {
 
     @ParameterizedTest
     @MethodSource("releasesWithShards")
-    void a_sharded_set_starts_with_its_slots_and_its_runtime_and_stream_state(String release) throws Exception {
+    void a_sharded_set_of_an_earlier_release_starts_with_the_same_slots_and_data(String release) throws Exception {
         List<String> digests = copyFixture(release, "sharded").lines().toList();
         RunningSet set = RunningSet.startOn(directory, FreePorts.findConsecutive(3 * LocalOptions.SHARD_OFFSET));
         try {

@@ -68,7 +68,7 @@ final class NodeLoginTest {
                 "+OK",
                 "+PROOF-1 00112233445566778899aabbccddeeff 00112233445566778899aabbccddeeff",
             })
-    void an_unauthenticated_server_receives_only_a_nonce(String answer) throws IOException {
+    void a_server_that_cannot_prove_its_identity_receives_a_nonce_and_no_password(String answer) throws IOException {
         try (ServerSocket stranger = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             CompletableFuture<String> received = CompletableFuture.supplyAsync(
                     () -> readAllSentTo(stranger, answer),

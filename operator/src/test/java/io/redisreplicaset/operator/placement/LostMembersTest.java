@@ -48,7 +48,7 @@ final class LostMembersTest {
     }
 
     @Test
-    void a_member_that_the_operator_or_a_peer_can_reach_is_not_replaced() {
+    void a_pod_on_a_lost_kubernetes_node_is_not_replaced_while_the_operator_or_a_peer_reaches_it() {
         Member member = onLostHost(2, Optional.empty());
         SetFixture heardByOne = withSilentReplica(900).with(1, node -> node.reportsPeer(2, true, 100));
 
@@ -57,7 +57,7 @@ final class LostMembersTest {
     }
 
     @Test
-    void no_member_is_replaced_unless_the_latest_master_serves() {
+    void a_lost_pod_is_not_replaced_while_no_master_serves_in_the_latest_epoch() {
         Member member = onLostHost(2, Optional.empty());
         SetFixture masterless = withSilentReplica(900).with(0, NodeFixture::silent);
         SetFixture staleRecord = withSilentReplica(900).with(1, node -> node.promised(5));
@@ -67,7 +67,7 @@ final class LostMembersTest {
     }
 
     @Test
-    void a_member_is_kept_while_its_new_pod_would_be_refused() {
+    void a_lost_pod_is_not_replaced_while_the_api_server_would_reject_its_replacement() {
         SetFixture set = withSilentReplica(900);
         set.rolloutGates = MaintenanceIntent.DEFAULT
                 .withUpdateHeld(new RolloutGates.Hold.Refused("minDomains is invalid"))
@@ -79,7 +79,7 @@ final class LostMembersTest {
     }
 
     @Test
-    void a_volume_is_kept_while_no_other_member_has_saved_the_data() {
+    void the_pvc_of_a_lost_pod_is_not_replaced_until_another_node_has_saved_the_data() {
         Member member = onLostHost(2, Optional.of("data-cache-2"));
         SetFixture set = withSilentReplica(900);
         set.node(0).awaitsSave = true;
@@ -90,14 +90,14 @@ final class LostMembersTest {
     }
 
     @Test
-    void a_delay_of_zero_disables_replacement() {
+    void a_lost_pod_is_never_replaced_if_replace_pod_after_seconds_is_0() {
         assertThat(decide(withSilentReplica(900), onLostHost(2, Optional.empty()), new NodeFailureSpec(0, 600, true)))
                 .isInstanceOf(Decision.Wait.class)
                 .matches(wait -> wait.message().endsWith("replacePodAfterSeconds is 0"));
     }
 
     @Test
-    void the_only_member_is_replaced_only_if_it_has_no_volume() {
+    void the_lost_pod_of_a_single_node_set_is_replaced_only_if_it_has_no_pvc() {
         SetFixture set = SetFixture.running(1).async().with(0, NodeFixture::silent);
         Member cache = onLostHost(0, Optional.empty());
 

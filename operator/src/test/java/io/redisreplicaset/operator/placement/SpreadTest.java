@@ -85,14 +85,14 @@ final class SpreadTest {
     }
 
     @Test
-    void a_replica_leaves_its_zone_only_if_the_scheduler_would_choose_another() {
+    void a_replica_is_moved_to_another_zone_only_with_zone_spread_and_an_unused_zone() {
         assertThat(next("a1 a2 b1", "a1 a2 b1 c1", false)).isEmpty();
         assertThat(next("a1 a2 b1", "a1 a2 a3 b1", true)).isEmpty();
         assertThat(next("a1 a2 b1", "a1 a2 b1 c1", true)).isPresent();
     }
 
     @Test
-    void a_move_that_fails_is_repeated_after_a_backoff_or_for_a_new_destination() {
+    void a_failed_pod_move_is_retried_after_a_backoff_or_when_a_kubernetes_node_is_added() {
         assertThat(next("a1 a1 b1", "c1", false)).isPresent();
         assertThat(next("a1 a1 b1", "c1", false)).isEmpty();
         assertThat(next("a1 b1 b1", "c1", false))
@@ -105,13 +105,13 @@ final class SpreadTest {
     }
 
     @Test
-    void a_move_that_succeeds_is_followed_by_the_next_at_once() {
+    void the_next_pod_is_moved_without_a_backoff_after_a_successful_move() {
         assertThat(next("a1 a1 a1", "b1 c1", false)).isPresent();
         assertThat(next("a1 a1 b1", "b1 c1", false)).isPresent();
     }
 
     @Test
-    void a_move_discards_only_a_replacement_volume_and_only_after_moving_the_pod_alone_failed() {
+    void a_pod_is_moved_with_a_new_pvc_only_after_moving_it_with_its_current_pvc_failed() {
         mobility = List.of(Mobility.POD, Mobility.POD, Mobility.POD_AND_VOLUME);
 
         assertThat(next("a1 b1 b1", "c1", false).map(Move::replacesVolume)).contains(false);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class CliCommandTest {
     @Test
-    void names_the_default_user_only_in_a_set_without_a_password() {
+    void the_cli_gets_the_user_default_option_only_for_a_passwordless_set() {
         RedisReplicaSet open = SpecYaml.set("cache", "auth: {defaultUser: {passwordless: true}}");
 
         assertThat(CliCommand.arguments(open, List.of("PING"))).containsExactly("--user", "default", "PING");

@@ -17,7 +17,7 @@ final class KubectlCommandTest {
     }
 
     @Test
-    void other_argument_lists_are_not_reordered() {
+    void arguments_are_unchanged_unless_options_precede_a_subcommand() {
         assertThat(List.of("status cache -n shop", "--help", "-n", "-n shop"))
                 .allMatch(line -> ordered(line).equals(line));
     }

@@ -14,7 +14,7 @@ final class RestartCommandTest {
             {hibernated: true, persistence: {enabled: true, size: 1Gi}} | hibernated
             {replicas: 1}                                               | the data would be lost
             """)
-    void a_restart_that_could_not_proceed_is_rejected(String spec, String reason) {
+    void a_restart_is_rejected_with_the_reason_if_the_spec_prevents_a_rolling_update(String spec, String reason) {
         assertThat(RestartCommand.obstacle(SpecYaml.set("cache", spec)).orElseThrow())
                 .contains(reason);
     }

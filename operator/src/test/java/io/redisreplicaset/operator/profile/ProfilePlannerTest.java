@@ -78,7 +78,7 @@ final class ProfilePlannerTest {
     }
 
     @Test
-    void a_setting_is_tried_on_a_replica_and_reaches_the_master_last() {
+    void a_config_change_is_validated_on_a_replica_and_applied_to_the_master_last() {
         desired = desired("config: {save: ''}", "old", "old");
 
         assertThat(runUntilIdle().reason()).isEqualTo("ConfigApplied");
@@ -113,7 +113,7 @@ final class ProfilePlannerTest {
     }
 
     @Test
-    void requiring_a_password_again_skips_validation_on_a_replica() {
+    void disabling_passwordless_access_applies_even_if_no_replica_is_reachable_to_validate_it() {
         desired = desired("auth: {defaultUser: {passwordless: true}}", "old", "old");
         runUntilIdle();
         assertThat(ProfileText.of(stored)).contains("nopass");
@@ -127,7 +127,7 @@ final class ProfilePlannerTest {
     }
 
     @Test
-    void proxied_connections_stay_open_in_a_set_with_an_all_nodes_service() {
+    void the_all_nodes_service_enables_replicaset_proxy_persistent() {
         assertThat(stored.config()).containsOnlyKeys(DesiredRuntimeConfig.ANNOUNCE_MASTER_PORT);
         desired = desired("services: {allNodes: {}}", "old", "old");
 
@@ -137,7 +137,7 @@ final class ProfilePlannerTest {
     }
 
     @Test
-    void a_new_set_announces_the_master_port_in_a_config_line_that_older_nodes_ignore() {
+    void a_new_set_enables_sentinel_announce_master_port_as_optional_config() {
         runUntilIdle();
 
         assertThat(calls).isEmpty();
@@ -145,7 +145,7 @@ final class ProfilePlannerTest {
     }
 
     @Test
-    void an_existing_set_announces_the_master_port_only_when_its_spec_asks() {
+    void an_existing_set_gets_sentinel_announce_master_port_only_if_its_spec_sets_it() {
         stored = stored.withConfig(Map.of(), Map.of());
         runUntilIdle();
         assertThat(stored.config()).isEmpty();
@@ -160,7 +160,7 @@ final class ProfilePlannerTest {
     }
 
     @Test
-    void a_setting_is_not_validated_on_the_master_while_a_replica_may_return() {
+    void a_config_change_waits_for_a_reachable_replica_to_validate_it() {
         states.putAll(Map.of("a", State.DOWN, "b", State.DOWN));
         desired = desired("config: {hz: x}", "old", "old");
 
@@ -170,7 +170,7 @@ final class ProfilePlannerTest {
     }
 
     @Test
-    void a_change_skips_validation_if_every_node_fails_to_start() {
+    void a_config_change_skips_validation_if_every_node_fails_to_start() {
         held.keySet().forEach(node -> states.put(node, State.REFUSES_TO_RUN));
         desired = desired("config: {hz: x}", "old", "old");
 
@@ -218,7 +218,7 @@ final class ProfilePlannerTest {
     }
 
     @Test
-    void a_password_that_cannot_be_read_stays_as_it_was() {
+    void a_missing_password_secret_is_reported_and_changes_no_node() {
         desired = DesiredRuntimeConfig.of(SpecYaml.spec("{}"), Map.of(), Optional.empty());
 
         assertThat(runUntilIdle().reason()).isEqualTo("SecretMissing");
@@ -226,7 +226,7 @@ final class ProfilePlannerTest {
     }
 
     @Test
-    void a_config_restored_from_a_backup_gets_a_higher_serial_than_the_nodes_have() {
+    void an_outdated_stored_config_is_resent_with_a_higher_serial_number_than_any_node_has() {
         RuntimeConfig ahead = stored.after(stored.serial() + 5);
         held.put("a", ahead);
 

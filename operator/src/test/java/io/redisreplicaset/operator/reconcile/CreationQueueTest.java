@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class CreationQueueTest {
     @Test
-    void waiting_sets_are_woken_once_each_in_the_order_of_their_arrival() {
+    void sets_queued_for_creation_are_admitted_once_each_in_fifo_order() {
         CreationQueue queue = new CreationQueue();
         for (int i = 0; i < CreationQueue.MAX_CONCURRENT; i++) {
             assertThat(queue.tryEnter(new ResourceID("running" + i))).isTrue();

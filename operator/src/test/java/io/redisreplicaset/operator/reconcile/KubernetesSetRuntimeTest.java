@@ -44,14 +44,14 @@ final class KubernetesSetRuntimeTest {
     }
 
     @Test
-    void the_report_of_a_failed_reconcile_does_not_undo_a_concurrent_failover() {
+    void the_status_write_for_a_failed_reconcile_keeps_the_epoch_of_a_concurrent_failover() {
         runtime.parts().status.reconcileFailed(onServer, new IllegalStateException("refused"));
 
         assertThat(onServer.getStatus().epoch()).isEqualTo(2);
     }
 
     @Test
-    void the_report_of_an_invalid_spec_does_not_undo_a_concurrent_failover() {
+    void the_status_write_for_an_invalid_spec_keeps_the_epoch_of_a_concurrent_failover() {
         runtime.parts()
                 .status
                 .report(

@@ -38,7 +38,7 @@ final class PodAdmissionIT {
     private final KubernetesClient client = SERVER.client();
 
     @Test
-    void an_exceeded_quota_is_ignored_only_if_deleting_the_old_pod_frees_enough() {
+    void a_pod_dry_run_ignores_an_exceeded_quota_only_if_deleting_the_old_pod_frees_enough_quota() {
         create("{apiVersion: v1, kind: Namespace, metadata: {name: %s}}".formatted(NAMESPACE));
         ResourceQuota quota = (ResourceQuota) create("""
                 apiVersion: v1

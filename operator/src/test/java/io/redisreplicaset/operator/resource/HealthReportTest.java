@@ -43,7 +43,7 @@ final class HealthReportTest {
     }
 
     @Test
-    void a_rejected_request_stalls_the_set_and_a_transient_failure_does_not() {
+    void an_exceeded_quota_sets_the_stalled_condition_and_a_failing_webhook_does_not() {
         assertThat(summary(describe(running))).isEmpty();
         assertThat(summary(describe(running, WEBHOOK)))
                 .containsExactly("Obstructed WebhookFailing", "Reconciling WebhookFailing");
@@ -79,7 +79,7 @@ final class HealthReportTest {
     }
 
     @Test
-    void an_invalid_spec_stalls_the_set() {
+    void an_invalid_spec_sets_the_stalled_condition() {
         SetCondition refused = ConditionReport.refused(List.of(), ViewFixture.NOW, 1);
 
         assertThat(summary(describe(running.toBuilder()
@@ -91,7 +91,7 @@ final class HealthReportTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_stated_cause_does_not_depend_on_the_wording(Obstacle.Cause cause) {
+    void an_exception_with_an_explicit_cause_is_not_reclassified_by_its_message_text(Obstacle.Cause cause) {
         Exception thrown = new ObstacleException(new Obstacle(cause, "exceeded quota"));
 
         assertThat(Obstacle.of(thrown).during("creating a pod"))

@@ -86,7 +86,7 @@ final class IntentReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"yes", "17.0", "0x11", "99999999999999999999", "-1"})
-    void an_approval_without_an_epoch_permits_nothing_and_is_reported(String text) {
+    void an_allow_data_loss_value_that_is_not_an_epoch_is_ignored_and_reported(String text) {
         RedisReplicaSet set = annotated(Map.of("redisreplicaset.io/allow-data-loss", text));
         set.setStatus(RedisReplicaSetStatus.empty().toBuilder().epoch(17).build());
 

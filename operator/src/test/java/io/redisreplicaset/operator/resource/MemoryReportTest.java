@@ -37,7 +37,7 @@ final class MemoryReportTest {
             80  | 80  | 256  | for example to 120mb, and spec.resources.limits.memory to 304Mi.
             720 | 0   | 0    | Use machines with 1456 MiB for each data node to hold 1080 MiB.
             """)
-    void a_full_set_reports_which_setting_limits_its_memory(
+    void a_set_at_maxmemory_reports_which_setting_limits_its_memory(
             long maxMib, long configuredMib, long limitMib, String remedy) {
         ObservedNodeBuilder master = ObservedNodeBuilder.master(0)
                 .withMemory(maxMib, configuredMib, limitMib)
@@ -61,7 +61,7 @@ final class MemoryReportTest {
     }
 
     @Test
-    void a_set_that_stays_full_causes_no_further_status_write_or_event() {
+    void a_set_that_stays_at_maxmemory_causes_no_further_status_write_or_event() {
         RedisReplicaSetStatus first = report(EMPTY, capped().using(80).full());
         RedisReplicaSetStatus second = report(first, capped().using(81).full());
 
@@ -82,7 +82,7 @@ final class MemoryReportTest {
     }
 
     @Test
-    void a_period_without_a_master_does_not_repeat_memory_events() {
+    void memory_events_are_not_repeated_after_the_set_briefly_had_no_master() {
         RedisReplicaSetStatus fenced = report(report(EMPTY, capped().full()), capped().fenced(2));
 
         assertThat(MemoryReport.events(fenced, report(fenced, capped().full()))).isEmpty();

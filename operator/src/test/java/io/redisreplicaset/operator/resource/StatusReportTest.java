@@ -127,7 +127,7 @@ final class StatusReportTest {
     }
 
     @Test
-    void an_unresponsive_node_has_only_the_fields_that_the_runtime_knows() {
+    void the_status_of_an_unresponsive_node_has_only_the_fields_known_from_its_pod() {
         ViewFixture scene = ViewFixture.of(
                 ObservedNodeBuilder.master(0),
                 ObservedNodeBuilder.replica(1),

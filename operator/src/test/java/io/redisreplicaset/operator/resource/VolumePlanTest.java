@@ -88,7 +88,7 @@ final class VolumePlanTest {
     }
 
     @Test
-    void an_unfinished_expansion_is_lowered_with_the_spec_as_far_as_kubernetes_allows() {
+    void lowering_the_size_reduces_a_pending_pvc_expansion_but_keeps_it_above_the_current_capacity() {
         assertThat(plan("size: 20Mi", volume("b", 900, 10)).next()).contains(new VolumePlan.Growth("b", "20Mi"));
         assertThat(plan("size: 10Mi", volume("b", 900, 10)).next()).contains(new VolumePlan.Growth("b", "11Mi"));
         assertThat(plan("size: 10Mi", volume("b", 11, 10)).next()).isEmpty();
@@ -116,7 +116,7 @@ final class VolumePlanTest {
     }
 
     @Test
-    void a_volume_that_was_rounded_up_or_grew_automatically_is_no_mismatch() {
+    void a_pvc_that_was_rounded_up_or_grew_automatically_causes_no_size_warning() {
         assertThat(plan("size: 1Mi", volume("b", 1, 4)).warnings()).isEmpty();
         assertThat(plan(AUTO, volume("b", 150, 150)).warnings()).isEmpty();
     }

@@ -25,7 +25,7 @@ final class ShardConditionsTest {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"PROGRESSING", "RECONCILING", "PAUSED", "RESTORED", "SOURCE_LINKED"})
-    void a_problem_of_a_shard_shows_on_the_sharded_set_until_it_ends(ConditionType type) {
+    void an_unhealthy_shard_condition_is_shown_on_the_sharded_set_until_the_shard_recovers(ConditionType type) {
         boolean bad = BAD_IF_TRUE.contains(type);
         report(0, type, !bad, "Fine", "fine");
         report(1, type, bad, "Broken", "it broke");
@@ -54,7 +54,7 @@ final class ShardConditionsTest {
     }
 
     @Test
-    void a_warning_in_a_true_condition_of_a_shard_is_shown() {
+    void an_expiring_shard_certificate_is_shown_on_the_sharded_set_although_tls_ready_is_true() {
         report(0, ConditionType.TLS_READY, true, "CertificateInForce", "next year");
         report(1, ConditionType.TLS_READY, true, "CertificateExpiring", "tomorrow");
 
@@ -64,7 +64,7 @@ final class ShardConditionsTest {
     }
 
     @Test
-    void a_condition_is_removed_with_the_last_shard_that_reports_it() {
+    void a_condition_is_removed_when_the_only_shard_that_reports_it_is_scaled_away() {
         report(2, ConditionType.STORAGE_READY, false, "DiskFilling", "85 %");
         set.apply("shards: 2");
         set.runUntil(Phase.RUNNING);
@@ -73,7 +73,7 @@ final class ShardConditionsTest {
     }
 
     @Test
-    void a_shard_without_slots_does_not_affect_master_available() {
+    void master_available_stays_true_if_only_a_shard_without_slots_has_no_master() {
         set.masters.stallsCopies = true;
         set.apply("shards: 4");
         report(3, ConditionType.MASTER_AVAILABLE, false, "NoMaster", "starting");
@@ -83,7 +83,7 @@ final class ShardConditionsTest {
     }
 
     @Test
-    void an_obstacle_has_the_same_reason_as_on_a_replica_set() {
+    void a_shard_rejected_by_a_quota_sets_obstructed_and_stalled_to_quota_exceeded() {
         set.refusesCreation = true;
         set.apply("shards: 4");
 

@@ -33,7 +33,7 @@ final class ShardLossTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_shard_without_its_volumes_gets_its_slots_only_with_approval(boolean isStatusLost) {
+    void a_shard_that_lost_its_volumes_serves_its_slots_again_only_with_allow_data_loss(boolean isStatusLost) {
         start("shards: 2, " + VOLUMES);
         if (isStatusLost) {
             set.status = RedisShardedSetStatus.EMPTY;
@@ -61,7 +61,7 @@ final class ShardLossTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "2", "yes"})
-    void a_data_loss_approval_for_another_sharding_term_is_ignored(String value) {
+    void allow_data_loss_with_the_wrong_value_leaves_the_sharded_set_blocked(String value) {
         start("shards: 2, " + VOLUMES);
         deleteWithVolumes(1);
 
@@ -73,7 +73,7 @@ final class ShardLossTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"999", "yes"})
-    void the_status_says_that_a_wrong_approval_is_ignored(String value) {
+    void the_status_reports_that_a_wrong_allow_data_loss_value_is_ignored(String value) {
         start("shards: 2, " + VOLUMES);
         deleteWithVolumes(1);
 
@@ -95,7 +95,7 @@ final class ShardLossTest {
     }
 
     @Test
-    void the_approval_of_one_shard_does_not_cover_another() {
+    void approving_data_loss_on_one_shard_leaves_another_shard_blocked() {
         start("shards: 3, " + VOLUMES);
         deleteWithVolumes(1);
         deleteWithVolumes(2);
@@ -107,7 +107,7 @@ final class ShardLossTest {
     }
 
     @Test
-    void an_approval_in_the_restored_status_of_a_shard_is_ignored() {
+    void a_data_loss_approval_in_the_restored_status_of_a_shard_is_ignored() {
         start("shards: 2, " + VOLUMES);
         deleteWithVolumes(1);
 
@@ -125,7 +125,7 @@ final class ShardLossTest {
     }
 
     @Test
-    void an_election_in_the_empty_shard_does_not_replace_the_approval() {
+    void a_shard_that_lost_its_volumes_stays_blocked_after_it_elects_a_master() {
         start("shards: 2, " + VOLUMES);
         deleteWithVolumes(1);
 
@@ -136,7 +136,7 @@ final class ShardLossTest {
     }
 
     @Test
-    void a_shard_of_a_cache_starts_empty_and_reports_it() {
+    void a_deleted_shard_without_persistence_restarts_empty_and_reports_the_data_loss() {
         start("shards: 2");
 
         deleteWithVolumes(1);
@@ -160,7 +160,7 @@ final class ShardLossTest {
     }
 
     @Test
-    void an_async_failover_is_reported_without_reassigning_slots_even_if_another_shard_is_down() {
+    void data_loss_in_an_async_failover_is_reported_even_while_another_shard_is_down() {
         start("shards: 2");
         set.shard(0).fixture.with(0, NodeFixture::silent);
 
@@ -175,7 +175,7 @@ final class ShardLossTest {
     }
 
     @Test
-    void a_shard_that_owns_no_slot_loses_nothing() {
+    void no_data_loss_is_reported_for_a_deleted_shard_without_slots() {
         start("shards: 1, " + VOLUMES);
         set.masters.stallsCopies = true;
         set.apply("shards: 2, " + VOLUMES);
@@ -190,7 +190,7 @@ final class ShardLossTest {
     }
 
     @Test
-    void a_shard_that_is_created_again_on_its_volumes_loses_nothing() {
+    void no_data_loss_is_reported_for_a_shard_recreated_on_its_volumes() {
         start("shards: 2, " + VOLUMES);
 
         set.shard(1).resource.getMetadata().setUid("another");
@@ -208,7 +208,7 @@ final class ShardLossTest {
     }
 
     @Test
-    void an_approval_on_a_healthy_set_does_not_cover_a_later_loss() {
+    void allow_data_loss_on_a_healthy_set_does_not_approve_a_later_loss() {
         start("shards: 2, " + VOLUMES);
         set.annotate(IntentReader.ALLOW_DATA_LOSS, "1");
         set.run(A_WHILE);

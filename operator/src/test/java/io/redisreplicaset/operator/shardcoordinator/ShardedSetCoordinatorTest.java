@@ -88,7 +88,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void an_unresponsive_master_makes_the_set_unready_before_its_shard_status_does() {
+    void an_unresponsive_shard_master_makes_the_set_unready_without_waiting_for_the_shard_status() {
         FakeShardedSet set = FakeShardedSet.running(2);
 
         set.shard(1).fixture.with(0, NodeFixture::silent);
@@ -101,7 +101,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void a_set_with_a_full_shard_is_degraded_but_ready_and_can_scale_out() {
+    void a_set_with_a_shard_at_maxmemory_is_degraded_but_ready_and_can_scale_out() {
         FakeShardedSet set = FakeShardedSet.running(2);
         set.shard(1).reportFull();
         set.signalChange();
@@ -118,7 +118,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void the_set_is_not_running_while_any_shard_is_not() {
+    void the_phase_is_running_only_if_every_shard_is_running() {
         FakeShardedSet set = FakeShardedSet.running(2);
 
         for (Phase phase : Phase.values()) {
@@ -145,7 +145,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void after_a_possibly_lossy_election_slots_are_unserved_until_reconfirmed_despite_write_conflicts() {
+    void after_a_failover_that_may_have_lost_data_a_shard_serves_its_slots_only_once_they_are_reassigned() {
         FakeShardedSet set = FakeShardedSet.running(2);
         set.conflicts = 5;
 
@@ -218,7 +218,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void a_template_waits_for_the_running_migration_and_reaches_one_shard_at_a_time() {
+    void a_template_change_waits_for_the_running_migration_and_updates_one_shard_at_a_time() {
         FakeShardedSet set = FakeShardedSet.running(2);
         set.masters.stallsCopies = true;
         set.apply("shards: 3");
@@ -242,7 +242,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void slots_that_exceed_the_targets_memory_stall_the_set_and_stay_served() {
+    void a_migration_that_exceeds_the_memory_of_its_target_blocks_scaling_while_slots_stay_served() {
         FakeShardedSet set = FakeShardedSet.running(2);
         set.masters.freeBytes = 100;
 
@@ -254,7 +254,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void a_refused_migration_stays_blocked_through_its_retries_until_the_target_accepts() {
+    void the_phase_stays_blocked_during_migration_retries_until_the_target_has_enough_memory() {
         FakeShardedSet set = FakeShardedSet.running(2);
         set.masters.freeBytes = 100;
         set.apply("shards: 1");
@@ -287,7 +287,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void a_blocked_shard_that_needs_no_user_action_does_not_stall_the_set() {
+    void a_blocked_shard_that_needs_no_user_action_does_not_set_the_stalled_condition() {
         FakeShardedSet set = FakeShardedSet.running(2);
 
         set.shard(0).report(Phase.BLOCKED);
@@ -298,7 +298,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void a_rollout_that_stops_at_a_rejected_setting_names_it() {
+    void a_config_error_that_stops_a_template_rollout_appears_in_the_phase_reason() {
         FakeShardedSet set = FakeShardedSet.running(2);
         set.apply("shards: 2, template: {config: {timeout: soon}}");
 
@@ -390,7 +390,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void a_new_shard_with_unconfirmed_settings_does_not_mark_the_set_as_updating() {
+    void the_phase_stays_creating_or_scaling_until_a_new_shard_has_applied_its_config() {
         FakeShardedSet set = new FakeShardedSet();
         for (int shards : List.of(1, 2)) {
             set.apply("shards: " + shards);
@@ -418,7 +418,7 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
-    void a_backup_that_suspends_resharding_is_named_with_its_problem() {
+    void the_phase_reason_names_the_backup_that_suspends_resharding_and_its_error() {
         FakeShardedSet set = FakeShardedSet.running(2);
         RedisReplicaSetBackup backup = new RedisReplicaSetBackup();
         backup.getMetadata().setName("nightly");

@@ -17,7 +17,7 @@ final class BalanceTest {
     }
 
     @Test
-    void scaling_takes_fewer_migrations_than_shards_and_moves_no_slot_twice() {
+    void rebalancing_needs_fewer_migrations_than_there_are_shards_and_moves_no_slot_twice() {
         SlotLayout layout = SlotLayout.even(3);
         long term = 0;
         for (int shards : List.of(6, 2, 7, 64, 63, 5, 1, 33, 3)) {

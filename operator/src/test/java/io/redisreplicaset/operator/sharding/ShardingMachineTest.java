@@ -92,7 +92,7 @@ final class ShardingMachineTest {
     }
 
     @Test
-    void a_shard_that_cannot_be_scheduled_delays_the_others_only_briefly() {
+    void slots_are_assigned_without_an_unschedulable_shard_after_a_timeout() {
         running(2, 2, 4);
         started(2);
         report(3).clear();
@@ -114,7 +114,7 @@ final class ShardingMachineTest {
     }
 
     @Test
-    void a_second_shard_waits_until_cross_slot_requests_have_stopped() {
+    void scaling_out_from_one_shard_waits_until_clients_stop_sending_cross_slot_requests() {
         running(1, 1, 2);
         started(1);
         for (String count : List.of("5", "6")) {
@@ -142,7 +142,7 @@ final class ShardingMachineTest {
     }
 
     @Test
-    void suspending_lets_a_migration_finish_and_cancelling_does_not() {
+    void a_running_migration_continues_when_resharding_is_suspended_and_stops_when_it_is_cancelled() {
         running(1, 2, 2);
         intent = ShardingIntent.even(2, Migrations.SUSPENDED);
         assertThat(step().activity()).isEqualTo(Activity.SUSPENDED);
@@ -183,7 +183,7 @@ final class ShardingMachineTest {
     }
 
     @Test
-    void a_cache_that_restarts_empty_everywhere_keeps_its_layout() {
+    void the_slot_layout_is_kept_when_all_shards_without_persistence_restart_empty() {
         running(1, 2, 2);
         started(0);
         started(1);

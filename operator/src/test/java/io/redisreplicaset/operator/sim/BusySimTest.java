@@ -88,7 +88,7 @@ final class BusySimTest {
 
     /// While two data nodes are busy, an election gets too few promises, until the first command ends.
     @Test
-    void repeated_busy_timeouts_on_successive_masters_leave_a_majority_with_its_data() {
+    void repeated_failovers_of_busy_masters_always_leave_a_majority_of_nodes_with_the_data() {
         Schedule at = begun(QUORUM);
         failIfNoMajorityIsIntact(at);
 
@@ -163,7 +163,7 @@ final class BusySimTest {
     }
 
     @Test
-    void a_stalled_replica_relays_nothing_and_gets_no_readers_until_it_resumes() {
+    void a_stalled_replica_leaves_the_replication_chain_and_the_read_service_until_it_resumes() {
         Schedule at = begun(QUORUM.with(TopologyType.CHAIN));
         at.advance(3_000);
 
@@ -177,7 +177,7 @@ final class BusySimTest {
     }
 
     @Test
-    void a_replica_of_priority_0_that_holds_the_most_is_promoted_and_hands_over() {
+    void a_priority_0_replica_with_the_highest_offset_is_promoted_and_then_switched_over() {
         Schedule at = begun(QUORUM);
         at.pod("n-1").priority(0);
         at.writeWithout("n-0", "n-2");
@@ -190,7 +190,7 @@ final class BusySimTest {
     }
 
     @Test
-    void the_preferred_replica_takes_over_once_it_has_caught_up() {
+    void the_replica_with_the_best_priority_becomes_master_once_it_has_caught_up() {
         Schedule at = begun(QUORUM);
         at.pod("n-2").priority(10);
         at.writeWithout("n-0", "n-2");

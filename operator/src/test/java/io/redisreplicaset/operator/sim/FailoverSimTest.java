@@ -91,7 +91,7 @@ final class FailoverSimTest {
 
     /// All three voters must acknowledge. The approved master is empty, and one replica holds an earlier data set.
     @Test
-    void an_approved_election_leaves_out_a_replica_that_the_winner_cannot_sync() {
+    void an_election_with_allow_data_loss_excludes_a_replica_that_cannot_sync_from_the_winner() {
         assertThat(new SimRun(191_364, Mutation.NONE).run()).isEqualTo(End.BLOCKED);
     }
 

@@ -42,17 +42,17 @@ final class MutationSimTest {
     }
 
     @Test
-    void random_faults_detect_a_vote_that_is_not_persisted() {
+    void the_simulation_catches_an_injected_bug_that_does_not_persist_votes() {
         assertThat(noticedBy(ProtocolBug.PROMISE_NOT_PERSISTED)).contains(Rule.PROMISE_IS_PERSISTED_BEFORE_REPLY);
     }
 
     @Test
-    void random_faults_detect_a_write_quorum_that_is_one_too_small() {
+    void the_simulation_catches_an_injected_off_by_one_bug_in_the_write_quorum() {
         assertThat(noticedBy(ProtocolBug.WRITE_QUORUM_OFF_BY_ONE)).contains(Rule.NO_ACKNOWLEDGED_WRITE_IS_LOST);
     }
 
     @Test
-    void random_faults_detect_a_new_disk_that_reuses_the_old_node_id() {
+    void the_simulation_catches_an_injected_bug_that_reuses_the_node_id_on_a_new_disk() {
         assertThat(noticedBy(ProtocolBug.NEW_DISK_REUSES_NODE_ID)).contains(Rule.NODE_EPOCHS_NEVER_DECREASE);
     }
 

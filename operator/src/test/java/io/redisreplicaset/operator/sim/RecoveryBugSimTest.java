@@ -18,7 +18,7 @@ final class RecoveryBugSimTest {
     private static final long MAX_RUNS = 400;
 
     @Test
-    void random_faults_detect_a_stale_master_that_completes_a_voter_change() {
+    void the_simulation_catches_an_injected_bug_that_lets_a_stale_master_complete_a_voter_change() {
         assertFound(
                 RecoveryBug.STALE_MASTER_ENDS_A_VOTER_CHANGE,
                 Rule.LATEST_VOTERS_STAY_RECORDED,
@@ -27,17 +27,17 @@ final class RecoveryBugSimTest {
     }
 
     @Test
-    void random_faults_find_a_master_that_never_gets_new_voters() {
+    void the_simulation_catches_an_injected_bug_that_never_replaces_lost_voters() {
         assertFound(RecoveryBug.UNREADY_MASTER_KEEPS_ITS_VOTERS, Rule.THE_SET_RECOVERS, _ -> true);
     }
 
     @Test
-    void random_faults_find_a_running_set_that_takes_no_writes() {
+    void the_simulation_catches_an_injected_bug_that_reports_an_unwritable_set_as_running() {
         assertFound(RecoveryBug.ANY_MASTER_MEANS_RUNNING, Rule.RUNNING_MEANS_WRITABLE, _ -> true);
     }
 
     @Test
-    void random_faults_find_an_unreported_loss() {
+    void the_simulation_catches_an_injected_bug_that_leaves_data_loss_unreported() {
         assertFound(
                 RecoveryBug.ASYNC_LOSS_IS_NOT_RECORDED,
                 Rule.EVERY_LOSS_IS_REPORTED,
@@ -45,7 +45,7 @@ final class RecoveryBugSimTest {
     }
 
     @Test
-    void a_stale_master_that_completes_a_voter_change_loses_an_acknowledged_write() {
+    void an_acknowledged_write_is_lost_only_if_an_injected_bug_lets_a_stale_master_complete_a_voter_change() {
         assertThatThrownBy(() -> takeOverDuringVoterChange(RecoveryBug.STALE_MASTER_ENDS_A_VOTER_CHANGE))
                 .isInstanceOfSatisfying(
                         Violation.class,

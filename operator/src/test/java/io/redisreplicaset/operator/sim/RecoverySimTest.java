@@ -177,7 +177,7 @@ final class RecoverySimTest {
     }
 
     @Test
-    void disks_that_are_lost_before_the_first_voters_have_committed_anything_are_replaced() {
+    void a_set_recovers_if_a_disk_is_lost_during_its_first_election() {
         Schedule at = new Schedule(SimSettings.of(2, Durability.ASYNC), Mutation.NONE);
         at.sim().begin(0);
         at.immediatelyWhen(() -> at.isAt(FailoverStage.PROMOTING), () -> at.loseDisk("n-1"));

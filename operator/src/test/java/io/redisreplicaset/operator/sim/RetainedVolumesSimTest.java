@@ -99,7 +99,7 @@ final class RetainedVolumesSimTest {
 
     /// The master is partitioned, and the record lost, just after it begins an epoch that no other node knows.
     @Test
-    void an_epoch_unknown_to_all_reachable_nodes_is_not_reused() {
+    void the_epoch_of_a_partitioned_master_is_not_reused_after_the_status_is_lost() {
         at.sim().changeIntent(intent -> IntentChange.replicas(intent, 2));
         at.immediatelyWhen(() -> at.isMasterOf("n-0", 2), () -> {
             at.coordinator("alpha").crash();
@@ -137,7 +137,7 @@ final class RetainedVolumesSimTest {
     /// three are unreachable. n-0 still reports itself as master. Only n-2, which holds nothing, shows a promise of
     /// a later epoch.
     @Test
-    void a_long_deposed_master_is_not_trusted_alone_after_the_status_is_lost() {
+    void no_write_is_lost_if_the_operator_loses_the_status_and_reaches_a_long_deposed_master() {
         Schedule five = new Schedule(SimSettings.of(5, Durability.QUORUM), Mutation.NONE).started();
         five.cut("n-0", "alpha", "n-1", "n-2", "n-3", "n-4");
         five.immediatelyWhen(() -> five.isMasterOf("n-1", 2), () -> five.cut("n-2", "n-1", "n-3", "n-4"));

@@ -15,7 +15,7 @@ final class SavedCopiesSimTest {
     };
 
     @Test
-    void random_faults_detect_a_full_sync_that_is_not_saved_to_disk() {
+    void the_simulation_catches_an_injected_bug_that_does_not_save_a_full_sync_to_disk() {
         assertThatThrownBy(() -> {
                     for (long seed = 1; seed <= MAX_SEEDS; seed++) {
                         System.out.println("unsaved full sync: seed " + seed);

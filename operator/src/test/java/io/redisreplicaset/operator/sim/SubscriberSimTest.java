@@ -38,7 +38,7 @@ final class SubscriberSimTest {
     }
 
     @Test
-    void publishing_before_the_commit_violates_an_invariant() {
+    void an_injected_bug_that_notifies_subscribers_before_the_commit_publishes_a_lost_write() {
         assertThatThrownBy(() -> losesAnUncommittedWrite(SENT_AT_ONCE))
                 .isInstanceOfSatisfying(
                         Violation.class,
@@ -46,7 +46,7 @@ final class SubscriberSimTest {
     }
 
     @Test
-    void random_faults_detect_publishing_before_the_commit() {
+    void the_simulation_catches_an_injected_bug_that_notifies_subscribers_before_the_commit() {
         assertThatThrownBy(() -> LongStream.rangeClosed(1, 100).forEach(seed -> new SimRun(seed, SENT_AT_ONCE).run()))
                 .hasMessageContaining("NO_PUBLISHED_WRITE_IS_LOST");
     }

@@ -130,7 +130,7 @@ final class SwitchoverSimTest {
     }
 
     @Test
-    void an_async_switchover_waits_for_the_vote_of_a_master_that_missed_a_reply() {
+    void an_async_switchover_reports_no_data_loss_if_the_fenced_master_is_briefly_unreachable() {
         Schedule at = new Schedule(SimSettings.of(3, Durability.ASYNC).routingClients(), Mutation.NONE).started();
 
         at.immediatelyWhen(
@@ -147,7 +147,7 @@ final class SwitchoverSimTest {
     }
 
     @Test
-    void an_abort_with_a_slow_status_write_counts_as_one_failed_switchover() {
+    void a_switchover_aborted_during_an_api_server_outage_is_retried_without_extra_backoff() {
         Schedule at = cutOffWhilePaused();
         at.sim().network().cut("alpha", Sim.API);
         at.advance(12_000);

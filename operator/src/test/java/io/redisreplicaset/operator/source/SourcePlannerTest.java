@@ -53,7 +53,7 @@ final class SourcePlannerTest {
     }
 
     @Test
-    void a_shard_neither_starts_nor_cancels_its_own_cutover() {
+    void a_shard_leaves_starting_and_cancelling_a_cutover_to_its_sharded_set() {
         attempt = Cutover.FENCING;
         assertThat(new SourcePlanner(desired(), report(), holdsData).nextForShard())
                 .isEqualTo(IDLE);
@@ -71,7 +71,7 @@ final class SourcePlannerTest {
     }
 
     @Test
-    void a_set_with_data_imports_only_after_the_replace_data_annotation_names_that_data() {
+    void an_import_overwrites_existing_data_only_with_the_matching_replace_data_annotation() {
         stage = Stage.NONE;
         assertThat(plan()).isEqualTo(IDLE);
         assertThat(statusReport().message()).endsWith("redisreplicaset.io/replace-data=abc");
@@ -110,7 +110,7 @@ final class SourcePlannerTest {
 
     @ParameterizedTest
     @EnumSource(names = {"WAITING", "HOLDING", "FENCING"})
-    void a_running_cutover_continues_while_requested_and_is_cancelled_otherwise(Cutover found) {
+    void a_running_cutover_is_cancelled_when_its_annotation_is_removed(Cutover found) {
         attempt = found;
         kind = "safe";
         cutover = Optional.of("safe");
@@ -152,7 +152,7 @@ final class SourcePlannerTest {
     }
 
     @Test
-    void a_forced_cutover_needs_the_data_name_but_no_connection_to_the_source() {
+    void a_forced_cutover_must_name_the_imported_data_and_needs_no_connection_to_the_source() {
         token = "";
         cutover = Optional.of("force:other");
         assertThat(refusal()).contains("expected abc");
@@ -178,7 +178,7 @@ final class SourcePlannerTest {
     }
 
     @Test
-    void the_source_config_token_depends_on_the_secret_version_and_not_on_the_password() {
+    void the_source_config_fingerprint_depends_on_the_secret_version_and_not_on_the_password() {
         SourceSpec source = new SourceSpec("old", 6379, null, new AuthSpec.SecretRef("old", "password"), null);
 
         assertThat(token(source, "one", "1"))

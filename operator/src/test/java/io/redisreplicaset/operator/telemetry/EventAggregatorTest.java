@@ -14,7 +14,7 @@ final class EventAggregatorTest {
     private final EventAggregator aggregator = new EventAggregator();
 
     @Test
-    void an_event_that_was_never_recorded_is_new() {
+    void the_first_occurrence_of_an_event_is_not_aggregated() {
         assertThat(aggregator.nextOccurrence(suspected("it is not ready"), NOON))
                 .isEmpty();
     }

@@ -24,7 +24,7 @@ final class RepeatLimitTest {
     }
 
     @Test
-    void the_oldest_message_is_forgotten_first() {
+    void a_full_message_cache_evicts_its_oldest_entry_first() {
         for (int each = 0; each <= RepeatLimit.MAX_REMEMBERED; each++) {
             limit.allows(set("shop"), "failure " + each);
         }

@@ -47,7 +47,7 @@ final class ManagedCasTest {
     }
 
     @Test
-    void a_certificate_is_replaced_with_a_third_of_its_life_left() throws InvalidTlsSecretException {
+    void a_certificate_is_renewed_when_a_third_of_its_lifetime_remains() throws InvalidTlsSecretException {
         Credentials first = reconcileOn(0);
 
         assertThat(reconcileOn(59)).isEqualTo(first);
@@ -65,7 +65,8 @@ final class ManagedCasTest {
     }
 
     @Test
-    void the_next_ca_is_trusted_for_half_a_year_before_it_signs() throws InvalidTlsSecretException {
+    void a_new_ca_is_in_the_trust_bundle_for_half_a_year_before_it_signs_certificates()
+            throws InvalidTlsSecretException {
         X509Certificate first = reconcileOn(0).authorities().getFirst();
 
         assertThat(reconcileOn(3_284).authorities()).containsExactly(first);

@@ -57,7 +57,7 @@ final class RolloverTest {
     }
 
     @Test
-    void a_new_ca_is_trusted_by_all_before_its_certificate_is_used() {
+    void all_nodes_must_trust_a_new_ca_before_a_certificate_from_it_is_deployed() {
         Credentials trusting = old.trusting(both);
         Step waiting = new Step.Wait("Waiting for cache-1 to trust the new CA");
 
@@ -117,7 +117,7 @@ final class RolloverTest {
     }
 
     @Test
-    void an_expired_certificate_is_trusted_until_no_node_may_present_it() {
+    void an_expired_certificate_stays_trusted_until_all_nodes_have_loaded_its_replacement() {
         Instant late = old.notAfter().plusSeconds(1);
         Credentials renewed = new TestCertificates(late).issue();
         Credentials trusting = old.trusting(renewed.authorities());

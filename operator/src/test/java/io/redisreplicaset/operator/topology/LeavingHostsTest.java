@@ -41,7 +41,7 @@ final class LeavingHostsTest {
     }
 
     @Test
-    void a_master_is_not_moved_if_no_other_kubernetes_node_is_better() {
+    void a_master_stays_on_a_draining_kubernetes_node_if_all_replicas_are_draining_or_unreachable() {
         assertThat(epochChange(leaving(0, 1, 2))).isEmpty();
         assertThat(epochChange(leaving(0, 1).with(2, NodeFixture::silent))).isEmpty();
         assertThat(epochChange(leaving(1))).isEmpty();

@@ -10,18 +10,18 @@ import org.junit.jupiter.api.Test;
 
 final class LeavingNodesTest {
     @Test
-    void a_terminating_node_that_closed_its_link_gets_no_upstream() {
+    void a_fenced_terminating_replica_is_sent_no_follow_command() {
         assertThat(followRecipients(ObservedNodeBuilder.replica(3).fenced(1).leaving()))
                 .isEmpty();
     }
 
     @Test
-    void a_fenced_node_that_is_not_terminating_gets_an_upstream() {
+    void a_fenced_replica_that_is_not_terminating_is_sent_a_follow_command() {
         assertThat(followRecipients(ObservedNodeBuilder.replica(3).fenced(1))).containsExactly("cache-3");
     }
 
     @Test
-    void a_terminating_node_with_the_wrong_upstream_gets_a_new_one() {
+    void a_terminating_replica_with_the_wrong_upstream_is_sent_a_follow_command() {
         assertThat(followRecipients(ObservedNodeBuilder.replica(3).following(1).leaving()))
                 .containsExactly("cache-3");
     }

@@ -75,7 +75,7 @@ final class CheckerTest {
     }
 
     @Test
-    void an_element_whose_removal_was_refused_must_stay() {
+    void an_element_missing_after_a_rejected_removal_is_reported_as_lost() {
         history.ok(Verb.ADD, 1, 0).refused(Verb.REMOVE, 1, 0);
 
         assertKinds(history.checkedAgainst(elements())).containsExactly(Kind.LOST);
@@ -146,7 +146,7 @@ final class CheckerTest {
     }
 
     @Test
-    void a_pop_without_a_reply_explains_one_missing_element() {
+    void an_unanswered_pop_allows_at_most_one_element_to_be_missing() {
         history.ok(Verb.PUSH, 1, 1).ok(Verb.PUSH, 2, 2).unknown(Verb.POP, 0, 0);
 
         assertThat(history.checkedAgainst(queue(2L))).isEmpty();
@@ -158,14 +158,14 @@ final class CheckerTest {
     }
 
     @Test
-    void an_unanswered_pop_does_not_excuse_a_missing_element_behind_the_queue_head() {
+    void an_element_missing_behind_the_queue_head_is_reported_as_lost_despite_an_unanswered_pop() {
         history.ok(Verb.PUSH, 1, 1).ok(Verb.PUSH, 2, 2).unknown(Verb.POP, 0, 0);
 
         assertKinds(history.checkedAgainst(queue(1L))).containsExactly(Kind.LOST);
     }
 
     @Test
-    void an_unanswered_pop_does_not_excuse_an_element_that_an_earlier_pop_skipped() {
+    void an_element_skipped_by_a_pop_is_reported_as_lost_despite_a_later_unanswered_pop() {
         history.ok(Verb.PUSH, 1, 1).ok(Verb.PUSH, 2, 2).ok(Verb.POP, 0, 2).unknown(Verb.POP, 0, 0);
 
         assertKinds(history.checkedAgainst(queue())).containsExactly(Kind.LOST);

@@ -12,7 +12,7 @@ final class LossBoundTest {
     private static final long ISOLATION_MILLIS = 1_000;
 
     @Test
-    void planned_operations_may_lose_no_write() {
+    void no_write_loss_is_tolerated_during_a_switchover() {
         LossBound bound = bound(strike(5_000, "5000 switch-over replica", "cache-1"));
 
         assertThat(bound.allows(answeredAt(5_000))).isFalse();

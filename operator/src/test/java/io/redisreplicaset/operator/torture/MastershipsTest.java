@@ -23,7 +23,7 @@ final class MastershipsTest {
     }
 
     @Test
-    void a_possibly_proxied_connection_gets_no_epoch_until_its_node_is_identified_again() {
+    void a_read_on_a_possibly_proxied_connection_has_an_unknown_epoch_after_a_master_change() {
         ConnectionInfo outdated = new ConnectionInfo(1, "cache-0", 1, true, true);
 
         assertThat(outdated.isOutdatedIn(masterships.latestEpoch())).isTrue();
@@ -33,7 +33,7 @@ final class MastershipsTest {
     }
 
     @Test
-    void a_direct_connection_is_checked_in_every_epoch_of_its_node() {
+    void a_read_on_a_direct_connection_is_attributed_to_the_current_epoch_of_its_node() {
         assertThat(epochOfReadOn(new ConnectionInfo(1, "cache-0", 1, false, true)))
                 .hasValue(3);
     }

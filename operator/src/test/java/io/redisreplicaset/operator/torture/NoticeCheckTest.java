@@ -46,7 +46,7 @@ final class NoticeCheckTest {
     }
 
     @Test
-    void a_removal_that_was_refused_or_found_nothing_does_not_explain_a_missing_element() {
+    void a_notified_element_that_is_missing_without_a_successful_removal_is_a_violation() {
         history.ok(Verb.ADD, 1, 0).refused(Verb.REMOVE, 1, 0).received(ElementContainer.KEYS, Verb.ADD, 1);
         history.ok(Verb.ADD, 2, 0).ok(Verb.REMOVE, 2, 0).received(ElementContainer.KEYS, Verb.ADD, 2);
 
@@ -56,7 +56,7 @@ final class NoticeCheckTest {
     }
 
     @Test
-    void a_message_is_checked_only_against_the_collection_that_it_refers_to() {
+    void a_notification_is_checked_only_against_the_collection_that_it_refers_to() {
         history.received(ElementContainer.ANNOUNCED, Verb.ADD, 1)
                 .in(ElementContainer.SET)
                 .ok(Verb.ADD, 2, 0);

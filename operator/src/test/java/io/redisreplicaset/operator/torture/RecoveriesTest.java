@@ -32,7 +32,7 @@ final class RecoveriesTest {
     }
 
     @Test
-    void no_node_counts_as_recovered_without_a_status() {
+    void no_node_counts_as_recovered_while_the_set_has_no_status() {
         recoveries.expect(NODES, Optional.empty());
 
         assertThat(recoveries.missedIn(Optional.empty(), NODES)).containsExactlyInAnyOrderElementsOf(NODES);

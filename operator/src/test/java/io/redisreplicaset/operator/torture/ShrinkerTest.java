@@ -20,7 +20,7 @@ final class ShrinkerTest {
     }
 
     @Test
-    void a_schedule_that_fails_intermittently_is_run_a_second_time() {
+    void shrinking_retries_a_schedule_that_fails_only_intermittently() {
         AtomicInteger trials = new AtomicInteger();
 
         Schedule smallest = new Shrinker(_ -> trials.incrementAndGet() % 2 == 0, () -> true).smallest(FAILED);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class BackupSourceTest {
     @Test
-    void a_lagging_replica_is_polled_slowly_while_no_writes_are_paused(@TempDir Path store) throws Exception {
+    void a_backup_polls_a_lagging_replica_every_20_ms_until_it_has_caught_up(@TempDir Path store) throws Exception {
         List<Duration> pauses = new ArrayList<>();
         try (ServerSocket server = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(new FutureTask<>(() -> {

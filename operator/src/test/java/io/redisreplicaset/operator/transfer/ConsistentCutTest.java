@@ -104,7 +104,7 @@ final class ConsistentCutTest {
     }
 
     @Test
-    void snapshots_start_while_all_masters_are_paused_and_all_restart_if_a_pause_was_broken() throws Exception {
+    void shard_snapshots_start_while_all_masters_are_paused_and_are_retaken_if_a_pause_expires() throws Exception {
         second.voidPauses = 1;
 
         TransferResult result = save();
@@ -117,7 +117,7 @@ final class ConsistentCutTest {
     }
 
     @Test
-    void the_number_of_write_pauses_per_backup_is_bounded() {
+    void a_backup_fails_after_five_expired_write_pauses() {
         second.voidPauses = ConsistentCut.MAX_CUTS;
         assertFailsWithoutFiles("no consistent cut in 5 tries: the pause ran out");
     }
@@ -136,7 +136,7 @@ final class ConsistentCutTest {
     }
 
     @Test
-    void a_slot_with_two_owners_or_none_or_an_unlisted_shard_fails_the_attempt() {
+    void a_backup_fails_if_shards_disagree_on_slot_ownership_or_a_slot_owner_is_missing() {
         second.owners = "0-98:0:3.0:0.0.0.0,99-16383:2:3.0:0.0.0.0";
         assertFailsWithoutFiles("disagree");
         second.owners = "0-100:0:3.0:0.0.0.0,101-16383:2:3.0:0.0.0.0";
@@ -158,7 +158,7 @@ final class ConsistentCutTest {
     }
 
     @Test
-    void a_shard_restores_its_own_file_and_only_an_unlisted_shard_starts_empty() throws Exception {
+    void a_shard_restores_its_own_rdb_file_or_starts_empty_if_the_manifest_does_not_list_it() throws Exception {
         save();
 
         assertThat(restore(1)).contains("has no shard 1");

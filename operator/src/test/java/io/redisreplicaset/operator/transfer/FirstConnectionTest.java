@@ -27,7 +27,7 @@ final class FirstConnectionTest {
     private final FirstConnection connection = new FirstConnection(() -> now.toNanos(), pause -> now = now.plus(pause));
 
     @Test
-    void a_pod_that_gets_its_network_late_connects() throws IOException {
+    void the_first_connection_is_retried_after_dns_and_network_errors() throws IOException {
         Iterator<IOException> failures = List.of(
                         new UnknownHostException(),
                         new ConnectException(),
@@ -46,7 +46,7 @@ final class FirstConnectionTest {
     }
 
     @Test
-    void the_last_failure_is_reported_after_the_timeout() {
+    void the_last_connection_error_is_thrown_after_the_timeout() {
         assertThatThrownBy(() -> connection.open(() -> {
                     throw new ConnectException("Connection refused");
                 }))

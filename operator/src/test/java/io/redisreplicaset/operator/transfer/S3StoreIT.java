@@ -181,7 +181,7 @@ final class S3StoreIT {
     }
 
     @Test
-    void a_server_with_a_private_ca_is_not_trusted_without_it() throws IOException {
+    void an_s3_server_with_a_private_ca_is_refused_if_the_secret_lacks_ca_crt() throws IOException {
         writeSecret(Minio.KEYS);
         Files.delete(secret.resolve("ca.crt"));
 

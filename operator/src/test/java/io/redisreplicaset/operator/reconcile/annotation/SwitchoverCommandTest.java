@@ -17,7 +17,7 @@ final class SwitchoverCommandTest {
     private final SwitchoverCommand command = SwitchoverCommand.NONE.seen(Optional.of("cache-1"), START);
 
     @Test
-    void without_an_annotation_there_is_nothing_to_do() {
+    void no_switchover_result_is_reported_without_the_annotation() {
         assertThat(SwitchoverCommand.NONE.judge(masterIs("cache-0"), START)).isEqualTo(new Verdict.Open());
     }
 
@@ -71,7 +71,7 @@ final class SwitchoverCommandTest {
     }
 
     @Test
-    void seeing_the_same_target_again_keeps_the_start_time() {
+    void rereading_the_same_annotation_does_not_restart_the_switchover_timeout() {
         assertThat(command.seen(Optional.of("cache-1"), START.plusSeconds(30)).since())
                 .isEqualTo(START);
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class PodDeduplicatorTest {
     @Test
-    void deduplicated_pods_share_equal_objects_and_stay_unchanged() {
+    void equal_parts_of_cached_pods_share_one_instance_without_changing_the_pods() {
         List<Pod> pods = List.of(pod("data"), pod("data"), pod("other"));
 
         pods.forEach(new PodDeduplicator()::deduplicate);

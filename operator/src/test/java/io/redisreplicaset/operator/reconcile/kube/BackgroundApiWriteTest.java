@@ -51,7 +51,7 @@ final class BackgroundApiWriteTest {
     }
 
     @Test
-    void a_change_of_the_set_ends_the_backoff() throws InterruptedException {
+    void a_new_set_generation_retries_a_rejected_write_without_waiting_for_the_backoff() throws InterruptedException {
         runAfter(Duration.ZERO, set(1));
 
         runAfter(Duration.ZERO, set(2));
@@ -60,7 +60,7 @@ final class BackgroundApiWriteTest {
     }
 
     @Test
-    void a_new_generation_counts_as_attempted_only_after_its_own_write_has_finished() throws InterruptedException {
+    void a_write_for_an_older_generation_does_not_mark_the_new_generation_as_tried() throws InterruptedException {
         runAfter(Duration.ZERO, set(1));
         now = now.plus(BackgroundApiWrite.RETRY);
         CompletableFuture<List<Obstacle>> answer = new CompletableFuture<>();
@@ -81,7 +81,7 @@ final class BackgroundApiWriteTest {
     }
 
     @Test
-    void a_generation_still_counts_as_attempted_while_its_write_is_repeated() throws InterruptedException {
+    void a_generation_stays_marked_as_tried_while_its_write_runs_again() throws InterruptedException {
         apiWrite.run(set(1), List::of);
         await().until(() -> apiWrite.hasTried(set(1)));
         CompletableFuture<List<Obstacle>> answer = new CompletableFuture<>();

@@ -16,7 +16,7 @@ final class ObstaclesTest {
     private final Obstacles.Source pods = obstacles.source("updating pods");
 
     @Test
-    void a_failure_is_reported_until_the_same_operation_succeeds_and_only_changes_trigger_a_reconcile() {
+    void a_repeated_failure_triggers_one_reconcile_and_is_reported_until_that_operation_succeeds() {
         pods.end(List.of(Obstacle.of("denied")));
         pods.end(List.of(Obstacle.of("denied")));
         obstacles.source("updating PVCs").end(List.of());
@@ -48,7 +48,7 @@ final class ObstaclesTest {
     }
 
     @Test
-    void a_retry_that_hangs_keeps_the_previous_failure() {
+    void the_previous_error_stays_reported_while_its_retry_hangs() {
         pods.end(List.of(Obstacle.of("failed calling webhook")));
         pods.begin();
         now = now.plus(Obstacles.SLOW);

@@ -68,7 +68,7 @@ final class PodMembersTest {
     }
 
     @Test
-    void a_pod_pending_during_a_drain_is_not_lost_if_the_node_of_its_volume_is_unknown() {
+    void a_pod_that_is_unschedulable_during_a_drain_does_not_count_as_lost() {
         Pod drained = pod(
                 "{}",
                 "[{type: PodScheduled, status: 'False', message: '1 were unschedulable, 2 had volume node affinity conflict'}]");
@@ -80,7 +80,8 @@ final class PodMembersTest {
 
     @ParameterizedTest
     @CsvSource({"worker, NONE", "other, POD"})
-    void a_pod_pinned_by_its_original_volume_is_not_moved_again(String movedFrom, Member.Mobility mobility) {
+    void a_pod_whose_pvc_brought_it_back_to_the_same_kubernetes_node_is_not_moved_again(
+            String movedFrom, Member.Mobility mobility) {
         Pod pod = PodMembers.movable(pod("{nodeName: worker}", "[]"));
         PersistentVolumeClaim pvc = pvc("{annotations: {redisreplicaset.io/moved-from: " + movedFrom + "}}");
 
@@ -89,7 +90,7 @@ final class PodMembersTest {
     }
 
     @Test
-    void a_member_never_goes_back_to_a_replaced_pvc() {
+    void a_pvc_labelled_as_replaced_is_never_reused() {
         MemberPvcs pvcs = new MemberPvcs(
                 "cache",
                 List.of(
@@ -116,7 +117,7 @@ final class PodMembersTest {
             matchExpressions: [{key: pool, operator: Lt, values: ["4"]}]       | false
             matchFields: [{key: metadata.name, operator: In, values: [other]}] | false
             """)
-    void a_destination_must_match_the_required_node_affinity(String term, boolean admits) {
+    void a_pod_can_move_only_to_a_kubernetes_node_that_matches_its_required_node_affinity(String term, boolean admits) {
         Pod pod = pod(
                 "{affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{"
                         + term + "}]}}}}",

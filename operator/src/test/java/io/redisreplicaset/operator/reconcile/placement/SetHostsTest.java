@@ -59,7 +59,7 @@ final class SetHostsTest {
     }
 
     @Test
-    void a_node_keeps_its_zone_while_it_has_no_pod() {
+    void the_zone_of_a_data_node_is_remembered_while_its_pod_is_missing() {
         SetHosts hosts = hosts("{}");
 
         assertThat(hosts.under(pod("")).zones()).containsEntry("cache-0", "north");

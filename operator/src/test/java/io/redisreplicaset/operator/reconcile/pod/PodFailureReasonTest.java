@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 final class PodFailureReasonTest {
     @Test
-    void a_failed_restore_is_named_as_such_also_while_it_is_retried() {
+    void a_failed_backup_restore_stays_reported_while_its_init_container_retries() {
         ContainerStatus failed = crashed("CrashLoopBackOff", 1, "Error", "a.rdb: No such file or directory")
                 .getStatus()
                 .getContainerStatuses()
@@ -49,7 +49,7 @@ final class PodFailureReasonTest {
     }
 
     @Test
-    void an_error_exit_counts_as_a_refusal_to_start_but_a_kill_or_pull_failure_does_not() {
+    void exit_code_1_counts_as_a_startup_error_but_a_kill_or_image_pull_failure_does_not() {
         assertThat(PodFailureReason.of(crashed("CrashLoopBackOff", 1, "Error", "no")))
                 .hasValueSatisfying(failure -> assertThat(failure.isRefusal()).isTrue());
         assertThat(PodFailureReason.of(crashed("CrashLoopBackOff", 137, "Error", "")))
@@ -146,7 +146,7 @@ final class PodFailureReasonTest {
     }
 
     @Test
-    void a_missing_pvc_is_not_blamed_on_the_kubernetes_nodes() {
+    void a_pod_that_is_unschedulable_for_a_missing_pvc_reports_the_pvc_name() {
         assertThat(failure(withoutPvc("data-cache-1")))
                 .contains("cache-1 waits for PVC data-cache-1, which the operator creates");
         assertThat(failure(withoutPvc("logs")).orElseThrow()).endsWith("Create the PVC, or correct spec.podTemplate");

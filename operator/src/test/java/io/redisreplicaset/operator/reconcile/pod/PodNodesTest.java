@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 final class PodNodesTest {
     @Test
-    void a_running_pod_is_a_node_with_an_address() {
+    void a_running_pod_maps_to_a_ready_data_node_with_an_address() {
         assertThat(node(TestPods.running("cache-1")))
                 .isEqualTo(new RuntimeNode(
                         "cache-1",
@@ -27,7 +27,7 @@ final class PodNodesTest {
     }
 
     @Test
-    void a_newly_created_pod_is_a_node_without_an_address() {
+    void a_newly_created_pod_maps_to_an_unready_data_node_without_an_address() {
         RuntimeNode node = node(TestPods.created("cache-1"));
 
         assertThat(node.address()).isEmpty();
@@ -102,7 +102,7 @@ final class PodNodesTest {
     }
 
     @Test
-    void a_failing_sidecar_makes_only_an_up_to_date_replica_unready() {
+    void an_unready_sidecar_is_ignored_on_the_master_and_on_outdated_pods() {
         Pod pod = TestPods.withReady(TestPods.running("cache-1"), "False");
         pod.getStatus().getContainerStatuses().getFirst().setReady(true);
         assertThat(PodNodes.node(pod, "next").ready()).as("its host is lost").isFalse();

@@ -51,7 +51,7 @@ final class StuckPodsTest {
     }
 
     @Test
-    void events_of_a_stuck_pod_without_warnings_are_read_once_per_interval_and_it_is_reported_later() {
+    void a_pending_pod_without_warning_events_is_polled_at_intervals_and_reported_after_2_minutes() {
         assertThat(stuck.find(List.of(pending("worker")))).isEmpty();
         assertThat(stuck.find(List.of(pending("worker")))).isEmpty();
         assertThat(reads).isEqualTo(1);

@@ -17,7 +17,7 @@ final class RetainedVolumesTest {
     private final RedisReplicaSet set = SpecYaml.set("vault", "persistence: {enabled: true, size: 1Gi}");
 
     @Test
-    void without_volumes_there_is_nothing_to_inherit() {
+    void a_new_set_inherits_no_set_id_if_no_pvcs_exist() {
         assertThat(inheritance(set, List.of())).isEqualTo(new RetainedVolumes.Nothing());
     }
 
@@ -77,7 +77,7 @@ final class RetainedVolumesTest {
     }
 
     @Test
-    void a_snapshot_is_restored_only_where_there_are_no_volumes() {
+    void from_volume_snapshot_is_used_only_if_no_pvcs_exist() {
         RedisReplicaSet restoring =
                 SpecYaml.set("vault", "persistence: {enabled: true, size: 1Gi, fromVolumeSnapshot: monday}");
 

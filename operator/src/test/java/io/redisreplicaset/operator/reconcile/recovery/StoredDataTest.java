@@ -63,7 +63,7 @@ final class StoredDataTest {
     }
 
     @Test
-    void a_set_without_volumes_takes_the_identity_of_orphaned_pods() {
+    void a_set_without_persistence_inherits_the_set_id_of_orphaned_pods() {
         assertThat(inheritance(set("replicas: 3"), List.of(), orphan("old", 0)))
                 .isEqualTo(new RetainedVolumes.Pods("old"));
         assertThat(inheritance(set("replicas: 3"), List.of(), orphan("old", 0), orphan("older", 1)))
@@ -84,7 +84,7 @@ final class StoredDataTest {
     }
 
     @Test
-    void retained_pvcs_replace_a_bootstrap_backup_only_if_they_include_ordinal_0() {
+    void retained_pvcs_take_precedence_over_spec_bootstrap_only_if_they_include_ordinal_0() {
         RedisReplicaSet restored = set(VOLUMES + ", " + BACKUP);
 
         assertThat(why(inheritance(restored, List.of(pvc("old", 2))))).contains("data-s-2", "remove spec.bootstrap");
@@ -106,7 +106,7 @@ final class StoredDataTest {
     }
 
     @Test
-    void orphaned_secrets_without_pvcs_show_an_incomplete_restore() {
+    void orphaned_secrets_without_pvcs_block_startup_unless_a_bootstrap_backup_is_set() {
         assertThat(why(RetainedVolumes.of(new StoredData(vault, List.of(), List.of()), true)))
                 .contains("none of its PVCs");
         assertThat(RetainedVolumes.of(new StoredData(set(VOLUMES + ", " + BACKUP), List.of(), List.of()), true))

@@ -74,7 +74,7 @@ final class SetSecretsTest {
 
     @ParameterizedTest
     @CsvSource({"0, yes", "3, "})
-    void a_set_without_stored_config_announces_the_master_port_only_if_it_never_started(long epoch, String announces) {
+    void sentinel_announce_master_port_defaults_to_yes_only_for_a_set_that_never_started(long epoch, String announces) {
         set.setStatus(set.getStatus().toBuilder().epoch(epoch).build());
         SetSecrets secrets = afterOperatorRestart();
 

@@ -25,7 +25,7 @@ final class SharedSecretsTest {
             new NamedSecrets(api.client(), new OperatorMetrics(new SimpleMeterRegistry())), () -> now);
 
     @Test
-    void a_new_password_waits_for_a_lagging_shard_but_not_forever() {
+    void a_new_password_is_published_after_a_timeout_if_one_shard_has_not_applied_it() {
         store("old", "orders-auth", "orders-s0-connection", "orders-s1-connection");
         assertThat(publish()).contains("old");
 

@@ -57,7 +57,7 @@ final class TlsSecretsTest {
     }
 
     @Test
-    void an_adopted_set_keeps_its_ca_and_gets_a_certificate_only_for_a_new_address() {
+    void a_set_adopted_as_a_shard_keeps_its_ca_and_gets_a_new_certificate_only_for_a_new_ip() {
         Credentials before = readByANewOperator(OWN, NOW).deployed().orElseThrow();
         RedisShardedSet parent = SpecYaml.shardedSet("orders", "{shards: 1, adopt: cache, template: {tls: {}}}");
         NamedSecrets named = new NamedSecrets(api.client(), new OperatorMetrics(new SimpleMeterRegistry()));
@@ -81,7 +81,7 @@ final class TlsSecretsTest {
     }
 
     @Test
-    void existing_secrets_follow_the_inherited_metadata_and_keep_their_keys() {
+    void inherited_metadata_changes_are_applied_to_tls_secrets_without_changing_the_keys() {
         TlsSecrets secrets = readByANewOperator(OWN, NOW);
         Optional<Credentials> before = secrets.deployed();
 
@@ -102,7 +102,7 @@ final class TlsSecretsTest {
     }
 
     @Test
-    void refused_metadata_is_reported_and_the_certificate_stays_in_use() {
+    void a_rejected_secret_metadata_update_is_reported_and_the_certificate_stays_in_use() {
         Optional<Credentials> before = readByANewOperator(OWN, NOW).deployed();
         api.refusesWrites = true;
 

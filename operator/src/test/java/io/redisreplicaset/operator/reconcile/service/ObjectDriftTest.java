@@ -43,7 +43,7 @@ final class ObjectDriftTest {
     }
 
     @Test
-    void another_desired_state_has_another_hash() {
+    void the_hash_changes_only_when_the_desired_object_changes() {
         assertThat(ObjectDrift.hash("{\"a\":1}"))
                 .hasSize(16)
                 .isEqualTo(ObjectDrift.hash("{\"a\":1}"))

@@ -31,7 +31,7 @@ final class PvcReconcilerTest {
     }
 
     @Test
-    void the_pvc_of_a_restored_shard_is_annotated_until_spec_bootstrap_is_removed() {
+    void the_unfinished_restore_annotation_stays_on_a_shard_pvc_until_spec_bootstrap_is_removed() {
         String spec = "persistence: {enabled: true, size: 1Gi}, shard: {of: orders, index: 0}";
         var restoring = SpecYaml.set("cache", "{" + spec + ", bootstrap: {fromBackup: {name: b}}}");
         var restored = SpecYaml.set("cache", "{" + spec + "}");

@@ -66,7 +66,7 @@ final class PvcRepairsTest {
     }
 
     @Test
-    void a_pvc_that_has_or_may_get_data_is_never_deleted() {
+    void a_pvc_that_is_bound_or_could_bind_to_existing_data_is_never_deleted() {
         List<Consumer<PersistentVolumeClaim>> signs = List.of(
                 pvc -> pvc.getStatus().setPhase("Bound"),
                 pvc -> pvc.getStatus().setPhase("Lost"),
@@ -92,7 +92,7 @@ final class PvcRepairsTest {
     }
 
     @Test
-    void a_pvc_of_an_earlier_release_is_compared_with_the_spec_by_its_fields() {
+    void an_unbound_pvc_of_an_earlier_release_is_deleted_only_if_it_differs_from_the_spec() {
         PersistentVolumeClaim old = pvc(TYPO, "Pending");
         old.getMetadata().getAnnotations().remove(PvcRequest.ANNOTATION);
 
@@ -127,7 +127,7 @@ final class PvcRepairsTest {
     }
 
     @Test
-    void a_pending_pod_that_has_mounted_its_terminating_pvc_keeps_the_data() {
+    void a_pending_pod_that_has_mounted_its_terminating_pvc_is_not_deleted() {
         PersistentVolumeClaim terminating = pvc(CORRECT, "Bound");
         terminating.getMetadata().setDeletionTimestamp("2026-01-01T00:00:00Z");
         Pod pullingItsImage = pod(0, "Pending");

@@ -19,7 +19,7 @@ final class ObservationTest {
     }
 
     @Test
-    void a_status_is_acted_on_until_it_is_older_than_the_detection_timeout() {
+    void a_node_status_is_fresh_until_it_is_older_than_the_detection_timeout() {
         SetFixture set = SetFixture.running(3);
 
         assertThat(set.later(SetFixture.TIMEOUT).view().fresh("cache-1")).isPresent();
@@ -27,7 +27,7 @@ final class ObservationTest {
     }
 
     @Test
-    void a_stale_status_still_identifies_the_disk() {
+    void a_voter_is_matched_to_its_node_even_if_the_node_status_is_stale() {
         SetFixture set = SetFixture.running(3).later(Duration.ofMinutes(5));
 
         assertThat(set.view().observed().statusOf(set.voter(1))).isPresent();

@@ -31,13 +31,13 @@ final class ReachabilityTest {
     }
 
     @Test
-    void a_node_that_only_the_coordinator_cannot_reach_stays_in_service() {
+    void a_node_that_its_peers_reach_is_not_unreachable_even_if_the_operator_cannot_reach_it() {
         assertThat(isUnreachable(SetFixture.running(3).with(2, NodeFixture::silent), 2))
                 .isFalse();
     }
 
     @Test
-    void an_operator_in_a_minority_partition_keeps_nodes_in_service_until_their_pods_are_unready() {
+    void a_node_unreachable_from_a_minority_partition_is_out_of_service_only_if_its_pod_is_unready() {
         SetFixture set = SetFixture.running(3).with(0, NodeFixture::silent).with(1, NodeFixture::silent);
         set.node(2).reportsPeer(0, false, 9_000).reportsPeer(1, false, 9_000);
 

@@ -70,7 +70,7 @@ final class CanaryStartTest {
     }
 
     @Test
-    void a_changed_config_gets_a_new_canary_attempt() {
+    void a_corrected_config_replaces_the_crashing_canary_before_other_nodes_are_created() {
         SetFixture fixed = withOne().with(0, node -> node.crashLooping("no such value"));
         fixed.revision = "r2";
 

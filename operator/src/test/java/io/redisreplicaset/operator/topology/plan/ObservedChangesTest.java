@@ -62,7 +62,7 @@ final class ObservedChangesTest {
     }
 
     @Test
-    void a_setting_that_spec_config_rejects_is_not_suggested_for_spec_config() {
+    void the_runtime_change_event_does_not_suggest_adding_a_reserved_directive_to_spec_config() {
         List<String> settings = List.of("hz", "replicaset-quorum-timeout");
 
         assertThat(observe(ObservedNodeBuilder.master(0).changedAtRuntime(settings, List.of())))
@@ -105,7 +105,7 @@ final class ObservedChangesTest {
     }
 
     @Test
-    void a_new_disk_is_reported_instead_of_the_restart() {
+    void a_restart_on_a_new_disk_emits_only_node_replaced() {
         observe(ObservedNodeBuilder.replica(1));
 
         assertThat(observe(ObservedNodeBuilder.replica(1).onDisk("new").inProcess(2)))

@@ -112,7 +112,7 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void a_fixed_revision_reaches_the_failed_nodes_first() {
+    void replicas_that_failed_to_apply_a_write_are_replaced_first() {
         SetFixture set = updating(4);
         for (int failed : new int[] {1, 2}) {
             set.with(failed, node -> {
@@ -291,7 +291,7 @@ final class RollingUpdateTest {
 
     /// A larger memory request fitted on one Kubernetes node but not on the next, and was rolled back.
     @Test
-    void a_rollback_begins_with_the_node_that_does_not_run() {
+    void a_rollback_replaces_an_unschedulable_pod_first() {
         SetFixture set = updating(3).with(2, node -> node.revision = "r2");
         set.node(1).unschedulable().revision = "r2";
         set.revision = "r3";
@@ -346,7 +346,7 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void a_lagging_replica_delays_the_update_and_is_polled_again_if_its_status_is_older() {
+    void an_update_waits_until_replica_lag_is_within_the_limit_and_polls_stale_offsets_again() {
         SetFixture set = updating(3).with(1, node -> node.offset = 89);
         set.rolloutGates = new RolloutGates(true, Deadlines.STABLE, 10, Optional.empty());
         assertThat(plan(set).actions()).isEmpty();

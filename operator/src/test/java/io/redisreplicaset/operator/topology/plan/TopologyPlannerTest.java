@@ -75,7 +75,7 @@ final class TopologyPlannerTest {
     }
 
     @Test
-    void a_node_that_is_scaled_away_stays_until_a_remaining_one_has_saved_the_data() {
+    void a_scale_down_deletes_a_node_only_after_a_remaining_node_has_saved_the_data() {
         SetFixture set = SetFixture.running(2).learner(2);
         set.replicas = 2;
         set.node(0).awaitsSave = true;
@@ -145,7 +145,7 @@ final class TopologyPlannerTest {
     }
 
     @Test
-    void a_replica_with_the_right_upstream_is_sent_a_later_epoch_only_if_its_link_will_not_deliver_it() {
+    void a_new_epoch_is_sent_to_a_replica_only_if_its_replication_link_is_down_or_stalled() {
         SetFixture set = SetFixture.running(3)
                 .record(record -> record.withMaster(
                         new MasterRecord(record.master().orElseThrow().node(), 2), 1));
@@ -374,7 +374,7 @@ final class TopologyPlannerTest {
     }
 
     @Test
-    void the_actions_allowed_in_any_state_only_create_nodes_and_send_peer_lists() {
+    void always_safe_actions_only_create_missing_nodes_and_send_peer_lists() {
         SetFixture set = SetFixture.running(3).without(2).with(1, NodeFixture::startedAgain);
         set.node(1).label = Optional.of(NodeRole.MASTER);
         set.node(0).peers.clear();
@@ -385,7 +385,7 @@ final class TopologyPlannerTest {
     }
 
     @Test
-    void a_voter_that_is_catching_up_takes_over_only_from_a_leaving_master_and_as_a_last_resort() {
+    void an_unsynced_voter_is_a_switchover_target_only_as_a_last_resort_for_a_terminating_master() {
         SetFixture set = SetFixture.running(3).with(1, node -> node.synced = false);
         assertThat(SwitchoverTargets.all(set.view())).extracting(Voter::name).containsExactly("cache-2");
 

@@ -51,7 +51,7 @@ final class TreeLayoutTest {
     }
 
     @Test
-    void an_unscheduled_pod_moves_no_replica() {
+    void adding_an_unscheduled_pod_changes_the_upstream_of_no_replica() {
         assertThat(shape("abcabca?", 2)).startsWith(shape("abcabca", 2));
     }
 

@@ -83,7 +83,7 @@ final class UpstreamsTest {
     }
 
     @Test
-    void a_replica_that_is_catching_up_keeps_its_own_replicas() {
+    void a_replica_that_is_catching_up_stays_the_upstream_of_its_sub_replicas() {
         SetFixture set = chainOfFour().with(1, node -> node.synced = false);
 
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-1");
@@ -160,7 +160,7 @@ final class UpstreamsTest {
     }
 
     @Test
-    void reattaching_compares_only_simultaneous_offsets_and_polls_both_nodes_once_a_second() {
+    void a_replica_is_reattached_only_after_it_and_its_planned_upstream_were_polled_together() {
         SetFixture set = bypassed().later(Duration.ofMillis(400));
         set.node(1).askedAt = set.now;
         assertThat(plan(set))

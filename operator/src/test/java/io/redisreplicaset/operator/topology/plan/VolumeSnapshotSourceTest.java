@@ -14,7 +14,7 @@ final class VolumeSnapshotSourceTest {
     }
 
     @Test
-    void a_synced_replica_is_chosen_with_the_master_as_fallback() {
+    void the_snapshot_is_taken_from_a_synced_replica_or_else_from_the_master() {
         SetFixture set = SetFixture.running(3).with(1, node -> node.synced = false);
         assertThat(source(set)).contains("cache-2");
 

@@ -57,7 +57,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void a_node_with_an_unsaved_full_sync_becomes_a_voter_only_if_one_is_missing() {
+    void a_node_that_has_not_saved_its_full_sync_becomes_a_voter_only_to_replace_a_lost_voter() {
         SetFixture set = SetFixture.running(3).learner(3).with(3, node -> node.awaitsSave = true);
         set.replicas = 4;
         assertThat(wantedVoters(set)).isEmpty();
@@ -128,7 +128,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void no_voter_change_starts_that_could_not_be_committed() {
+    void a_voter_change_does_not_start_if_too_few_voters_are_synced_to_commit_it() {
         SetFixture set =
                 SetFixture.running(3).with(1, node -> node.synced = false).with(2, NodeFixture::silent);
         set.replicas = 2;
@@ -170,7 +170,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void the_next_node_of_a_rolling_update_does_not_become_a_voter_before_its_replacement() {
+    void a_node_about_to_be_replaced_by_a_rolling_update_does_not_become_a_voter() {
         SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 4;
         set.revision = "r2";
@@ -204,7 +204,7 @@ final class VoterPlanTest {
     }
 
     @Test
-    void the_fallback_voters_never_equal_the_old_or_the_new_voters() {
+    void no_fallback_voter_list_is_proposed_if_it_would_equal_the_old_or_the_new_list() {
         SetFixture set = SetFixture.running(3);
         set.record(record -> record.withVoters(set.groupOf(0, 1), Optional.of(set.groupOf(0, 1, 2))));
 
