@@ -15,8 +15,8 @@ public interface SnapshotControl {
     /// @throws ErrorReply if a save is already running
     String saveInBackground(boolean schedule, boolean isInTransaction);
 
-    /// Lets the next save start without waiting for defragmentation or for delayed writes.
-    void expediteNextSave();
+    /// Like [#saveInBackground], but the save does not wait for defragmentation or for delayed writes.
+    String saveUrgently(boolean schedule, boolean isInTransaction);
 
     /// BGSAVE CANCEL: cancels the running save, or else the scheduled one.
     ///

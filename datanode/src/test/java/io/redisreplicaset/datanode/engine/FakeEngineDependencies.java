@@ -275,7 +275,7 @@ public final class FakeEngineDependencies {
         }
 
         @Override
-        public void expediteNextSave() {}
+        public String saveUrgently(boolean schedule, boolean isInTransaction) { return saveInBackground(schedule, isInTransaction); }
 
         @Override
         public String saveInBackground(boolean schedule, boolean isInTransaction) {

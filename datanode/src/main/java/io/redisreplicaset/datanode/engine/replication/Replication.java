@@ -126,10 +126,7 @@ public final class Replication
     /// Creates the components that need the engine. It does not start replicating.
     public void connect(EngineWiring wiring) {
         engine = wiring;
-        snapshots.savesBy(() -> {
-            wiring.snapshots().expediteNextSave();
-            wiring.snapshots().saveInBackground(true, false);
-        });
+        snapshots.savesBy(() -> wiring.snapshots().saveUrgently(true, false));
         UpstreamLoads loads = new UpstreamLoads(
                 env,
                 dataset,

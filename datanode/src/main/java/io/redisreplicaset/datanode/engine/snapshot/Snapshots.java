@@ -139,12 +139,20 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
 
     @Override
     public String saveInBackground(boolean schedule, boolean isInTransaction) {
+return requestSave(schedule, isInTransaction, false);
+}
+
+@Override
+public String saveUrgently(boolean schedule, boolean isInTransaction) {
+return requestSave(schedule, isInTransaction, true);
+}
+
+private String requestSave(boolean schedule, boolean isInTransaction, boolean isUrgent) {
         giveWayToClient();
         if (saving != null && !isImplicit() && !schedule) {
             throw new ErrorReply("ERR Background save already in progress");
         }
-        isFlushSave = false;
-        if (!isInTransaction && !scheduler.isBusy()) {
+        isFlushSave = false; isExpedited |= isUrgent; if (!isInTransaction && !scheduler.isBusy()) {
             // This BGSAVE replaces any save that FLUSHALL started. If that save finished first, the client would see
             // LASTSAVE change and assume that its BGSAVE was done.
             cancelBackground("BGSAVE supersedes the save after FLUSHALL");
@@ -194,10 +202,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
         }
     }
 
-    @Override
-    public void expediteNextSave() {
-        isExpedited = true;
-    }
+    
 
     private boolean isPostponed() {
         return !isExpedited

@@ -551,8 +551,6 @@ final class SnapshotsTest {
         disk.runIterations(5);
         assertThat(disk.snapshots.saveInBackground(false, false)).isEqualTo("Background saving scheduled");
 
-        disk.snapshots.expediteNextSave();
-
-        assertThat(disk.snapshots.saveInBackground(false, false)).isEqualTo("Background saving started");
+        assertThat(disk.snapshots.saveUrgently(false, false)).isEqualTo("Background saving started");
     }
 }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.command.family.admin;
 
+import io.redisreplicaset.datanode.command.SnapshotControl;
 import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ALLOW_BUSY;
@@ -197,14 +198,13 @@ public final class AdminCommands {
         if (in.count() > 2 || (in.count() == 2 && !schedule)) {
             throw ErrorReply.syntax();
         }
-        if (in.client().isControl()) {
-            // The operator repeats BGSAVE until one starts at once, which a postponed save never does.
-            in.node().snapshots().expediteNextSave();
-        }
-        in.reply().simple(in.node().snapshots().saveInBackground(schedule, in.isInTransaction()));
-    }
+        SnapshotControl snapshots = in.node().snapshots();
+// The operator repeats BGSAVE until one starts at once, which a postponed save never does.
+String status = in.client().isControl() ? snapshots.saveUrgently(schedule, in.isInTransaction()) : snapshots.saveInBackground(schedule, in.isInTransaction());
+in.reply().simple(status);
+}
 
-    private static void monitor(Invocation in) {
+private static void monitor(Invocation in) {
         if (in.isInTransaction()) {
             throw new ErrorReply("ERR MONITOR isn't allowed for DENY BLOCKING client");
         }
