@@ -19,7 +19,7 @@ public final class NodeSave {
     private final InstantSource clock;
     private final Instant deadline;
 
-    private NodeSave(NodeConnection node, InstantSource clock) {
+    NodeSave(NodeConnection node, InstantSource clock) {
         this.node = node;
         this.clock = clock;
         this.deadline = clock.instant().plus(LONGEST_SAVE);
@@ -36,13 +36,23 @@ public final class NodeSave {
         }
     }
 
-    private void run() throws IOException, InterruptedException {
-        while (!tryStartSave()) {
+    /// A save that was cancelled, as by a full sync, leaves the status `ok`. Only the time of the last save shows that
+    /// it must be repeated.
+    void run() throws IOException, InterruptedException {
+        while (true) {
+            String before = lastSaveLine(info());
+            if (tryStartSave() && !lastSaveLine(awaitSaveFinished()).equals(before)) {
+                return;
+            }
             pause();
         }
-        if (!awaitSaveFinished().contains("rdb_last_bgsave_status:ok")) {
-            throw new IOException("BGSAVE failed; see the data node's log");
-        }
+    }
+
+    private static String lastSaveLine(String info) throws IOException {
+        return info.lines()
+                .filter(line -> line.startsWith("rdb_last_save_time:"))
+                .findFirst()
+                .orElseThrow(() -> new IOException("INFO has no rdb_last_save_time"));
     }
 
     /// Sends BGSAVE and returns true only if a new save started right away. A save that was already running may
@@ -57,16 +67,23 @@ public final class NodeSave {
 
     /// Polls `INFO persistence`, and returns the first output that shows no save in progress.
     private String awaitSaveFinished() throws IOException, InterruptedException {
-        while (true) {
-            RespReply reply = node.call(REPLY, List.of("INFO", "persistence"));
-            if (!(reply instanceof RespReply.Bulk(String info))) {
-                throw new IOException("INFO: expected a bulk string, got " + reply);
-            }
-            if (info.contains("rdb_bgsave_in_progress:0")) {
-                return info;
-            }
+        String info = info();
+        while (!info.contains("rdb_bgsave_in_progress:0")) {
             pause();
+            info = info();
         }
+        if (!info.contains("rdb_last_bgsave_status:ok")) {
+            throw new IOException("BGSAVE failed; see the data node's log");
+        }
+        return info;
+    }
+
+    private String info() throws IOException {
+        RespReply reply = node.call(REPLY, List.of("INFO", "persistence"));
+        if (!(reply instanceof RespReply.Bulk(String info))) {
+            throw new IOException("INFO: expected a bulk string, got " + reply);
+        }
+        return info;
     }
 
     private void pause() throws IOException, InterruptedException {
