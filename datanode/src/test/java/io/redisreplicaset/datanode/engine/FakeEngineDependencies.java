@@ -275,7 +275,9 @@ public final class FakeEngineDependencies {
         }
 
         @Override
-        public String saveUrgently(boolean schedule, boolean isInTransaction) { return saveInBackground(schedule, isInTransaction); }
+        public String saveUrgently(boolean schedule, boolean isInTransaction) {
+            return saveInBackground(schedule, isInTransaction);
+        }
 
         @Override
         public String saveInBackground(boolean schedule, boolean isInTransaction) {

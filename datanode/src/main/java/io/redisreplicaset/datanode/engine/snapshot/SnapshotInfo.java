@@ -36,7 +36,8 @@ final class SnapshotInfo {
     /// Adds the RDB loading and saving fields to INFO.
     ///
     /// @param isSaving whether the running snapshot is saved to disk, rather than only sent to replicas
-    /// @param isPostponed whether a BGSAVE is about to begin. A client that polls must not take it for finished
+    /// @param isPostponed whether a BGSAVE is about to begin or to be retried. A client that polls must not take it
+    ///     for finished
     void describe(InfoLines lines, boolean isSaving, boolean isPostponed) {
         SnapshotLoad load = loads.loading();
         boolean isAside = load != null && load.mode().isAside();

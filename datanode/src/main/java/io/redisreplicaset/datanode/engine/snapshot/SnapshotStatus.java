@@ -84,6 +84,10 @@ final class SnapshotStatus {
         lastChangedBytes = changedBytes;
     }
 
+    boolean lastEndedEarly() {
+        return lastEndedEarly;
+    }
+
     boolean lastFailed() {
         return lastFailed;
     }

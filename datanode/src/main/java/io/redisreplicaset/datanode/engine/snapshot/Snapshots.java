@@ -139,20 +139,22 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
 
     @Override
     public String saveInBackground(boolean schedule, boolean isInTransaction) {
-return requestSave(schedule, isInTransaction, false);
-}
+        return requestSave(schedule, isInTransaction, false);
+    }
 
-@Override
-public String saveUrgently(boolean schedule, boolean isInTransaction) {
-return requestSave(schedule, isInTransaction, true);
-}
+    @Override
+    public String saveUrgently(boolean schedule, boolean isInTransaction) {
+        return requestSave(schedule, isInTransaction, true);
+    }
 
-private String requestSave(boolean schedule, boolean isInTransaction, boolean isUrgent) {
+    private String requestSave(boolean schedule, boolean isInTransaction, boolean isUrgent) {
         giveWayToClient();
         if (saving != null && !isImplicit() && !schedule) {
             throw new ErrorReply("ERR Background save already in progress");
         }
-        isFlushSave = false; isExpedited |= isUrgent; if (!isInTransaction && !scheduler.isBusy()) {
+        isFlushSave = false;
+        isExpedited |= isUrgent;
+        if (!isInTransaction && !scheduler.isBusy()) {
             // This BGSAVE replaces any save that FLUSHALL started. If that save finished first, the client would see
             // LASTSAVE change and assume that its BGSAVE was done.
             cancelBackground("BGSAVE supersedes the save after FLUSHALL");
@@ -201,8 +203,6 @@ private String requestSave(boolean schedule, boolean isInTransaction, boolean is
             cancelBackground("a client's save supersedes it");
         }
     }
-
-    
 
     private boolean isPostponed() {
         return !isExpedited
@@ -431,7 +431,7 @@ private String requestSave(boolean schedule, boolean isInTransaction, boolean is
     @Override
     public void describe(String section, InfoLines lines) {
         if (section.equals("persistence")) {
-            info.describe(lines, saving != null, isScheduled && isPostponed());
+            info.describe(lines, saving != null, status.lastEndedEarly() || (isScheduled && isPostponed()));
         }
     }
 }

@@ -377,7 +377,8 @@ final class SnapshotsTest {
         node.core.dataset().keyspace().memory().prepare(1L << 40);
         disk.runIterations(2);
         assertThat(disk.info())
-                .contains("rdb_bgsave_in_progress:0", "rdb_last_bgsave_status:ok", "rdb_changes_since_last_save:2");
+                .as("a client that polls must not take the save for finished")
+                .contains("rdb_bgsave_in_progress:1", "rdb_last_bgsave_status:ok", "rdb_changes_since_last_save:2");
         assertThat(disk.snapshots.failedToSave()).isFalse();
         assertThat(disk.temporaries()).isEmpty();
         assertThat(node.logged.toString()).contains("Background saving ended early, and will be retried");

@@ -1,6 +1,5 @@
 package io.redisreplicaset.datanode.command.family.admin;
 
-import io.redisreplicaset.datanode.command.SnapshotControl;
 import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ALLOW_BUSY;
@@ -18,6 +17,7 @@ import io.redisreplicaset.datanode.acl.Category;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.NodeControl;
+import io.redisreplicaset.datanode.command.SnapshotControl;
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
@@ -199,12 +199,14 @@ public final class AdminCommands {
             throw ErrorReply.syntax();
         }
         SnapshotControl snapshots = in.node().snapshots();
-// The operator repeats BGSAVE until one starts at once, which a postponed save never does.
-String status = in.client().isControl() ? snapshots.saveUrgently(schedule, in.isInTransaction()) : snapshots.saveInBackground(schedule, in.isInTransaction());
-in.reply().simple(status);
-}
+        // The operator repeats BGSAVE until one starts at once, which a postponed save never does.
+        String status = in.client().isControl()
+                ? snapshots.saveUrgently(schedule, in.isInTransaction())
+                : snapshots.saveInBackground(schedule, in.isInTransaction());
+        in.reply().simple(status);
+    }
 
-private static void monitor(Invocation in) {
+    private static void monitor(Invocation in) {
         if (in.isInTransaction()) {
             throw new ErrorReply("ERR MONITOR isn't allowed for DENY BLOCKING client");
         }
