@@ -347,9 +347,13 @@ public final class Admission {
 
     boolean exceedsLagLimit(Client client, EffectiveFlags flags, long nowNanos) {
         return backPressure.isAtLimit()
-                && isFirstAttempt(client)
-                && addsToStream(flags)
+                && waitsForReplicas(client, flags)
                 && !now.gate().isClosed(nowNanos);
+    }
+
+    /// Whether replication's flow control applies. A replica's own clients add nothing to its stream.
+    boolean waitsForReplicas(Client client, EffectiveFlags flags) {
+        return isFirstAttempt(client) && !now.isReplica() && addsToStream(flags);
     }
 
     /// Whether a client has just sent the request. One that resumes, such as BLPOP, is not throttled again.

@@ -102,14 +102,20 @@ public final class HoldRules {
         if (mayThrottle && memoryLimits.outputBudget().postpones(client, flags.isData())) {
             return HoldReason.OUTPUT;
         }
-        if (mayThrottle && mayWrite(flags) && !client.isControl()) {
-            if (memoryLimits.writeThrottle().holds(client, request)) {
-                return HoldReason.MEMORY;
-            }
-            BackPressure backPressure = writePath.backPressure();
-            if (backPressure.limitsLarge() && backPressure.holdsLarge(bytesToReplicate(client, request))) {
-                return HoldReason.LARGE_WRITE;
-            }
+        if (mayThrottle
+                && mayWrite(flags)
+                && !client.isControl()
+                && memoryLimits.writeThrottle().holds(client, request)) {
+            return HoldReason.MEMORY;
+        }
+        BackPressure backPressure = writePath.backPressure();
+        if (mayThrottle
+                && backPressure.limitsLarge()
+                && !flags.isQueued()
+                && !client.isControl()
+                && admission.waitsForReplicas(client, flags)
+                && backPressure.holdsLarge(bytesToReplicate(client, request))) {
+            return HoldReason.LARGE_WRITE;
         }
         return !scriptYield.isPossible() && runsScript(client, flags) && !flags.isQueued()
                 ? HoldReason.SCRIPT_START

@@ -98,25 +98,31 @@ public final class ReplicaBackPressure {
         }
         long lowest = Long.MAX_VALUE;
         long lowestJoining = Long.MAX_VALUE;
+        ReplicaPeer slowest = null;
+        ReplicaPeer slowestJoining = null;
         for (int i = 0; i < replicas.size(); i++) {
             ReplicaPeer peer = replicas.get(i);
             BacklogReader reader = peer.reader();
-            peer.holdsWriters = reader != null && isProgressing(peer, reader, nowNanos) && mayThrottleFor(peer);
+            peer.holdsWriters = reader != null && isProgressing(peer, reader, nowNanos) && mayThrottleFor(peer, reader);
             if (reader == null || !peer.holdsWriters) {
                 peer.throttle.suspend();
                 continue;
             }
             long lagLimit = peer.throttle.update(position(peer, reader, hardBytes, nowNanos), nowNanos);
             long limit = Math.min(lagLimit, diskSpeedLimit(reader, hardBytes));
-            boolean limitsLarge = !peer.throttle.hasCaughtUp() && lagLimit < lowestJoining;
-            if (limitsLarge) {
+            if (limit < lowest) {
+                lowest = limit;
+                slowest = peer;
+            }
+            if (!peer.throttle.hasCaughtUp() && lagLimit < lowestJoining) {
                 lowestJoining = lagLimit;
+                slowestJoining = peer;
             }
-            if (limit <= writePath.stream().offset()
-                    || (limitsLarge && writePath.backPressure().hasHeldLarge())) {
-                recordThrottling(peer, reader, nowNanos);
-            }
-            lowest = Math.min(lowest, limit);
+        }
+        if (slowest != null && lowest <= writePath.stream().offset()) {
+            recordThrottling(slowest, nowNanos);
+        } else if (slowestJoining != null && writePath.backPressure().hasHeldLarge()) {
+            recordThrottling(slowestJoining, nowNanos);
         }
         writePath.backPressure().limitLarge(lowestJoining);
         return lowest;
@@ -159,7 +165,7 @@ public final class ReplicaBackPressure {
     /// Applies `repl-throttle`. A user who has lowered the output buffer limit wants outside replicas disconnected
     /// there.
     /// A replica in a quorum mode would delay commits for them.
-    private boolean mayThrottleFor(ReplicaPeer peer) {
+    private boolean mayThrottleFor(ReplicaPeer peer, BacklogReader reader) {
         String policy = env.settings().get(Directives.REPL_THROTTLE);
         if (peer.hello != null) {
             return !policy.equals("none");
@@ -171,14 +177,15 @@ public final class ReplicaBackPressure {
                 || (policy.equals("auto")
                         && !isLowered
                         && !isQuorumReplica
-                        && peer.throttle.catchUpNanos() < MAX_OUTSIDE_CATCH_UP_NANOS);
+                        && (reader.lagBytes() == 0 || peer.throttle.catchUpNanos() < MAX_OUTSIDE_CATCH_UP_NANOS));
     }
 
-    private void recordThrottling(ReplicaPeer peer, BacklogReader reader, long nowNanos) {
+    private void recordThrottling(ReplicaPeer peer, long nowNanos) {
         isThrottling = true;
         lastThrottledNanos = nowNanos;
         throttledBy = peer.hello == null ? peer.name() : peer.hello.name();
-        if (!peer.hasSlowedWriters) {
+        BacklogReader reader = peer.reader();
+        if (reader != null && !peer.hasSlowedWriters) {
             peer.hasSlowedWriters = true;
             env.log()
                     .notice("Writes are slowed for replica " + peer.name() + ", which is " + reader.lagBytes()

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// | receives the stream | one byte for two that it receives |
 /// | pauses | the spare capacity, spread over as much time as the throttling has lasted |
 ///
-/// None of these can use up the capacity, however long the replica takes. An overdraft is paid in full.
+/// None of these can use up the capacity, however long the replica takes. An overdraft, as by a script, is repaid
+/// first. Writers stop waiting for a full sync if a pause, a failed disk or an overdraft has left them only a trickle.
 public final class CatchUpThrottle {
     private static final long CAUGHT_UP_BYTES = 64 * 1024;
 
@@ -26,10 +27,12 @@ public final class CatchUpThrottle {
     /// estimated.
     private static final double MAX_HORIZON_FACTOR = 8;
 
-    /// If a pause or a failed disk leaves less spare capacity, waiting for a full sync would stop the writes rather
-    /// than slow them.
-    private static final long MIN_SPARE_BYTES = 2 << 20;
+    /// A trickle is less than 1 MB/s, from less than half of the spare capacity at which throttling normally begins.
+    private static final long TRICKLE_NANOS_PER_BYTE = 1000;
 
+    private static final int TRICKLE_DIVISOR = 6;
+    /// During a full sync, the rest of an overdraft is written off once it has stopped all writes for this long.
+    private static final long MAX_STOP_NANOS = 4_000_000_000L;
     /// A member that gains less than 1/16 of its lag in this time would stay unready for too long.
     private static final long GAIN_NANOS = 30_000_000_000L;
 
@@ -78,7 +81,7 @@ public final class CatchUpThrottle {
         long spareBeforeWrites = at.capacityBytes() - Math.min(lastLagBytes, at.lagBytes());
         lastLagBytes = at.lagBytes();
         hasCaughtUp |= !at.isSyncing() && at.lagBytes() <= CAUGHT_UP_BYTES;
-        if (credit != null && credit.isOver(at)) {
+        if (at.lagBytes() <= CAUGHT_UP_BYTES || (credit != null && credit.isOver(at, nowNanos))) {
             credit = null;
             catchUpNanos = 0;
         }
@@ -88,12 +91,24 @@ public final class CatchUpThrottle {
             if (freeBytes > 0 && !failsToGain) {
                 return at.streamOffset() + freeBytes;
             }
-            if (at.isSyncing() && spareBeforeWrites < Math.min(MIN_SPARE_BYTES, at.capacityBytes() / 16)) {
+            if (at.isSyncing() && leavesTrickle(at, spareBeforeWrites, nowNanos)) {
                 return Long.MAX_VALUE;
             }
             credit = new Credit(at, nowNanos);
         }
         return at.streamOffset() + credit.update(at, nowNanos);
+    }
+
+    private boolean leavesTrickle(Position at, long spareBytes, long nowNanos) {
+        return spareBytes < at.capacityBytes() / TRICKLE_DIVISOR
+                && spareBytes < restOfSyncNanos(at, nowNanos) / TRICKLE_NANOS_PER_BYTE;
+    }
+
+    /// Loading is assumed to take as long as the transfer.
+    private long restOfSyncNanos(Position at, long nowNanos) {
+        double factor = 2.0 * at.snapshotBytes() / Math.max(1, at.sentBytes()) - 1;
+        return Math.max(
+                MIN_HORIZON_NANOS, (long) ((nowNanos - connectedNanos) * Math.clamp(factor, 1, MAX_HORIZON_FACTOR)));
     }
 
     private boolean failsToGain(Position at, long nowNanos) {
@@ -131,6 +146,7 @@ public final class CatchUpThrottle {
         private Position last;
         private long lastNanos;
         private long lastSentNanos;
+        private long lastOpenNanos;
 
         Credit(Position at, long nowNanos) {
             sinceNanos = nowNanos;
@@ -138,11 +154,12 @@ public final class CatchUpThrottle {
             last = at;
             lastNanos = nowNanos;
             lastSentNanos = nowNanos;
+            lastOpenNanos = nowNanos;
         }
 
-        /// Whether the replica has caught up, or the disk has come back or gone away.
-        boolean isOver(Position at) {
-            return at.lagBytes() <= CAUGHT_UP_BYTES
+        /// Whether an overdraft is written off, or the disk has come back or gone away.
+        boolean isOver(Position at, long nowNanos) {
+            return (at.isSyncing() && bytes <= 0 && nowNanos - lastOpenNanos >= MAX_STOP_NANOS)
                     || at.capacityBytes() / 2 > capacityBytes
                     || (at.capacityBytes() < last.capacityBytes() && at.spareBytes() == 0);
         }
@@ -153,28 +170,25 @@ public final class CatchUpThrottle {
                 lastSentNanos = nowNanos;
             }
             if (at.isSyncing() || nowNanos - lastSentNanos >= PAUSE_NANOS) {
-                bytes += (double) at.spareBytes()
-                        * (nowNanos - lastNanos)
-                        / Math.max(MIN_HORIZON_NANOS, horizonNanos(at, nowNanos));
+                bytes += (double) at.spareBytes() * (nowNanos - lastNanos) / horizonNanos(at, nowNanos);
             } else {
                 bytes += sent / 2.0;
             }
             bytes = Math.min(
                     bytes - (at.streamOffset() - last.streamOffset()),
                     Math.max(CAUGHT_UP_BYTES, at.spareBytes() / 2.0));
+            if (bytes > 0) {
+                lastOpenNanos = nowNanos;
+            }
             catchUpNanos += at.isSyncing() ? 0 : nowNanos - lastNanos;
             last = at;
             lastNanos = nowNanos;
             return (long) Math.ceil(bytes);
         }
 
-        /// The time for which the spare capacity must last. Loading is assumed to take as long as the transfer.
+        /// The time for which the spare capacity must last.
         private long horizonNanos(Position at, long nowNanos) {
-            if (!at.isSyncing()) {
-                return nowNanos - sinceNanos;
-            }
-            double factor = 2.0 * at.snapshotBytes() / Math.max(1, at.sentBytes()) - 1;
-            return (long) ((nowNanos - connectedNanos) * Math.clamp(factor, 1, MAX_HORIZON_FACTOR));
+            return at.isSyncing() ? restOfSyncNanos(at, nowNanos) : Math.max(MIN_HORIZON_NANOS, nowNanos - sinceNanos);
         }
     }
 }

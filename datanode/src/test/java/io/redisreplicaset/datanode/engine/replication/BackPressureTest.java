@@ -225,4 +225,19 @@ final class BackPressureTest {
         links.carryAll();
         assertThat(master.ask("STRLEN large")).isEqualTo(":600000");
     }
+
+    @Test
+    void a_full_sync_delays_a_large_publish_but_not_small_writes() {
+        master.ask("CONFIG SET repl-throttle all");
+        new FakeReplica(master, 7001).sendAndReceive("PSYNC ? -1");
+        long before = master.offset();
+
+        master.client().send("PUBLISH", "news", "x".repeat(600_000));
+        master.advance(100);
+        writer.send("SET small v");
+        links.carryAll();
+
+        assertThat(writer.received()).isEqualTo("+OK");
+        assertThat(master.offset() - before).isLessThan(1000);
+    }
 }

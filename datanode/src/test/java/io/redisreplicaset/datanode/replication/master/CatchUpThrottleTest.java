@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A full sync of 400 MB in steps of a millisecond: the transfer, a load, and then the stream.
 final class CatchUpThrottleTest {
@@ -34,7 +35,9 @@ final class CatchUpThrottleTest {
                             offset, offset - streamed, capacity, sent, isOnline ? 0 : SNAPSHOT_BYTES, true),
                     millis * 1_000_000);
             wait = offset >= limit ? wait + 1 : 0;
-            while (offset < Math.min(limit, millis * offeredPerMilli)) {
+            // As in BackPressure, a large write runs only if all of it fits.
+            long largeBytes = writeBytes > MB ? writeBytes : 0;
+            while (offset < Math.min(limit - largeBytes, millis * offeredPerMilli)) {
                 offset += writeBytes;
             }
             maxLag = Math.max(maxLag, offset - streamed);
@@ -89,5 +92,32 @@ final class CatchUpThrottleTest {
         var overrun = new CatchUpThrottle.Position(45 * MB, 45 * MB, 40 * MB, MB, SNAPSHOT_BYTES, true);
 
         assertThat(new CatchUpThrottle(0).update(overrun, 0)).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void writes_are_not_throttled_for_a_full_sync_whose_pause_left_them_only_a_trickle() {
+        CatchUpThrottle throttle = new CatchUpThrottle(0);
+        throttle.update(syncing(31 * MB), 10_000_000_000L);
+        throttle.update(syncing(36 * MB), 10_500_000_000L);
+
+        assertThat(throttle.update(syncing(37 * MB), 10_600_000_000L)).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {5 * MB, 12 * MB, 15 * MB})
+    void a_script_that_overdraws_during_a_full_sync_stops_writes_for_at_most_four_seconds(long scriptBytes) {
+        CatchUpThrottle throttle = new CatchUpThrottle(0);
+        throttle.update(syncing(0), 0);
+        throttle.update(syncing(27 * MB), 10_000_000_000L);
+        long offset = 27 * MB + scriptBytes;
+        assertThat(throttle.update(syncing(offset), 10_005_000_000L)).isLessThan(offset);
+
+        throttle.update(syncing(offset), 14_005_000_000L);
+
+        assertThat(throttle.update(syncing(offset), 14_010_000_000L)).isGreaterThan(offset);
+    }
+
+    private static CatchUpThrottle.Position syncing(long lagBytes) {
+        return new CatchUpThrottle.Position(lagBytes, lagBytes, 40 * MB, MB, SNAPSHOT_BYTES, true);
     }
 }
