@@ -7,6 +7,8 @@ import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.engine.port.WritePauseReason;
 import io.redisreplicaset.datanode.resp.Request;
 import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Tests the engine's work around commands: connections, paused clients and timers.
@@ -26,7 +28,7 @@ final class EngineTest {
     }
 
     @Test
-    void a_ttl_starts_after_an_earlier_slow_command_of_the_same_pipeline() {
+    void time_spent_in_an_earlier_pipelined_command_does_not_shorten_a_new_ttl() {
         node.engine.beginBurst(client.client());
         node.clock.advanceMillis(1_000);
         node.engine.run(client.client(), Request.of("KEYS", "*"));
@@ -238,7 +240,7 @@ final class EngineTest {
     }
 
     @Test
-    void the_loop_may_sleep_until_the_next_tick_or_until_a_task_is_due() {
+    void the_event_loop_sleeps_at_most_until_the_next_periodic_tick_or_scheduled_task() {
         node.runIteration();
         assertThat(node.scheduler.maySleepNanos()).isEqualTo(100_000_000);
         node.clock.advanceMillis(40);
@@ -249,7 +251,7 @@ final class EngineTest {
     }
 
     @Test
-    void dropping_clients_spares_replicas_and_the_operator_and_sends_blocked_clients_an_error() {
+    void a_role_change_disconnects_ordinary_clients_but_not_replicas_or_the_operator() {
         ClientUnderTest waiting = node.client();
         ClientUnderTest replica = node.client();
         replica.client().kind(Client.Kind.REPLICA);
@@ -282,7 +284,7 @@ final class EngineTest {
     }
 
     @Test
-    void a_client_in_wait_with_an_uncommitted_reply_is_closed_without_the_unblocked_error() {
+    void a_role_change_closes_a_client_blocked_in_wait_without_a_reply_if_its_write_is_uncommitted() {
         node.core.writePath().replyGate().on(true);
         client.sendPipeline("SET a 1", "WAIT 1 0");
 
@@ -303,14 +305,15 @@ final class EngineTest {
     }
 
     @Test
-    void all_keys_remain_after_the_table_grows_and_periodic_tasks_run() {
-        for (int i = 0; i < 5000; i++) {
-            client.send("SET k" + i + " v");
-        }
+    void scan_returns_every_key_after_the_table_grows_and_periodic_tasks_run() {
+        List<String> keys = IntStream.range(0, 5000).mapToObj(i -> "k" + i).toList();
+        keys.forEach(key -> client.send("SET " + key + " v"));
         node.advanceTime(100);
 
         assertThat(client.send("DBSIZE")).isEqualTo(":5000");
-        assertThat(client.send("SCAN 0 COUNT 5000")).contains("k");
+        assertThat(client.send("SCAN 0 COUNT 10000").split("\"", -1))
+                .filteredOn(word -> word.startsWith("k"))
+                .containsExactlyInAnyOrderElementsOf(keys);
     }
 
     @Test

@@ -70,10 +70,16 @@ final class ReplyParserTest {
     }
 
     @Test
-    void parses_ten_thousand_consecutive_replies() {
+    void the_buffer_does_not_grow_over_ten_thousand_consecutive_replies() {
+        // Each read ends with the first byte of the next reply, so the buffer is never empty.
+        feed(":");
+        int capacity = parser.heldBytes();
+
         for (int i = 0; i < 10_000; i++) {
-            assertThat(read(":" + i + "\r\n")).isEqualTo(new RespValue.Int(i));
+            assertThat(read(i + "\r\n:")).isEqualTo(new RespValue.Int(i));
         }
+
+        assertThat(parser.heldBytes()).isPositive().isEqualTo(capacity);
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -33,16 +34,29 @@ final class SnapshotThreadsTest {
     }
 
     @Test
-    void runs_every_submitted_job() throws IOException {
-        CountDownLatch isSecondThere = new CountDownLatch(1);
+    void a_second_job_does_not_start_until_the_running_job_has_finished() throws IOException {
+        CountDownLatch firstStarted = new CountDownLatch(1);
+        CountDownLatch firstMayFinish = new CountDownLatch(1);
         threads.begin(() -> {
-            awaitLatch(isSecondThere);
+            firstStarted.countDown();
+            awaitLatch(firstMayFinish);
             return endWith("one");
         });
+        awaitLatch(firstStarted);
+
         threads.begin(() -> endWith("two"));
-        isSecondThere.countDown();
+        Awaitility.await("the second job waits or has run").until(() -> waitingThreads() >= 2 || !done.isEmpty());
+        firstMayFinish.countDown();
+
         await(() -> done.size() == 2);
-        assertThat(done).containsExactlyInAnyOrder("one", "two");
+        assertThat(done).containsExactly("one", "two");
+    }
+
+    private static long waitingThreads() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals("snapshot-reader"))
+                .filter(thread -> thread.getState() == Thread.State.WAITING)
+                .count();
     }
 
     /// Each garbage collection makes the main thread wait for all JVM threads, so a low-priority thread would stall it.
