@@ -305,7 +305,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void each_caller_sees_only_its_own_entry_point_to_the_engine() {
+    void each_engine_entry_point_class_is_used_only_by_its_allowed_callers() {
         assertThat(outsideUsersOf(EngineWiring.class)).containsOnly("engine.replication.Replication");
         assertThat(outsideUsersOf(Engine.class)).containsOnly("transport.client.RequestRunner");
         assertThat(outsideUsersOf(Scheduler.class)).containsOnly("transport.MainEventLoop");
@@ -314,7 +314,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void held_requests_are_released_by_the_rules_that_hold_them() {
+    void the_clients_package_does_not_depend_on_the_classes_that_decide_to_delay_requests() {
         assertThat(outsideUsersOf(Admission.class)).containsOnly("engine.EngineWiring");
         for (Class<?> cause :
                 List.of(PauseGate.class, BackPressure.class, WriteThrottle.class, OutputBufferBudget.class)) {

@@ -46,7 +46,7 @@ final class UsersTest {
     }
 
     @Test
-    void an_invalid_rule_rolls_back_the_rules_before_it() throws RuleException {
+    void setuser_with_one_invalid_rule_leaves_the_user_unchanged() throws RuleException {
         String before = user("on", "+get").line();
 
         assertThatExceptionOfType(RuleException.class)
@@ -137,7 +137,7 @@ final class UsersTest {
     }
 
     @Test
-    void a_file_replaces_all_users_or_none_and_reports_all_errors() throws RuleException {
+    void an_invalid_acl_file_changes_no_user_and_all_its_errors_are_reported() throws RuleException {
         User before = user("on", "+get");
 
         assertThatExceptionOfType(RuleException.class)
@@ -156,7 +156,7 @@ final class UsersTest {
     }
 
     @Test
-    void a_file_may_begin_with_a_byte_order_mark() throws RuleException {
+    void an_acl_file_with_a_byte_order_mark_is_accepted() throws RuleException {
         users.replaceAll("f", "\uFEFFuser bob on\r\n");
 
         assertThat(users.find("bob")).isNotNull();

@@ -39,7 +39,7 @@ final class CheckCommandTest {
     }
 
     @Test
-    void a_compatible_rdb_file_exits_with_zero() {
+    void checking_a_compatible_rdb_file_exits_with_status_0() {
         assertThat(CheckRun.of(FIXTURES + "function.rdb").exitCode()).isZero();
     }
 
@@ -53,7 +53,7 @@ final class CheckCommandTest {
     }
 
     @Test
-    void a_truncated_snapshot_gets_no_summary() throws IOException {
+    void checking_a_truncated_rdb_file_exits_with_status_2_and_prints_only_an_error() throws IOException {
         CheckRun run = check("00 016B 0176");
 
         assertThat(run.exitCode()).isEqualTo(2);
@@ -70,7 +70,7 @@ final class CheckCommandTest {
         "rediss://127.0.0.1:0 --cacert, and a file",
         "rediss://127.0.0.1:0 --cacert missing.crt, missing.crt"
     })
-    void explains_invalid_arguments(String arguments, String reason) {
+    void invalid_arguments_exit_with_status_2_and_print_the_reason(String arguments, String reason) {
         CheckRun run = CheckRun.of(arguments.split(" ", -1));
 
         assertThat(run.exitCode()).isEqualTo(2);

@@ -53,7 +53,7 @@ final class CommandTableTest {
     }
 
     @Test
-    void a_cached_lookup_ignores_the_bytes_after_the_name_and_follows_a_rename() {
+    void the_lookup_cache_never_returns_the_wrong_command_for_a_similar_or_renamed_name() {
         CommandTable table = new CommandTable().add(spec("get")).add(spec("getset"));
         Command get = table.command("get");
 
@@ -69,7 +69,7 @@ final class CommandTableTest {
     }
 
     @Test
-    void a_renamed_command_keeps_its_old_name_only_in_the_replication_stream() {
+    void a_renamed_command_is_found_under_its_old_name_only_by_the_original_name_lookup() {
         CommandTable table = EngineUnderTest.everyCommand();
         Command del = Objects.requireNonNull(table.command("del"));
         Command flush = Objects.requireNonNull(table.command("flushall"));
@@ -142,7 +142,7 @@ final class CommandTableTest {
     }
 
     @Test
-    void has_by_any_name_matches_the_original_name_of_a_renamed_command() {
+    void checking_whether_a_command_exists_uses_its_name_before_any_rename() {
         CommandTable hidden = new CommandTable().add(spec("sentinel"));
         CommandTable disguised = new CommandTable().add(spec("get"));
 

@@ -30,7 +30,7 @@ final class IdempotentAddTest {
     }
 
     @Test
-    void expired_producers_do_not_increase_memory_usage() {
+    void expired_xadd_idmp_producers_do_not_increase_the_memory_usage_of_a_stream() {
         client.send("XADD s MAXLEN 0 IDMP p10 a * f v");
         String bytes = client.send("MEMORY USAGE s");
         for (int i = 11; i < 50; i++) {

@@ -28,7 +28,7 @@ final class LaterCommandsTest {
     }
 
     @Test
-    void the_largest_entries_read_counter_still_replicates() {
+    void a_consumer_group_with_the_maximum_entriesread_value_is_replicated() {
         client.sendPipeline(
                 "XADD s 1 f v",
                 "XADD s 2 f v",

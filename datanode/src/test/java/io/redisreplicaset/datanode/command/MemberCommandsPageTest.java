@@ -61,14 +61,14 @@ final class MemberCommandsPageTest {
     }
 
     @Test
-    void the_checklist_lists_only_unrestricted_commands() {
+    void the_documented_checklist_contains_only_commands_that_are_unchanged_on_managed_nodes() {
         assertThat(MemberCommandsPage.rows(MemberCommandsPage.CHECKLIST))
                 .extracting(Row::decision)
                 .containsOnly(Decision.UNCHANGED);
     }
 
     @Test
-    void every_row_has_a_reason_and_every_limited_command_has_a_rejected_example() {
+    void the_docs_give_a_reason_for_every_entry_and_a_rejected_example_for_every_restricted_command() {
         assertThat(rows).allSatisfy(row -> assertThat(row.reason()).endsWith("."));
         assertThat(rows).filteredOn(row -> row.decision() == Decision.LIMITED).allSatisfy(row -> {
             for (String name : row.names()) {

@@ -138,7 +138,7 @@ final class PropagationTest {
     }
 
     @Test
-    void closes_the_propagated_transaction_before_a_role_change() {
+    void replicaof_inside_multi_propagates_exec_before_the_role_changes() {
         // Sentinel changes the role and the settings in one transaction.
         assertThat(after("MULTI", "SET a 1", "SET b 1", "REPLICAOF NO ONE", "SET c 1", "EXEC"))
                 .containsExactly("MULTI", "SET a 1", "SET b 1", "EXEC", "SET c 1");
@@ -162,7 +162,7 @@ final class PropagationTest {
     }
 
     @Test
-    void a_large_request_is_propagated_once_after_the_del_of_an_expired_key() {
+    void a_large_set_over_an_expired_key_is_propagated_as_one_del_and_one_set() {
         client.send("SET old x PX 1");
         node.takePropagated();
         node.clock.advanceMillis(2);

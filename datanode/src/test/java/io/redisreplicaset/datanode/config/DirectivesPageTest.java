@@ -22,12 +22,12 @@ final class DirectivesPageTest {
     }
 
     @Test
-    void every_directive_has_a_row_with_its_default() {
+    void every_directive_is_documented_with_its_default_value() {
         assertRows(page.substring(0, page.indexOf(INERT_HEADING)), Directive::hasEffect, "above");
     }
 
     @Test
-    void directives_without_effect_are_listed_apart() {
+    void directives_without_effect_are_documented_in_their_own_section() {
         assertRows(page.substring(page.indexOf(INERT_HEADING)), directive -> !directive.hasEffect(), "under");
     }
 

@@ -127,7 +127,7 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void apply_and_watch_runs_the_listener_immediately_and_on_each_change() throws ConfigException {
+    void a_config_listener_can_run_at_registration_and_again_on_each_change() throws ConfigException {
         node.config.applyAndWatch(
                 () -> reactions.add(value(Directives.HZ) + " " + value(Directives.TIMEOUT_SECONDS)),
                 Directives.HZ,
@@ -277,7 +277,7 @@ final class ConfigChangesTest {
     }
 
     @Test
-    void config_get_returns_settings_of_other_versions_only_by_exact_name() {
+    void config_get_returns_compatibility_directives_by_exact_name_but_not_by_wildcard() {
         assertThat(node.client().send("CONFIG GET *")).doesNotContain("primaryauth", "lookahead");
         assertThat(node.client().send("CONFIG GET lookahead")).contains("16");
     }

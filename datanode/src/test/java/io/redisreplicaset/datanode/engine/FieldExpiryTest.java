@@ -45,7 +45,7 @@ final class FieldExpiryTest {
     /// One scan per draw would visit 20 billion fields. The timeout only ends such a hang.
     @Test
     @Timeout(value = 2, unit = TimeUnit.MINUTES)
-    void hrandfield_scans_expired_fields_only_once() {
+    void hrandfield_with_a_huge_negative_count_returns_only_unexpired_fields() {
         many("h", 20 * MANY);
         client.send("HSETEX h EX 100 FIELDS 1 c 3");
 
@@ -74,7 +74,7 @@ final class FieldExpiryTest {
     }
 
     @Test
-    void fields_expire_actively() {
+    void active_expiry_deletes_expired_hash_fields() {
         node.advanceTime(101);
 
         assertThat(node.takePropagated()).containsExactly("HDEL h a");
@@ -121,7 +121,7 @@ final class FieldExpiryTest {
 
     /// When a replica applies the replication stream, it treats expired fields that are not yet deleted as live.
     @Test
-    void a_write_over_an_expired_field_is_propagated_as_hset() {
+    void hsetnx_and_hincrby_on_an_expired_field_are_propagated_as_hset() {
         many("many");
         client.send("HSET many stays 1");
         node.clock.advanceMillis(101);
@@ -257,7 +257,7 @@ final class FieldExpiryTest {
     }
 
     @Test
-    void sort_reads_no_expired_field() {
+    void sort_treats_an_expired_hash_field_as_missing() {
         client.send("RPUSH l 1");
         client.send("HSET h_1 f x stays 1");
         client.send("HPEXPIRE h_1 100 FIELDS 1 f");
@@ -267,7 +267,7 @@ final class FieldExpiryTest {
     }
 
     @Test
-    void the_hdel_of_a_restored_expired_field_is_propagated_after_the_restore() {
+    void restore_is_propagated_before_the_hdel_of_an_expired_field_in_its_payload() {
         client.send("DEBUG SET-ACTIVE-EXPIRE 0");
         client.send("EVAL", "redis.call('SET', 'payload', redis.call('DUMP', 'h'))", "0");
         node.advanceTime(0);

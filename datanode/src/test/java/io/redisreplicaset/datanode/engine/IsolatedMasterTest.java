@@ -181,7 +181,7 @@ final class IsolatedMasterTest {
     }
 
     @Test
-    void subscribers_blocked_and_tracking_clients_are_disconnected() {
+    void an_isolated_master_disconnects_subscribed_blocked_and_tracking_clients() {
         WiredNode node = establishedMaster(true);
         ClientUnderTest subscriber = node.client();
         ClientUnderTest consumer = node.client();
@@ -232,7 +232,7 @@ final class IsolatedMasterTest {
     }
 
     @Test
-    void a_new_subscriber_is_accepted_and_then_disconnected() {
+    void a_client_that_subscribes_on_an_isolated_master_is_disconnected_shortly_afterwards() {
         WiredNode node = establishedMaster(true);
         node.advance(UNTIL_REFUSAL_MILLIS);
         ClientUnderTest subscriber = node.client();

@@ -22,7 +22,7 @@ final class ListpackSizeLimitTest {
     }
 
     @Test
-    void a_stream_begins_a_new_node_after_a_megabyte() {
+    void large_stream_entries_are_split_into_listpacks_of_about_one_megabyte() {
         for (int i = 0; i < 3; i++) {
             client.send("XADD", "x", "*", "field", VALUE);
         }

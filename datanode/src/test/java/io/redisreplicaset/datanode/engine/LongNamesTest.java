@@ -67,7 +67,7 @@ final class LongNamesTest {
     }
 
     @Test
-    void sort_over_too_many_expired_fields_fails_with_oom_until_retries_have_deleted_them() {
+    void sort_fails_with_oom_while_it_would_have_to_delete_too_many_expired_hash_fields() {
         client.send("RPUSH l 1");
         givenExpiredFields(40, LONGEST);
 

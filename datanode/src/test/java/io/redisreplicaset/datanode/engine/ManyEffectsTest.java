@@ -50,7 +50,7 @@ final class ManyEffectsTest {
     }
 
     @Test
-    void spop_calls_in_a_transaction_share_the_propagation_limit() {
+    void spop_calls_in_a_transaction_share_one_replication_size_limit() {
         given(600, i -> "SADD s " + i + LONG);
 
         transaction(599, "SPOP s");
@@ -59,7 +59,7 @@ final class ManyEffectsTest {
     }
 
     @Test
-    void xreadgroup_stops_at_the_propagation_limit() {
+    void xreadgroup_delivers_only_as_many_entries_as_fit_the_replication_size_limit() {
         givenStream();
 
         client.send("XREADGROUP GROUP g " + LONG + " COUNT 100 STREAMS x x x x x x > > > > > >");
@@ -68,7 +68,7 @@ final class ManyEffectsTest {
     }
 
     @Test
-    void xreadgroup_calls_in_a_transaction_share_the_propagation_limit() {
+    void xreadgroup_calls_in_a_transaction_share_one_replication_size_limit() {
         givenStream();
 
         transaction(60, "XREADGROUP GROUP g " + LONG + " COUNT 10 STREAMS x >");
@@ -77,7 +77,7 @@ final class ManyEffectsTest {
     }
 
     @Test
-    void xclaim_stops_at_the_propagation_limit() {
+    void xclaim_claims_only_as_many_entries_as_fit_the_replication_size_limit() {
         givenStream();
 
         client.send("XCLAIM x g " + LONG + " 0" + " 1-0".repeat(600) + " FORCE");
@@ -86,7 +86,7 @@ final class ManyEffectsTest {
     }
 
     @Test
-    void xautoclaim_stops_at_the_propagation_limit() {
+    void xautoclaim_claims_only_as_many_entries_as_fit_the_replication_size_limit() {
         givenStream();
         given(6, _ -> "XREADGROUP GROUP g first COUNT 100 STREAMS x >");
 
@@ -126,7 +126,7 @@ final class ManyEffectsTest {
     }
 
     @Test
-    void scan_hides_expired_keys_that_it_cannot_delete_within_the_propagation_limit() {
+    void scan_omits_expired_keys_even_if_there_are_too_many_to_delete_at_once() {
         node.control.activeExpiry(false);
         given(600, i -> "SET " + i + LONG + " 1 PX 1");
         node.clock.advanceMillis(2);
@@ -148,7 +148,7 @@ final class ManyEffectsTest {
     }
 
     @Test
-    void a_trim_with_delref_stops_at_the_propagation_limit() {
+    void xtrim_delref_removes_only_as_many_entries_as_fit_the_replication_size_limit() {
         givenStream();
         given(10, i -> "XGROUP CREATE x g" + i + " 0");
         given(10, i -> "XREADGROUP GROUP g" + i + " c STREAMS x >");

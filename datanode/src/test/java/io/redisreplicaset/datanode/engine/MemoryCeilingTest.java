@@ -63,7 +63,7 @@ final class MemoryCeilingTest {
     }
 
     @Test
-    void data_that_a_script_flushed_is_freed_when_it_needs_the_memory() {
+    void a_script_can_reuse_the_memory_of_data_that_it_deleted_with_flushdb() {
         String script = "for i = 1, 25 do redis.call('SETRANGE', 'a', 1000000, 'x') redis.call('FLUSHDB') end return 1";
 
         client.send("EVAL", script, "0");
@@ -103,7 +103,7 @@ final class MemoryCeilingTest {
     }
 
     @Test
-    void an_append_after_a_load_takes_no_more_memory_than_it_did_on_the_master() {
+    void a_string_uses_the_same_memory_after_append_however_it_was_built_before() {
         client.sendPipeline("SET master " + "x".repeat(500), "APPEND master x", "APPEND master " + "x".repeat(299));
         client.send("SET loaded " + "x".repeat(800));
 

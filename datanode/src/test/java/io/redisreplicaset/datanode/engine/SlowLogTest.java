@@ -137,7 +137,7 @@ final class SlowLogTest {
     }
 
     @Test
-    void large_requests_and_replies_have_their_own_logs() {
+    void commandlog_keeps_separate_logs_for_large_requests_and_large_replies() {
         client.send("CONFIG SET commandlog-request-larger-than 100 commandlog-reply-larger-than 100");
         client.sendPipeline("SET a " + "x".repeat(100), "GET a", "PING");
 

@@ -68,7 +68,7 @@ final class WritableReplicaExpiryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"HPERSIST own FIELDS 1 f", "HSET own f w", "HDEL own f", "SET own v", "DEL own"})
-    void a_local_hash_without_field_ttls_is_no_longer_tracked(String request) {
+    void a_locally_written_hash_leaves_the_expiry_index_when_it_has_no_field_ttls_left(String request) {
         client.send("HSETEX own PX 100 FIELDS 1 f v");
 
         client.send(request);
@@ -77,7 +77,7 @@ final class WritableReplicaExpiryTest {
     }
 
     @Test
-    void a_write_does_not_inherit_the_ttl_of_an_expired_key_of_the_master() {
+    void incr_on_an_expired_replicated_key_creates_a_new_key_without_a_ttl() {
         node.fromUpstream("SET", "theirs", "5", "PX", "100");
         node.advanceTime(101);
 
@@ -122,7 +122,7 @@ final class WritableReplicaExpiryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"PERSIST own", "SET own v", "DEL own", "FLUSHDB"})
-    void a_local_key_without_a_ttl_is_no_longer_tracked(String request) {
+    void a_locally_written_key_leaves_the_expiry_index_when_it_no_longer_has_a_ttl(String request) {
         client.send("SET own v PX 100");
 
         client.send(request);
@@ -131,7 +131,7 @@ final class WritableReplicaExpiryTest {
     }
 
     @Test
-    void nothing_is_deleted_while_clients_are_paused() {
+    void locally_written_keys_are_not_expired_during_client_pause_write() {
         client.send("SET own v PX 100");
         client.send("CLIENT PAUSE 1000 WRITE");
 

@@ -31,7 +31,7 @@ final class JavaHeapTest {
     }
 
     @Test
-    void a_pipeline_of_refused_allocations_pauses_for_one_second_even_after_an_idle_hour() {
+    void a_burst_of_failed_allocations_causes_only_one_second_of_gc_pauses_even_after_an_idle_hour() {
         runMillis += 3_600_000;
 
         for (int i = 0; i < 1000; i++) {
@@ -42,7 +42,7 @@ final class JavaHeapTest {
     }
 
     @Test
-    void refused_allocations_of_all_callers_together_pause_for_half_of_the_time() {
+    void forced_gcs_take_about_half_of_the_time_when_several_callers_keep_failing_to_allocate() {
         GcBackoff other = new GcBackoff(heap);
 
         for (; runMillis < 60_000; runMillis++) {
@@ -54,7 +54,7 @@ final class JavaHeapTest {
     }
 
     @Test
-    void new_garbage_fails_no_allocation_while_the_pause_budget_is_spent() {
+    void an_allocation_that_fits_after_collecting_new_garbage_succeeds_even_above_the_gc_time_limit() {
         spendPauseBudget();
         garbageBytes = 30;
 
@@ -62,7 +62,7 @@ final class JavaHeapTest {
     }
 
     @Test
-    void the_pause_budget_recovers_one_pause_after_a_long_series_of_gcs() {
+    void after_reaching_the_gc_time_limit_a_gc_is_allowed_again_once_one_pause_length_has_passed() {
         spendPauseBudget();
 
         runMillis += PAUSE_MILLIS + 1;
@@ -71,7 +71,7 @@ final class JavaHeapTest {
     }
 
     @Test
-    void resetting_a_backoff_allows_a_gc_while_the_pause_budget_is_spent() {
+    void resetting_the_gc_backoff_allows_a_forced_gc_even_above_the_gc_time_limit() {
         GcBackoff backoff = new GcBackoff(heap);
         spendPauseBudget();
         garbageBytes = liveBytes;

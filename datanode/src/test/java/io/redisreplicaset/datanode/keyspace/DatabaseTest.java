@@ -164,7 +164,7 @@ final class DatabaseTest {
     }
 
     @Test
-    void key_handles_are_distinct_within_a_command_and_reused_afterwards() {
+    void stored_key_objects_are_reused_only_after_the_command_ends() {
         Set<StoredKey> all = new HashSet<>();
         for (int i = 0; i < 200; i++) {
             all.add(set("k" + i, "v"));
@@ -287,7 +287,7 @@ final class DatabaseTest {
     }
 
     @Test
-    void appends_in_place_and_keeps_spare_capacity() {
+    void repeated_appends_reallocate_a_large_string_only_once_per_4_kib() {
         StoredKey key = set("a", "x".repeat(50_000));
         database.strings().write(key, 50_000, bytes("y".repeat(5_000)), 0, 5_000);
         long valueAt = key.valueAt();

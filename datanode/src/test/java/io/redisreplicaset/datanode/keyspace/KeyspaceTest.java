@@ -116,7 +116,7 @@ final class KeyspaceTest {
     /// Value sizes vary so that writes need different spans. Once `prepare` succeeds, the write must not run out of
     /// memory.
     @Test
-    void reports_out_of_memory_before_it_changes_anything() {
+    void a_write_rejected_for_lack_of_memory_leaves_the_keyspace_unchanged() {
         try (Memory memory = CheckedMemory.reserve(24L << 20)) {
             Keyspace keyspace = new Keyspace(memory, new KeyHash(1, 2), new SplittableRandom(1), 2);
             Strings strings = keyspace.database(0).strings();
@@ -151,7 +151,7 @@ final class KeyspaceTest {
     }
 
     @Test
-    void a_large_expiry_index_grows_without_a_large_free_range() {
+    void a_large_expiry_index_can_grow_in_fragmented_memory() {
         try (Memory memory = Memory.reserve(64L << 20)) {
             Keyspace keyspace = new Keyspace(memory, new KeyHash(1, 2), new SplittableRandom(1), 1);
             Database database = keyspace.database(0);

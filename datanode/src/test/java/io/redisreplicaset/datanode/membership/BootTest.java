@@ -36,7 +36,7 @@ final class BootTest {
     }
 
     @Test
-    void first_boot_persists_the_node_id_and_starts_intact_and_read_only() {
+    void a_new_node_persists_its_id_and_starts_read_only_in_the_joining_role() {
         NodeUnderTest node = NodeUnderTest.async();
 
         assertThat(node.effects).containsExactly(new PersistMeta(NodeMeta.ofNewDisk(SET, SELF)));
@@ -124,7 +124,7 @@ final class BootTest {
     /// Otherwise the replica would be mistaken for the uninterrupted master of its epoch, whose promise alone
     /// suffices for an election.
     @Test
-    void a_stopped_replica_reports_fenced_with_epoch_zero() {
+    void a_replica_that_has_shut_down_reports_the_fenced_role_and_epoch_0() {
         NodeUnderTest replica = NodeUnderTest.quorum().asReplicaIn(3);
 
         replica.execute(replica.node.stop(REPLID));
@@ -158,7 +158,7 @@ final class BootTest {
     }
 
     @Test
-    void a_clean_shutdown_record_is_valid_for_only_one_restart() {
+    void a_crash_after_a_clean_restart_is_not_mistaken_for_a_clean_shutdown() {
         NodeUnderTest replica = replicaAt(150);
         replica.execute(replica.node.stop(REPLID));
         NodeUnderTest again = NodeUnderTest.restarted(replica.disk, loaded(THIRD, 150));
@@ -170,7 +170,7 @@ final class BootTest {
 
     /// The old clean-shutdown record is still on disk, but a pending write will clear it, so it must be written again.
     @Test
-    void stopping_right_after_startup_records_a_clean_shutdown_again() {
+    void a_shutdown_right_after_startup_is_recorded_as_clean_even_on_a_slow_disk() {
         NodeUnderTest replica = replicaAt(150);
         replica.execute(replica.node.stop(REPLID));
         NodeUnderTest again = NodeUnderTest.restartedOnSlowDisk(replica.disk, loaded(THIRD, 150));
@@ -263,7 +263,7 @@ final class BootTest {
     }
 
     @Test
-    void a_fenced_master_waits_for_a_heartbeat_from_the_new_master() {
+    void a_fenced_master_counts_as_replaced_only_after_a_heartbeat_from_the_new_master() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1).withTwoPeers();
         assertThat(master.node.mayGetSuccessor()).isFalse();
         master.receiveHeartbeat(master.node.peerAddresses().getFirst().name(), NodeUnderTest.ONE, master.now, 1);

@@ -42,13 +42,13 @@ final class DiscardedHistoryTest {
     }
 
     @Test
-    void the_handshake_reports_no_data_after_a_discard() {
+    void a_replica_that_discarded_its_data_reports_itself_empty_in_the_replication_handshake() {
         assertThat(replicaAt(150).node.replica().hello(true).holdsData()).isTrue();
         assertThat(withoutHistory().node.replica().hello(true).holdsData()).isFalse();
     }
 
     @Test
-    void stopping_after_a_discard_neither_saves_nor_records_a_clean_shutdown() {
+    void a_node_that_discarded_its_data_neither_saves_nor_records_a_clean_shutdown_on_exit() {
         NodeUnderTest node = withoutHistory();
 
         node.execute(node.node.stop(REPLID));
@@ -60,7 +60,7 @@ final class DiscardedHistoryTest {
     }
 
     @Test
-    void after_a_discard_the_node_is_intact_only_on_reaching_a_newly_reported_master_offset() {
+    void a_replica_that_discarded_its_data_is_intact_again_only_after_catching_up_with_the_master() {
         NodeUnderTest node = withoutHistory();
 
         node.execute(node.node.replica().applied(140));
@@ -77,7 +77,7 @@ final class DiscardedHistoryTest {
 
     /// While the heartbeat was in flight, this node acked a higher offset than the master's reply reports.
     @Test
-    void a_heartbeat_sent_before_the_discard_does_not_mark_the_data_intact() {
+    void a_master_offset_reported_before_the_data_was_discarded_does_not_make_a_replica_intact() {
         NodeUnderTest node = replicaAt(150);
         long asked = node.now;
         node.now += NodeUnderTest.SECOND;
@@ -100,7 +100,7 @@ final class DiscardedHistoryTest {
     }
 
     @Test
-    void only_a_voting_replica_with_intact_data_must_keep_it_during_a_full_sync() {
+    void a_replica_must_keep_its_old_data_during_a_full_sync_only_if_it_is_an_intact_voter() {
         NodeUnderTest voter = replicaAt(150);
         assertThat(voter.node.replica().mustKeepData()).isTrue();
         assertThat(withoutHistory().node.replica().mustKeepData()).isFalse();

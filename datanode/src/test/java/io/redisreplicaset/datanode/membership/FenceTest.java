@@ -115,7 +115,7 @@ final class FenceTest {
     }
 
     @Test
-    void a_resumed_master_is_fenced_again_once_the_epoch_is_persisted() {
+    void a_master_that_resumed_after_a_failed_fence_is_fenced_again_when_the_epoch_reaches_the_disk() {
         NodeUnderTest master = fencedOnABadDisk();
         PersistMeta promise = (PersistMeta) master.effects.get(1);
         master.accept(master.node.commands().pause(SET, 0, master.now));
@@ -130,7 +130,7 @@ final class FenceTest {
     }
 
     @Test
-    void a_stopped_master_with_an_unpersisted_fence_cannot_be_resumed() {
+    void a_master_that_shut_down_after_a_failed_fence_cannot_be_unpaused() {
         NodeUnderTest master = fencedOnABadDisk();
         master.execute(master.node.stop(new ReplicationId("a".repeat(40))));
 
@@ -148,7 +148,7 @@ final class FenceTest {
     }
 
     @Test
-    void refuses_a_lower_epoch() {
+    void fence_with_an_epoch_below_the_promised_epoch_is_rejected() {
         NodeUnderTest node = NodeUnderTest.async();
         node.fence(3);
 
@@ -157,7 +157,7 @@ final class FenceTest {
     }
 
     @Test
-    void refuses_the_same_epoch_for_another_coordinator() {
+    void fence_is_rejected_if_its_epoch_was_promised_to_another_coordinator() {
         NodeUnderTest node = NodeUnderTest.async();
         node.fence(3);
 
@@ -197,7 +197,7 @@ final class FenceTest {
     }
 
     @Test
-    void a_switchover_hands_off_clients_once_the_epoch_is_on_disk() {
+    void a_switchover_moves_clients_to_the_new_master_only_once_the_new_epoch_is_on_disk() {
         NodeUnderTest master = NodeUnderTest.quorum().asMasterOf(1);
         master.accept(master.node.commands().pause(SET, 5_000, master.now));
         master.diskIsSlow = true;
@@ -226,7 +226,7 @@ final class FenceTest {
     }
 
     @Test
-    void a_client_that_reconnected_after_a_switchover_is_not_cut_off_a_second_time() {
+    void the_old_master_does_not_disconnect_clients_again_when_it_becomes_a_replica_after_a_switchover() {
         NodeUnderTest master = NodeUnderTest.quorum().asMasterOf(1);
         master.accept(master.node.commands().pause(SET, 5_000, master.now));
         master.fence(2);
@@ -275,7 +275,7 @@ final class FenceTest {
     }
 
     @Test
-    void an_ack_after_fencing_does_not_release_a_held_reply() {
+    void an_ack_that_arrives_after_fencing_does_not_release_a_reply_awaiting_the_quorum() {
         NodeUnderTest master = NodeUnderTest.quorum().asMasterOf(1);
         master.write();
         master.fence(2);
@@ -286,7 +286,7 @@ final class FenceTest {
     }
 
     @Test
-    void a_held_reply_is_released_when_the_next_epoch_is_committed() {
+    void a_reply_awaiting_the_quorum_is_sent_when_the_next_epoch_is_committed() {
         NodeUnderTest master = NodeUnderTest.quorum().asMasterOf(1);
         master.write();
         long held = master.offset;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 final class FollowTest {
     @Test
-    void the_epoch_is_on_disk_before_the_link_is_opened() {
+    void follow_persists_the_epoch_before_connecting_to_the_master() {
         NodeUnderTest node = NodeUnderTest.async();
         node.effects.clear();
 
@@ -30,14 +30,14 @@ final class FollowTest {
     }
 
     @Test
-    void fence_is_rejected_for_an_epoch_the_node_already_follows() {
+    void fence_is_rejected_for_an_epoch_in_which_the_node_is_already_a_replica() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
 
         assertThat(error(node.node.commands().fence(SET, 3, "operator/1", 0))).isEqualTo("STALEEPOCH promised 3 to ");
     }
 
     @Test
-    void following_in_the_promised_epoch_keeps_the_vote_but_prevents_promotion() {
+    void a_node_that_became_a_replica_in_an_epoch_cannot_be_promoted_in_that_epoch() {
         NodeUnderTest node = NodeUnderTest.async();
         node.fence(3);
 
@@ -59,7 +59,7 @@ final class FollowTest {
     }
 
     @Test
-    void a_master_refuses_to_follow_in_its_own_epoch() {
+    void a_master_refuses_to_become_a_replica_in_its_own_epoch() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(3);
 
         assertThat(error(master.node.commands().follow(SET, 3, "10.0.0.9", 6379)))
@@ -67,7 +67,7 @@ final class FollowTest {
     }
 
     @Test
-    void a_stale_master_drops_its_clients_before_anything_else() {
+    void follow_makes_an_old_master_disconnect_its_clients_before_it_persists_the_epoch() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(3);
 
         master.accept(master.node.commands().follow(SET, 4, "10.0.0.9", 6379));
@@ -102,7 +102,7 @@ final class FollowTest {
     }
 
     @Test
-    void following_the_epoch_of_the_current_link_persists_it_without_reconnecting() {
+    void follow_with_the_current_master_and_its_new_epoch_persists_the_epoch_without_reconnecting() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
         assertThat(node.node.replica().upstreamAnswered(4)).isTrue();
 
@@ -113,7 +113,7 @@ final class FollowTest {
     }
 
     @Test
-    void a_new_upstream_address_opens_a_new_link() {
+    void follow_with_a_different_address_reconnects_the_replica() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
 
         node.accept(node.node.commands().follow(SET, 3, "10.0.0.8", 6379));
@@ -142,7 +142,7 @@ final class FollowTest {
     }
 
     @Test
-    void acks_carry_the_epoch_of_the_data_instead_of_the_link() {
+    void a_replica_acks_with_the_epoch_of_its_applied_data_and_not_the_epoch_of_its_master() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
         assertThat(node.node.replica().ack()).isEmpty();
         node.execute(node.node.replica().markerApplied(new HistoryMarker(SET, 2, THREE_VOTERS, 2, 1), 100));
@@ -193,7 +193,7 @@ final class FollowTest {
     }
 
     @Test
-    void rejects_a_snapshot_older_than_its_own_data() {
+    void a_replica_rejects_a_full_sync_that_is_older_than_its_own_data() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
         HistoryMarker third = new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1);
         node.execute(node.node.replica().markerApplied(third, 100));
@@ -216,7 +216,7 @@ final class FollowTest {
     }
 
     @Test
-    void a_replicated_marker_advances_the_link_epoch_and_a_later_fence_closes_the_link() {
+    void a_replica_adopts_a_newer_epoch_from_the_stream_and_disconnects_when_fenced_above_that_epoch() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
 
         node.execute(node.node.replica().markerApplied(new HistoryMarker(SET, 4, THREE_VOTERS, 2, 1), 100));

@@ -41,7 +41,7 @@ final class FullSyncGuardTest {
     }
 
     @Test
-    void a_master_of_the_same_lineage_may_serve_a_full_sync() {
+    void a_full_sync_is_allowed_if_master_and_replica_data_have_the_same_origin() {
         assertThat(FullSyncGuard.refusalToServe(9, 1, 100, replica(7, 1, true), 5_000))
                 .isEqualTo(Optional.empty());
     }

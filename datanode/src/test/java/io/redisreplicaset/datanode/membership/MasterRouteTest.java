@@ -19,7 +19,7 @@ final class MasterRouteTest {
     }
 
     @Test
-    void a_joining_node_has_no_route() {
+    void a_joining_node_knows_no_master_to_route_clients_to() {
         assertThat(route(NodeUnderTest.async())).isEqualTo(new MasterRoute.Nowhere());
     }
 
@@ -42,7 +42,7 @@ final class MasterRouteTest {
     }
 
     @Test
-    void follow_overrides_an_older_heartbeat() {
+    void clients_are_routed_to_the_master_named_by_follow_rather_than_by_an_older_heartbeat() {
         NodeUnderTest node = NodeUnderTest.async().withTwoPeers().asReplicaIn(3);
         node.receiveMasterHeartbeat(3, 0);
 

@@ -33,13 +33,13 @@ final class NodeMetaSlotsTest {
     }
 
     @Test
-    void a_preallocated_empty_file_reads_as_a_new_disk() {
+    void a_preallocated_empty_file_is_read_as_having_no_metadata_and_no_damage() {
         assertThat(newest()).isEmpty();
         assertThat(slots.damage()).isEmpty();
     }
 
     @Test
-    void reads_the_newest_record_from_either_slot() {
+    void the_newer_of_the_two_metadata_copies_in_the_file_is_read() {
         for (NodeMeta meta : new NodeMeta[] {NEW, FIFTH, SIXTH, STOPPED}) {
             write(meta);
             assertThat(newest()).contains(meta);
@@ -60,7 +60,7 @@ final class NodeMetaSlotsTest {
     }
 
     @Test
-    void a_torn_first_write_reads_as_a_new_disk() {
+    void a_file_whose_first_write_was_torn_is_read_as_having_no_metadata() {
         write(NEW, 100);
 
         assertThat(newest()).isEmpty();
@@ -68,7 +68,7 @@ final class NodeMetaSlotsTest {
     }
 
     @Test
-    void retrying_a_torn_write_does_not_overwrite_the_valid_slot() {
+    void retrying_a_torn_write_does_not_overwrite_the_valid_metadata_copy() {
         write(NEW);
         write(FIFTH);
         write(SIXTH, 50);
@@ -80,7 +80,7 @@ final class NodeMetaSlotsTest {
     }
 
     @Test
-    void a_clean_shutdown_record_is_ignored_if_the_other_slot_is_corrupt() {
+    void a_clean_shutdown_record_is_ignored_if_one_of_the_two_metadata_copies_is_corrupt() {
         write(NEW);
         write(STOPPED);
         write(FIFTH, 100);
@@ -89,7 +89,7 @@ final class NodeMetaSlotsTest {
     }
 
     @Test
-    void rejects_a_file_with_two_corrupt_slots_or_the_wrong_size() {
+    void a_file_is_rejected_if_both_metadata_copies_are_corrupt_or_its_size_is_wrong() {
         write(FIFTH);
         write(SIXTH);
         Arrays.fill(file, 10, 20, (byte) 'x');

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 final class PromoteTest {
     @Test
-    void changes_the_replication_id_and_then_appends_the_epoch_marker() {
+    void promote_changes_the_replication_id_before_appending_the_epoch_marker() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(1);
         node.fence(2);
         node.effects.clear();
@@ -50,7 +50,7 @@ final class PromoteTest {
     }
 
     @Test
-    void a_single_voter_master_commits_and_accepts_writes_alone() {
+    void a_master_that_is_the_only_voter_commits_writes_without_replicas() {
         NodeUnderTest node = NodeUnderTest.closingWhenIsolated();
         node.fence(1);
 
@@ -61,7 +61,7 @@ final class PromoteTest {
     }
 
     @Test
-    void keeps_the_root_epoch_of_existing_data() {
+    void promote_does_not_change_the_recorded_epoch_in_which_the_dataset_originated() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
         node.execute(node.node.replica().markerApplied(new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1), 100));
         node.offset = 100;
@@ -73,13 +73,13 @@ final class PromoteTest {
     }
 
     @Test
-    void is_rejected_without_a_prior_fence() {
+    void promote_is_rejected_without_a_prior_fence() {
         assertThat(error(NodeUnderTest.async().node.commands().promote(SET, 1, COORDINATOR, 2, THREE_VOTERS)))
                 .isEqualTo("NOPROMISE epoch 1 was not promised to operator/1 by this process; promised 0 to ''");
     }
 
     @Test
-    void is_rejected_if_the_coordinator_or_epoch_differs_from_the_fence() {
+    void promote_is_rejected_if_its_coordinator_or_epoch_differs_from_the_fence() {
         NodeUnderTest node = NodeUnderTest.async();
         node.fence(2);
 
@@ -92,7 +92,7 @@ final class PromoteTest {
     }
 
     @Test
-    void is_rejected_until_the_promised_epoch_is_on_disk() {
+    void promote_is_rejected_until_the_promised_epoch_is_on_disk() {
         NodeUnderTest node = NodeUnderTest.async();
         node.diskIsSlow = true;
         node.fence(1);
@@ -102,7 +102,7 @@ final class PromoteTest {
     }
 
     @Test
-    void is_rejected_if_the_fence_predates_a_restart() {
+    void promote_is_rejected_if_the_node_restarted_after_the_fence() {
         NodeUnderTest before = NodeUnderTest.quorum();
         before.fence(5);
         NodeUnderTest after = NodeUnderTest.restarted(before.disk, LoadedHistory.nothing());
@@ -158,7 +158,7 @@ final class PromoteTest {
     }
 
     @Test
-    void notifies_once_when_the_new_epoch_is_committed() {
+    void status_watchers_are_notified_once_when_a_quorum_acks_the_new_epoch() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
         assertThat(master.status().committedEpoch()).isZero();
 
@@ -174,7 +174,7 @@ final class PromoteTest {
     }
 
     @Test
-    void a_re_promoted_master_still_knows_the_epoch_that_was_committed_before() {
+    void a_master_promoted_again_still_reports_its_previous_committed_epoch() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
         master.execute(master.node.acked(ONE, 1, master.offset));
         master.fence(2);
@@ -198,7 +198,7 @@ final class PromoteTest {
     }
 
     @Test
-    void only_a_master_promoted_again_without_interruption_keeps_its_replication_id() {
+    void a_master_promoted_again_keeps_its_replication_id_unless_it_restarted_or_was_a_replica_in_between() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
         master.fence(2);
         master.promote(2);

@@ -52,7 +52,7 @@ final class QuorumFsyncTest {
     }
 
     @Test
-    void the_aof_of_discarded_data_does_not_count_after_a_full_sync() {
+    void an_offset_fsynced_before_a_full_sync_is_not_acked_after_the_full_sync() {
         followTo(150);
         it.execute(it.node.stored(3, 150));
 
@@ -64,14 +64,14 @@ final class QuorumFsyncTest {
     }
 
     @Test
-    void loaded_data_is_not_acked_before_an_fsync_by_this_process() {
+    void a_restarted_replica_sends_no_ack_before_its_first_fsync() {
         followTo(150);
 
         assertThat(restartedAt(150, true).node.replica().ack()).isEmpty();
     }
 
     @Test
-    void the_aof_counts_as_complete_only_on_an_intact_node_in_quorum_fsync_mode() {
+    void the_aof_is_trusted_to_hold_all_acked_writes_only_on_an_intact_node_in_quorum_fsync_mode() {
         followTo(150);
 
         assertThat(restartedAt(150, true).node.aofHoldsAllAcks()).isTrue();
@@ -80,7 +80,7 @@ final class QuorumFsyncTest {
     }
 
     @Test
-    void an_aof_shorter_than_the_clean_shutdown_offset_is_not_intact() {
+    void a_node_is_not_intact_if_its_aof_ends_before_the_offset_recorded_at_shutdown() {
         followTo(150);
         it.execute(it.node.stop(REPLID));
 

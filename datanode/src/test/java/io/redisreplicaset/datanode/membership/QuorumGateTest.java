@@ -115,7 +115,7 @@ final class QuorumGateTest {
     }
 
     @Test
-    void acks_are_ignored_after_freeze() {
+    void acks_do_not_advance_the_committed_offset_once_the_gate_is_frozen() {
         QuorumGate gate = gate(2);
         gate.acked(ONE, 7, 120);
 

@@ -31,7 +31,7 @@ final class ReadinessTest {
     }
 
     @Test
-    void a_replica_is_ready_once_its_voter_status_is_committed() {
+    void a_replica_is_ready_once_a_voter_list_that_includes_it_is_committed() {
         apply(1, List.of(ONE, TWO));
         heartbeat("master", 1, 1);
         assertThat(obstacle()).contains("not a voter");
@@ -56,7 +56,7 @@ final class ReadinessTest {
     }
 
     @Test
-    void heartbeats_relay_a_committed_epoch_before_the_replica_has_applied_it() {
+    void a_replica_learns_the_committed_epoch_from_a_heartbeat_before_replicating_that_epoch() {
         heartbeat("replica", 1, 1);
         assertThat(replica.node.heartbeatAnswer().committedEpoch()).isEqualTo(1);
 

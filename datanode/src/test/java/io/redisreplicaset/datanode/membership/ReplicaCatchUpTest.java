@@ -40,7 +40,7 @@ final class ReplicaCatchUpTest {
     }
 
     @Test
-    void readiness_depends_on_lag_in_time_instead_of_bytes() {
+    void a_replica_becomes_ready_once_its_lag_measured_in_time_is_small() {
         lagBy(8);
         assertThat(replica.node.readiness().obstacle("up", replica.now))
                 .contains("the replica is catching up with the master");
@@ -61,7 +61,7 @@ final class ReplicaCatchUpTest {
     }
 
     @Test
-    void only_a_long_disconnect_requires_a_new_heartbeat_to_count_as_caught_up() {
+    void after_a_long_disconnect_a_replica_counts_as_caught_up_only_after_a_new_master_heartbeat() {
         lagBy(0);
         reconnect();
         assertThat(replica.status().catchingUp()).isFalse();

@@ -30,7 +30,7 @@ final class SourceSideTest {
     }
 
     @Test
-    void a_repeated_begin_does_not_restart_a_running_or_finished_import() {
+    void a_repeated_source_begin_command_does_not_restart_a_running_or_finished_import() {
         master.execute(side.reached(SYNC_POSITION));
         master.accept(side.begin(true, false));
         assertThat(side.stage()).contains(SourceStage.FOLLOWING);
@@ -41,7 +41,7 @@ final class SourceSideTest {
     }
 
     @Test
-    void an_importing_master_rejects_writes_but_still_receives_clients() {
+    void an_importing_master_rejects_writes_but_clients_are_still_routed_to_it() {
         master.execute(side.reached(SYNC_POSITION));
 
         assertThat(master.node.writeVerdict(master.now)).isInstanceOf(WriteVerdict.Refuse.class);
@@ -69,7 +69,7 @@ final class SourceSideTest {
     }
 
     @Test
-    void yielding_writes_needs_a_quorum_and_does_not_delay_earlier_replies() {
+    void replicaset_yield_commits_on_a_quorum_ack_without_delaying_replies_to_earlier_writes() {
         master.write();
         long written = master.offset;
         assertThat(error(side.yieldWrites(false))).contains("No other set follows");
@@ -85,7 +85,7 @@ final class SourceSideTest {
     }
 
     @Test
-    void the_import_connects_only_after_a_quorum_has_acked_its_start() {
+    void a_master_connects_to_the_import_source_only_after_a_quorum_has_acked_the_start_of_the_import() {
         master.accept(side.begin(false, false));
         assertThat(side.mayLink()).isFalse();
 
@@ -94,7 +94,7 @@ final class SourceSideTest {
     }
 
     @Test
-    void a_fenced_master_rejects_import_commands_and_may_not_connect() {
+    void a_fenced_master_rejects_import_commands_and_does_not_connect_to_the_source() {
         master.execute(side.reached(SYNC_POSITION));
         master.fence(2);
 

@@ -29,7 +29,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void one_of_two_peers_is_enough_to_enable_writes() {
+    void a_master_accepts_writes_once_one_of_its_two_peers_answers() {
         NodeUnderTest master =
                 NodeUnderTest.closingWhenIsolated().withTwoPeers().asMasterOf(1);
 
@@ -218,7 +218,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void fencing_during_a_pause_keeps_waiting_clients_for_one_second() {
+    void fencing_a_paused_master_disconnects_its_waiting_clients_after_one_second() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
         master.accept(master.node.commands().pause(SET, 60_000, master.now));
         master.fence(2);
@@ -283,7 +283,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void async_durability_never_holds_replies() {
+    void with_async_durability_replies_never_wait_for_replica_acks() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
         master.write();
 
@@ -291,7 +291,7 @@ final class WriteGateTest {
     }
 
     @Test
-    void quorum_durability_holds_replies_only_on_the_master() {
+    void with_quorum_durability_replies_wait_for_acks_only_on_the_master() {
         NodeUnderTest node = NodeUnderTest.quorum().asReplicaIn(1);
         assertThat(node.node.repliesReleasedUpToOffset()).isEqualTo(Long.MAX_VALUE);
 

@@ -16,7 +16,7 @@ final class CheckedMemoryTest {
     }
 
     @Test
-    void rejects_a_write_not_declared_by_will_write() {
+    void a_write_to_a_memory_range_not_declared_for_writing_throws() {
         long at = memory.at(memory.allocate(100));
         memory.putLong(at, 1);
         memory.endCommand();

@@ -182,7 +182,7 @@ final class MemoryTest {
     }
 
     @Test
-    void allocations_succeed_after_prepare_accepts_their_total_size() {
+    void allocations_succeed_if_their_total_size_passed_the_capacity_check() {
         reserve(new AddressSpace(32 << 20, Reservation::of));
         assertThat(memory.prepare(30_000_000)).isFalse();
         assertThat(memory.prepare(5_000_000)).isTrue();
@@ -248,7 +248,7 @@ final class MemoryTest {
     }
 
     @Test
-    void a_snapshot_is_aborted_for_a_write_when_the_os_refuses_more_memory() {
+    void a_snapshot_is_aborted_to_make_room_for_a_write_when_the_os_refuses_more_memory() {
         reserveOneStep();
         int piece = memory.allocate(40 << 20);
         memory.beginSnapshot(1 << 30);
@@ -259,7 +259,7 @@ final class MemoryTest {
     }
 
     @Test
-    void prepare_succeeds_on_fragmented_memory_when_the_os_refuses_more() {
+    void a_small_write_fits_into_fragmented_memory_when_the_os_refuses_more_memory() {
         reserveOneStep();
         List<Integer> pieces = new ArrayList<>();
         for (int i = 0; i < 600; i++) {
@@ -312,7 +312,7 @@ final class MemoryTest {
     /// A system call per command would stall the main thread: 130 ms for the 800 commands of one event-loop
     /// iteration after a snapshot.
     @Test
-    void ending_a_command_does_not_release_pages() {
+    void freed_pages_are_not_returned_to_the_os_at_the_end_of_each_command() {
         memory.free(memory.allocate(100 << 20));
         long resident = memory.residentBytes();
 
@@ -415,7 +415,7 @@ final class MemoryTest {
     }
 
     @Test
-    void pages_are_prefaulted_in_the_gaps_between_data_too() {
+    void released_pages_between_live_allocations_are_prefaulted_before_reuse() {
         NoOvercommitReservation system = new NoOvercommitReservation(1L << 30);
         reserve(new AddressSpace(1L << 29, _ -> system));
         int[] pieces = new int[(100 << 20) / (SPAN / 2)];

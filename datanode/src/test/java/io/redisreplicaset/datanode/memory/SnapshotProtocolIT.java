@@ -158,7 +158,7 @@ final class SnapshotProtocolIT {
 
     @ParameterizedTest
     @EnumSource(ProtocolTrial.class)
-    void the_unmodified_code_passes_every_trial(ProtocolTrial trial) throws Exception {
+    void the_copy_on_write_checks_pass_when_no_bug_is_injected(ProtocolTrial trial) throws Exception {
         Method method = compile(new Mutation(
                 "nothing",
                 trial,

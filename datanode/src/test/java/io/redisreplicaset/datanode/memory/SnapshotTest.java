@@ -24,7 +24,7 @@ final class SnapshotTest {
     }
 
     @Test
-    void the_test_scenario_declares_all_its_writes() throws Exception {
+    void the_snapshot_test_workload_declares_every_memory_range_before_writing_to_it() throws Exception {
         try (Memory memory = CheckedMemory.reserve()) {
             new SnapshotScenario(memory, 1_000, seed).run(10);
         }
@@ -38,7 +38,7 @@ final class SnapshotTest {
     }
 
     @Test
-    void a_snapshot_reads_original_integers_that_span_modified_blocks() {
+    void a_snapshot_reads_the_old_value_of_an_integer_that_spans_a_modified_and_an_unmodified_block() {
         try (Memory memory = Memory.reserve(Memory.DEFAULT_CAPACITY)) {
             long at = memory.at(memory.allocate(3 * 4096)) + 4096;
             memory.putLong(at - 3, 0x0807060504030201L);
@@ -114,7 +114,7 @@ final class SnapshotTest {
     /// ARM may load the current snapshot number before the block's directory entry. The directory below holds the
     /// values that a view sees if the main thread starts the next snapshot between those two loads.
     @Test
-    void reading_a_block_copied_for_a_later_snapshot_throws() {
+    void an_old_snapshot_throws_when_reading_a_block_that_belongs_to_a_newer_snapshot() {
         MemorySegment directory = MemorySegment.ofArray(new long[] {7, 8L << 32 | 2, 0});
         SnapshotView view =
                 new SnapshotView(MemorySegment.ofArray(new byte[3 * CopyOnWriteBlocks.SIZE]), directory, 7, 3);

@@ -19,7 +19,7 @@ final class FullSyncLogTest {
     }
 
     @Test
-    void a_full_sync_before_catching_up_counts_as_a_retry_with_the_original_reason() {
+    void a_second_full_sync_before_the_replica_caught_up_is_recorded_as_a_retry_of_the_first() {
         log.observe("a", true, 100, 500, LATER);
         log.began("a", Reason.ASKED_FOR_EVERYTHING, 2, LATER);
 
@@ -28,7 +28,7 @@ final class FullSyncLogTest {
     }
 
     @Test
-    void a_full_sync_soon_after_catching_up_counts_as_a_repeat() {
+    void a_full_sync_soon_after_the_replica_caught_up_increments_the_repeated_sync_counter() {
         log.observe("a", true, 100, 500, 0);
         log.observe("a", true, 500, 900, 0);
         log.began("a", Reason.PAST_THE_FORK, 2, 0);
@@ -38,7 +38,7 @@ final class FullSyncLogTest {
     }
 
     @Test
-    void a_much_later_full_sync_does_not_count_as_a_repeat() {
+    void a_full_sync_long_after_the_replica_caught_up_does_not_increment_the_repeated_sync_counter() {
         log.began("a", Reason.UNKNOWN_HISTORY, 2, LATER);
 
         assertThat(log.syncs()).containsExactly(new Sync("a", Reason.UNKNOWN_HISTORY, 1, 2));
@@ -46,7 +46,7 @@ final class FullSyncLogTest {
     }
 
     @Test
-    void a_full_log_evicts_the_oldest_replica() {
+    void the_entry_of_the_oldest_replica_is_dropped_when_the_log_is_full() {
         for (int i = 0; i < FullSyncLog.MAX_REPLICAS; i++) {
             log.began("other-" + i, Reason.NO_BACKLOG, 2, 0);
         }

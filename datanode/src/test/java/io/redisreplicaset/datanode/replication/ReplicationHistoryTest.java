@@ -84,7 +84,7 @@ final class ReplicationHistoryTest {
     }
 
     @Test
-    void a_request_for_a_full_sync_gets_one() {
+    void psync_without_a_replication_id_gets_a_full_sync() {
         assertThat(HISTORY.decide(new PsyncRequest.Full(), BACKLOG))
                 .isEqualTo(new FullSync(Reason.ASKED_FOR_EVERYTHING));
     }
@@ -105,7 +105,7 @@ final class ReplicationHistoryTest {
     }
 
     @Test
-    void continuing_under_a_new_replication_id_keeps_the_old_one() {
+    void a_partial_resync_under_a_new_replication_id_keeps_the_old_id_in_the_history() {
         ReplicationHistory replica = ReplicationHistory.startingWith(BEFORE).continuedUnder(OURS, 100);
 
         assertThat(replica).isEqualTo(HISTORY);

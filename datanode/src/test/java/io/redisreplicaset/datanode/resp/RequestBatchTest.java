@@ -81,7 +81,7 @@ final class RequestBatchTest {
                 "*2\r\n$3x\r\nGET\r\n$3\r\nkey\r\n",
                 "*2\r\n$99999999999999999999\r\nGET\r\n"
             })
-    void leaves_incomplete_and_unusual_requests_to_the_parser(String input) {
+    void incomplete_and_unusual_requests_are_not_batched(String input) {
         assertThat(parse(input)).isZero();
     }
 

@@ -52,7 +52,7 @@ final class RequestTest {
     }
 
     @Test
-    void hands_out_copies_of_its_arguments() {
+    void modifying_a_returned_argument_does_not_change_the_request() {
         Request request = Request.of("abc");
 
         request.bytes(0)[0] = 'x';

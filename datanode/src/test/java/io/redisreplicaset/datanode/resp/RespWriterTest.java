@@ -29,7 +29,7 @@ final class RespWriterTest {
     }
 
     @Test
-    void a_verbatim_string_with_a_deferred_length_has_the_same_encoding() {
+    void a_verbatim_string_is_encoded_the_same_if_its_header_is_written_after_its_content() {
         for (int protocol = 2; protocol <= 3; protocol++) {
             RespWriter atOnce = new RespWriter();
             atOnce.protocol(protocol);

@@ -274,7 +274,7 @@ final class ScriptEngineTest {
     }
 
     @Test
-    void small_library_results_count_against_the_memory_limit() {
+    void small_objects_returned_by_lua_library_functions_count_against_the_memory_limit() {
         script.allowance = 1 << 20;
 
         assertThat(script.run("for i=1,100000 do string.gmatch('x','x') end")).contains("not enough memory");
@@ -306,13 +306,13 @@ final class ScriptEngineTest {
     /// A search that restarts at each newline would take days. The timeout only ends such a hang.
     @Test
     @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void error_reply_handles_ten_million_newlines() {
+    void the_lua_error_reply_function_accepts_a_message_with_ten_million_newlines() {
         assertThat(script.run("redis.error_reply(('\\n'):rep(1e7)..'x') return 1"))
                 .isEqualTo(":1\r\n");
     }
 
     @Test
-    void format_does_not_copy_its_template_for_each_argument() {
+    void string_format_does_not_copy_its_template_for_each_argument() {
         String reply =
                 script.run("string.format(('%d'):rep(7000)..('x'):rep(1e6),('x'):rep(7000):byte(1,-1)) return 1");
 

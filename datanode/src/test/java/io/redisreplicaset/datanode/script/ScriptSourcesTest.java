@@ -41,7 +41,7 @@ final class ScriptSourcesTest {
     }
 
     @Test
-    void a_stored_eval_script_is_added_again_only_by_script_load() {
+    void a_script_stored_by_eval_is_stored_again_by_script_load_but_not_by_another_eval() {
         sources.add("a", largest(false));
         assertThat(sources.accepts("a", largest(false))).isFalse();
 

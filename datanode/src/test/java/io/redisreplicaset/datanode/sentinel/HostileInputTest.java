@@ -22,7 +22,7 @@ final class HostileInputTest {
     }
 
     @Test
-    void a_malformed_hello_changes_nothing() {
+    void a_malformed_hello_message_does_not_change_the_sentinel_state() {
         List<String> sound = List.of("10.0.0.9", "26379", STRANGER, "5", "m", "10.0.0.9", "7000", "5");
         List<String> before = sentinel.file;
 
@@ -103,7 +103,7 @@ final class HostileInputTest {
     }
 
     @Test
-    void a_master_that_lists_itself_is_not_its_own_replica() {
+    void a_master_that_lists_itself_in_info_is_not_added_as_its_own_replica() {
         master.infoRewriter = info -> info + "slave9:ip=10.0.0.1,port=6380\r\nslave8:ip=,port=99999\r\nslave7\r\n";
 
         world.run(15_000);
@@ -127,7 +127,7 @@ final class HostileInputTest {
     }
 
     @Test
-    void a_sentinel_at_the_address_of_a_former_peer_does_not_count_its_own_vote_twice() {
+    void a_sentinel_that_finds_its_own_address_among_its_peers_does_not_count_its_vote_twice() {
         world.sentinels.get(1).kill();
         world.sentinels.get(2).kill();
         sentinel.file = sentinel.file.stream()

@@ -106,7 +106,7 @@ final class SentinelEmulationTest {
     }
 
     @Test
-    void a_switchover_still_announces_the_master_port_of_the_fenced_master() {
+    void during_a_switchover_a_replica_announces_the_master_port_of_the_old_master() {
         PeerStatus other = peer("c", "replica", 1, true);
         emulation.announceMasterAt(-1);
         observe(Role.REPLICA, 1, 1, false, peer("b", "master", 1, true), other);
@@ -127,7 +127,7 @@ final class SentinelEmulationTest {
     }
 
     @Test
-    void a_fenced_master_announces_its_own_master_port_unless_partitioned() {
+    void a_fenced_master_announces_its_own_master_port_unless_it_is_partitioned() {
         PeerStatus replica = peer("b", "replica", 1, true);
         emulation.announceMasterAt(-1);
         observe(Role.MASTER, 1, 1, false, replica);
@@ -162,7 +162,7 @@ final class SentinelEmulationTest {
     }
 
     @Test
-    void never_goes_back_to_a_master_of_a_lower_epoch() {
+    void a_master_of_an_older_epoch_is_never_announced_again() {
         observe(Role.REPLICA, 1, 1, false, peer("b", "master", 1, true), peer("c", "replica", 2, true));
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEmpty();
 

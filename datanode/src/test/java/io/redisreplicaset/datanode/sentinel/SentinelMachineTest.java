@@ -172,7 +172,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void reset_forgets_a_dead_replica_and_remove_closes_all_connections() {
+    void sentinel_reset_forgets_a_dead_replica_and_sentinel_remove_closes_all_connections() {
         world.servers.get(2).kill();
 
         assertThat(sentinel.ask("reset *")).isEqualTo("1");
@@ -185,7 +185,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void hostnames_follow_resolve_hostnames_and_announce_hostnames() {
+    void hostnames_are_accepted_only_with_resolve_hostnames_and_returned_only_with_announce_hostnames() {
         assertThat(sentinel.ask("monitor n known 7000 1")).startsWith("ERR Invalid IP");
         sentinel.ask("config set resolve-hostnames yes");
         BooleanSupplier isReady = sentinel.machine.prepare(Subcommand.MONITOR, List.of("n", "known", "7000", "1"));
@@ -264,7 +264,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void a_replica_that_restarted_as_a_master_is_the_last_choice() {
+    void failover_prefers_a_lagging_replica_to_a_replica_that_restarted_as_a_master() {
         SimServer stranger = world.servers.get(2);
         stranger.offset = 200;
         master.kill();
@@ -287,7 +287,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void dead_replicas_are_evicted_from_a_full_list_for_new_ones() {
+    void a_full_replica_list_drops_dead_replicas_to_admit_new_replicas() {
         SimSentinel crowded = withAListFullOfReplicasThatAreGone();
         world.run(4000);
 
@@ -312,7 +312,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void reads_the_directive_names_of_valkey_and_reports_all_unknown_ones() {
+    void valkey_directive_names_are_accepted_and_every_unknown_directive_is_reported() {
         assertThatThrownBy(() -> World.converged(
                         1,
                         1,

@@ -13,7 +13,7 @@ final class SentinelSimTest {
     private static final long HEALING_MILLIS = 180_000;
 
     @Test
-    void no_epoch_has_two_leaders_and_the_highest_configuration_wins_everywhere() {
+    void under_random_faults_each_epoch_has_at_most_one_leader_and_all_sentinels_converge() {
         long first = Long.getLong("sentinel.firstSeed", 1);
         long count = Long.getLong("sentinel.seeds", 100);
         long promotions = 0;

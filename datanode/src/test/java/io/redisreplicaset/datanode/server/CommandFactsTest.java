@@ -95,7 +95,7 @@ final class CommandFactsTest {
     }
 
     @Test
-    void every_command_listed_as_not_in_redis_exists() {
+    void every_command_listed_as_absent_from_redis_is_implemented_by_the_data_node() {
         Set<String> names = all().stream().map(CommandSpec::name).collect(Collectors.toCollection(TreeSet::new));
 
         assertThat(names).containsAll(NOT_IN_REDIS);

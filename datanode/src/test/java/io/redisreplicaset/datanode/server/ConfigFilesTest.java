@@ -52,7 +52,7 @@ final class ConfigFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"tls-auth-clients-user CN", "rdma-port 1", "shutdown-on-sigterm safe"})
-    void a_value_that_is_unsafe_to_ignore_is_refused(String line) {
+    void an_unsupported_directive_value_fails_startup_if_ignoring_it_would_be_unsafe(String line) {
         assertThatThrownBy(() -> load(line)).hasMessageContainingAll(line, "must be");
     }
 
@@ -70,7 +70,7 @@ final class ConfigFilesTest {
     }
 
     @Test
-    void a_rewrite_keeps_bytes_and_quotes() throws Exception {
+    void config_rewrite_preserves_non_utf8_bytes_and_quoted_values() throws Exception {
         Settings settings = load("# Größe\nrequirepass ÿab\nprimaryauth \"\\xfe\"\nrdma-bind \"it's\"");
         ConfigOnDisk disk = new ConfigOnDisk(directory.resolve("redis.conf"));
 
@@ -87,7 +87,7 @@ final class ConfigFilesTest {
     }
 
     @Test
-    void a_wildcard_includes_the_visible_files_in_alphabetical_order() throws Exception {
+    void include_with_a_wildcard_reads_non_hidden_files_in_alphabetical_order() throws Exception {
         write("b.part", "hz 30");
         write("a.part", "hz 20\ntimeout 5");
         write(".swap.part", "invalid");

@@ -66,7 +66,7 @@ final class RuntimeStateTest {
     }
 
     @Test
-    void script_cache_and_keyspace_event_changes_are_replicated_once() {
+    void changes_to_the_script_cache_and_to_notify_keyspace_events_are_replicated_once() {
         node.promote(1);
         ClientUnderTest replica = attach();
 
@@ -124,7 +124,7 @@ final class RuntimeStateTest {
     }
 
     @Test
-    void one_off_scripts_add_a_bounded_amount_to_the_stream() {
+    void replication_of_the_script_cache_is_rate_limited_when_eval_sends_many_distinct_scripts() {
         node.promote(1);
         long offset = node.offset();
         String comment = " --" + "x".repeat(100_000);
@@ -195,7 +195,7 @@ final class RuntimeStateTest {
     }
 
     @Test
-    void a_config_change_permanently_overrides_runtime_keyspace_events() {
+    void a_newly_configured_notify_keyspace_events_value_discards_the_value_from_config_set() {
         node.promote(1);
         node.ask("CONFIG SET notify-keyspace-events Ex");
         ClientUnderTest replica = attach();
@@ -209,7 +209,7 @@ final class RuntimeStateTest {
     }
 
     @Test
-    void replicated_keyspace_events_apply_only_if_the_configured_value_matches() {
+    void a_replica_applies_replicated_notify_keyspace_events_only_if_it_is_configured_like_its_master() {
         receive("events", "xE,gK");
         assertThat(events()).isEmpty();
 
@@ -218,7 +218,7 @@ final class RuntimeStateTest {
     }
 
     @Test
-    void promotion_replaces_local_keyspace_events_with_the_replicated_value() {
+    void promotion_replaces_a_local_notify_keyspace_events_value_with_the_replicated_value() {
         receive("events", "xE,");
         node.ask("CONFIG SET notify-keyspace-events Kg");
         receive("events", "xE,");
@@ -230,7 +230,7 @@ final class RuntimeStateTest {
     }
 
     @Test
-    void promotion_replicates_local_keyspace_events_if_none_were_replicated() {
+    void promotion_replicates_the_local_notify_keyspace_events_value_if_none_was_received() {
         node.ask("CONFIG SET notify-keyspace-events Kg");
         node.promote(1);
 
@@ -238,7 +238,7 @@ final class RuntimeStateTest {
     }
 
     @Test
-    void keyspace_events_set_during_an_import_are_replicated_after_it_ends() {
+    void a_notify_keyspace_events_change_during_an_import_is_replicated_when_the_import_ends() {
         node.promote(1);
         node.coordinatorCommand("SOURCE set-1 1 BEGIN");
         ClientUnderTest replica = attach();

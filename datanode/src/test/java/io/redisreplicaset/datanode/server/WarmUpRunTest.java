@@ -38,12 +38,12 @@ final class WarmUpRunTest {
     }
 
     @Test
-    void the_startup_script_runs_to_its_end() {
+    void the_lua_warm_up_script_returns_its_expected_reply() {
         assertThat(ScriptRehearsal.run()).asString().isEqualTo("*2\r\n$6\r\nkey:1v\r\n:1\r\n");
     }
 
     @Test
-    void warm_up_pauses_meet_the_cpu_target_but_last_at_most_a_second() {
+    void the_warm_up_sleeps_to_stay_within_its_cpu_share_but_for_at_most_one_second_at_a_time() {
         assertThat(WarmUpRun.pauseNanos(100, 150, 0.25)).isEqualTo(250);
         assertThat(WarmUpRun.pauseNanos(100, 500, 0.25)).isZero();
         assertThat(WarmUpRun.pauseNanos(9_000_000_000L, 0, 0.25)).isEqualTo(1_000_000_000);

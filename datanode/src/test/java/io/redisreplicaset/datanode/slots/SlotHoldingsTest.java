@@ -22,7 +22,7 @@ final class SlotHoldingsTest {
     }
 
     @Test
-    void a_fully_imported_slot_range_requires_a_save_only_once_the_shard_is_frozen() {
+    void imported_slots_awaiting_handover_require_a_new_save_only_if_slot_ownership_is_frozen() {
         String ready = BEFORE + " - READY 1.1.1.1:0:1.1:100-199";
 
         assertThat(before.covers(of("0 1 1 0 " + ready))).isTrue();

@@ -74,7 +74,7 @@ final class SlotMasterTest {
     }
 
     @Test
-    void only_shard_zero_takes_all_slots_and_only_after_a_lossless_promotion() {
+    void a_new_shard_serves_all_slots_only_if_it_is_shard_0_and_its_first_promotion_lost_no_data() {
         assertThat(SlotRecord.absent(0).atPromotion(true).served()).isEqualTo(SlotSet.ALL);
         assertThat(SlotRecord.absent(1).atPromotion(true).served()).isEqualTo(SlotSet.EMPTY);
         assertThat(SlotRecord.absent(0).atPromotion(false).atPromotion(true).served())
@@ -82,7 +82,7 @@ final class SlotMasterTest {
     }
 
     @Test
-    void slots_with_restored_keys_are_reported_and_kept_by_the_first_assignment() {
+    void keys_restored_from_a_backup_are_not_deleted_by_the_first_slot_assignment() {
         SlotMaster restored = master("0 1 0 1 -", new Keys(SlotSet.parse("7,100-200"), 0));
         assertThat(report(restored)).containsEntry("populated", "7,100-200");
 

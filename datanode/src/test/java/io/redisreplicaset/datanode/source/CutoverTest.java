@@ -153,7 +153,7 @@ final class CutoverTest {
     }
 
     @Test
-    void tolerates_a_failed_pause_but_not_a_failed_fence() {
+    void cutover_continues_if_pausing_the_source_fails_but_aborts_if_fencing_the_source_fails() {
         untilPaused();
         cutover.answered(Optional.of("ERR syntax error"), info(ID, 20), now);
         assertThat(holding(20)).isEqualTo(FENCE);
@@ -164,7 +164,7 @@ final class CutoverTest {
     }
 
     @Test
-    void an_unanswered_fence_is_retried_indefinitely() {
+    void fencing_the_source_is_retried_for_as_long_as_the_source_does_not_answer() {
         untilFenced();
         cutover.lost("the link is cut", now);
         now += 100 * Cutover.HOLD_NANOS;
@@ -184,7 +184,7 @@ final class CutoverTest {
     }
 
     @Test
-    void never_gives_up_if_the_source_was_already_fenced() {
+    void cutover_keeps_retrying_after_errors_if_an_earlier_attempt_already_fenced_the_source() {
         isClosed = true;
         holding(10);
         sourceEndsAt(20);
@@ -199,7 +199,7 @@ final class CutoverTest {
     }
 
     @Test
-    void fails_without_changing_a_source_whose_scripts_bypass_the_fence() {
+    void cutover_fails_without_changing_the_source_if_scripts_could_bypass_its_write_block() {
         scripts = Scripts.PASS_FENCE;
         holding(10);
         sourceEndsAt(10);
@@ -230,7 +230,7 @@ final class CutoverTest {
     }
 
     @Test
-    void a_source_replica_set_counts_as_fenced_only_once_its_yield_is_committed() {
+    void cutover_from_another_replica_set_completes_only_once_that_set_confirms_it_stopped_writes() {
         isSet = true;
         assertThat(untilFenced()).isEqualTo(new Step.Ask(Cutover.FENCE_OF_A_SET));
         sourceEndsAt(20);

@@ -21,7 +21,7 @@ final class FullSyncPolicyTest {
     }
 
     @Test
-    void the_same_replication_id_is_accepted_unless_its_offset_is_behind() {
+    void a_full_sync_with_the_same_replication_id_is_accepted_unless_its_offset_is_behind() {
         assertThat(FullSyncPolicy.allows(HELD, true, at("a", 100), Optional.empty()))
                 .isTrue();
         assertThat(FullSyncPolicy.allows(HELD, true, at("a", 99), Optional.empty()))
@@ -29,13 +29,13 @@ final class FullSyncPolicyTest {
     }
 
     @Test
-    void an_unrelated_replication_id_is_rejected_at_any_offset() {
+    void a_full_sync_with_an_unrelated_replication_id_is_rejected_at_any_offset() {
         assertThat(FullSyncPolicy.allows(HELD, true, at("b", 900), forked("b", -1)))
                 .isFalse();
     }
 
     @Test
-    void a_failed_over_source_is_accepted_only_if_it_kept_all_imported_writes() {
+    void a_full_sync_after_a_source_failover_is_accepted_only_if_the_source_kept_all_imported_writes() {
         assertThat(FullSyncPolicy.allows(HELD, true, at("b", 900), forked("b", 101)))
                 .isTrue();
         assertThat(FullSyncPolicy.allows(HELD, true, at("b", 900), forked("b", 100)))
@@ -43,7 +43,7 @@ final class FullSyncPolicyTest {
     }
 
     @Test
-    void the_info_of_one_server_does_not_justify_a_full_sync_from_another() {
+    void a_full_sync_is_rejected_if_its_replication_id_differs_from_the_id_in_the_info_of_the_source() {
         assertThat(FullSyncPolicy.allows(HELD, true, at("c", 900), forked("b", 101)))
                 .isFalse();
     }

@@ -20,7 +20,8 @@ final class SourceInfoTest {
         "7.0.0, 1, OBEY_FENCE",
         "10.0.0, 1, OBEY_FENCE"
     })
-    void scripts_bypass_the_write_fence_before_redis_7(String version, int cached, Scripts expected) {
+    void a_source_older_than_redis_7_is_detected_as_letting_scripts_bypass_the_write_block(
+            String version, int cached, Scripts expected) {
         assertThat(infoWith("redis_version:" + version, "number_of_cached_scripts:" + cached)
                         .scripts())
                 .isEqualTo(expected);
@@ -33,7 +34,8 @@ final class SourceInfoTest {
         "source_stage:yielded, true",
         "source_stage:cut-over, false"
     })
-    void only_the_cutover_fence_marks_a_source_as_closed_to_writes(String line, boolean isClosed) {
+    void a_source_counts_as_closed_to_writes_only_if_info_shows_the_write_block_set_by_a_cutover(
+            String line, boolean isClosed) {
         assertThat(infoWith(line).isClosed()).isEqualTo(isClosed);
     }
 }

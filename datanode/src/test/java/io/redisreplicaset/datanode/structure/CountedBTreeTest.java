@@ -174,7 +174,7 @@ final class CountedBTreeTest {
     }
 
     @Test
-    void range_removal_keeps_partially_covered_records() {
+    void removing_a_range_keeps_records_that_lie_only_partly_inside_the_range() {
         CountedBTree tree = use(Memories.CHECKED, true);
         for (int i = 1; i <= 1_000; i++) {
             tree.at(tree.size()).insertBefore(0, i, 10);

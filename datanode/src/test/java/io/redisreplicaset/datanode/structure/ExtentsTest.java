@@ -13,7 +13,7 @@ final class ExtentsTest {
     private final Extents extents = new Extents(64, 3);
 
     @Test
-    void a_large_array_grows_in_small_steps_keeps_its_items_and_frees_everything() {
+    void a_large_array_grows_incrementally_without_losing_items_or_leaking_memory() {
         try (Memory memory = CheckedMemory.reserve()) {
             long header = memory.at(memory.allocate(extents.headerBytes()));
             long emptyBytes = memory.usedBytes();

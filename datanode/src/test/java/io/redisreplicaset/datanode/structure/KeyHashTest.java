@@ -64,7 +64,7 @@ final class KeyHashTest {
     }
 
     @Test
-    void all_zero_keys_of_different_lengths_hash_differently() {
+    void keys_of_only_zero_bytes_hash_differently_for_each_length() {
         KeyHash hash = new KeyHash(1, 2);
 
         assertThat(hash.hash(new byte[7], 0, 7)).isNotEqualTo(hash.hash(new byte[8], 0, 8));

@@ -237,7 +237,7 @@ final class LinearHashTableTest {
     }
 
     @Test
-    void a_scan_ends_from_any_cursor() {
+    void a_scan_terminates_whatever_cursor_it_starts_from() {
         for (int number = 0; number < 100; number++) {
             add(number);
         }

@@ -44,7 +44,7 @@ final class ListpackTest {
     }
 
     @Test
-    void prepend_uses_reserved_headroom_and_append_removes_it() {
+    void prepend_fills_the_free_space_at_the_front_and_append_removes_that_space() {
         Listpack prepended = Listpack.createForPrepend(memory, 64);
         prepended.prepend(ascii("b"), 0, 1);
         memory.endCommand();
@@ -197,7 +197,7 @@ final class ListpackTest {
     }
 
     @Test
-    void find_with_a_skip_matches_fields_but_not_values() {
+    void a_search_that_skips_every_second_element_matches_hash_fields_but_not_values() {
         Listpack listpack = Listpack.create(memory);
         for (String value : List.of("name", "city", "city", "7", "7", "name")) {
             listpack.append(ascii(value));
@@ -228,7 +228,7 @@ final class ListpackTest {
     }
 
     @Test
-    void splits_joins_and_copies() {
+    void splitting_joining_and_copying_a_listpack_preserve_its_elements() {
         Listpack listpack = Listpack.create(memory);
         List<String> expected = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
@@ -246,7 +246,7 @@ final class ListpackTest {
     }
 
     @Test
-    void counts_more_elements_than_the_header_can_store() {
+    void the_element_count_is_correct_even_if_it_overflows_the_header_field() {
         Listpack listpack = Listpack.create(memory);
         for (int i = 0; i < 16; i++) {
             listpack.append(ascii("1"));

@@ -19,7 +19,7 @@ final class DecimalTextTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1, -1, 9, 10, -10, 99, 100, Long.MAX_VALUE, Long.MIN_VALUE, Long.MAX_VALUE - 1})
-    void writes_and_reads_a_number(long number) {
+    void a_long_round_trips_through_decimal_text(long number) {
         byte[] bytes = DecimalText.bytes(number);
 
         assertThat(new String(bytes, StandardCharsets.US_ASCII)).isEqualTo(Long.toString(number));
@@ -57,7 +57,7 @@ final class DecimalTextTest {
     }
 
     @Test
-    void writes_at_an_offset_and_returns_where_it_ends() {
+    void writing_a_number_at_an_offset_returns_the_end_offset() {
         byte[] target = "xxxxxxx".getBytes(StandardCharsets.US_ASCII);
 
         int end = DecimalText.write(-123, target, 2);

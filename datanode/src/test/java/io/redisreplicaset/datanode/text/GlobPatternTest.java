@@ -52,7 +52,7 @@ final class GlobPatternTest {
             a\\         | a\\
             key:*:?     | key:17:x
             """)
-    void matches_as_redis_does(String pattern, String text) {
+    void a_pattern_matches_the_strings_that_it_matches_in_redis(String pattern, String text) {
         assertThat(matches(pattern, text)).isTrue();
     }
 
@@ -80,7 +80,7 @@ final class GlobPatternTest {
             *a          | ab
             HELLO       | hello
             """)
-    void does_not_match_where_redis_does_not(String pattern, String text) {
+    void a_pattern_rejects_the_strings_that_it_rejects_in_redis(String pattern, String text) {
         assertThat(matches(pattern, text)).isFalse();
     }
 

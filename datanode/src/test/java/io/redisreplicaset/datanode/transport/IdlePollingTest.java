@@ -46,7 +46,7 @@ final class IdlePollingTest {
     }
 
     @Test
-    void a_waiting_request_is_served_without_a_pause() {
+    void the_event_loop_does_not_pause_when_a_request_is_already_waiting() {
         ready = 1;
 
         assertThat(polling.run(NO_TIMER, true)).isTrue();
@@ -54,7 +54,7 @@ final class IdlePollingTest {
     }
 
     @Test
-    void the_loop_keeps_pausing_while_each_pause_batches_several_requests() {
+    void the_event_loop_keeps_pausing_briefly_while_each_pause_collects_several_requests() {
         arrivalsPerPause = 2;
 
         runIdle(1000);
@@ -63,7 +63,7 @@ final class IdlePollingTest {
     }
 
     @Test
-    void the_loop_rarely_pauses_if_pausing_batches_nothing() {
+    void the_event_loop_rarely_pauses_if_each_pause_collects_only_one_request() {
         arrivalsPerPause = 1;
 
         runIdle(1000);
@@ -79,7 +79,7 @@ final class IdlePollingTest {
     }
 
     @Test
-    void a_loop_that_may_not_pause_busy_polls_for_a_limited_time() {
+    void with_pauses_disabled_the_event_loop_busy_polls_for_a_limited_time() {
         assertThat(polling.run(NO_TIMER, false)).isFalse();
 
         assertThat(pauses).isZero();

@@ -53,7 +53,7 @@ final class MemberConnectionTest {
     }
 
     @Test
-    void each_step_may_use_its_whole_timeout() {
+    void each_login_step_and_the_first_reply_get_a_separate_timeout() {
         connection.expectReply();
         pass(LOGIN_SECONDS);
         receiveChallenge(password);
@@ -87,7 +87,7 @@ final class MemberConnectionTest {
     }
 
     @Test
-    void a_node_with_another_password_receives_no_proof() {
+    void no_login_proof_is_sent_to_a_node_with_a_different_password() {
         socket.releaseOutbound();
         receiveChallenge(new InternalPassword("other", new SecureRandom()));
 
@@ -106,7 +106,7 @@ final class MemberConnectionTest {
     }
 
     @Test
-    void a_socket_read_that_is_full_of_small_replies_is_accepted() {
+    void all_replies_are_delivered_when_small_replies_fill_a_whole_socket_read() {
         int count = MainEventLoop.READ_BYTES / "+OK\r\n".length();
         receiveChallenge(password);
         receive("+OK");

@@ -25,7 +25,7 @@ final class PollBackoffTest {
     }
 
     @Test
-    void a_busy_loop_polls_each_time_although_some_polls_miss() {
+    void a_busy_event_loop_keeps_polling_even_if_some_polls_find_no_request() {
         assertThat(triesIn(1000, sleep -> sleep % 4 != 0)).isEqualTo(1000);
     }
 

@@ -11,7 +11,7 @@ final class QueryBufferPoolTest {
     private final byte[] given = new byte[BYTES];
 
     @Test
-    void a_returned_buffer_is_reused_once_for_a_similar_size() {
+    void a_pooled_buffer_is_handed_to_only_one_request_of_a_similar_size() {
         pool.give(given);
 
         assertThat(pool.take(BYTES - 10)).isSameAs(given);

@@ -53,7 +53,7 @@ final class ReadCoalescingTest {
     }
 
     @Test
-    void a_busy_client_is_not_delayed_by_occasional_ones() {
+    void reads_of_a_busy_client_are_not_delayed_to_batch_them_with_mostly_idle_clients() {
         pausesInRound(MANY_CLIENTS, 1);
         for (int occasional = 1; occasional < MANY_CLIENTS; occasional++) {
             read(0, 1);
@@ -75,7 +75,7 @@ final class ReadCoalescingTest {
     }
 
     @Test
-    void no_pause_follows_an_iteration_without_reads() {
+    void the_event_loop_does_not_wait_to_batch_reads_after_an_iteration_without_reads() {
         pausesInRound(MANY_CLIENTS, 1);
         pausesInRound(MANY_CLIENTS, 1);
 

@@ -8,7 +8,7 @@ final class ReplyDeadlineTest {
     private final ReplyDeadline deadline = new ReplyDeadline(10);
 
     @Test
-    void expires_after_the_timeout_and_restarts_on_a_reply() {
+    void the_deadline_expires_after_the_timeout_unless_a_reply_restarts_it() {
         assertThat(deadline.isExceeded(10, 20)).isFalse();
         assertThat(deadline.isExceeded(20, 20)).isFalse();
         assertThat(deadline.isExceeded(21, 20)).isTrue();

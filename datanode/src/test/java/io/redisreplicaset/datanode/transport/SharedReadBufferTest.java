@@ -10,7 +10,7 @@ final class SharedReadBufferTest {
     private final SharedReadBuffer buffer = new SharedReadBuffer(64);
 
     @Test
-    void a_connection_that_floods_is_read_once_per_iteration() {
+    void a_flooding_connection_is_read_only_once_per_event_loop_iteration() {
         assertThat(readsPerIteration(0)).isEqualTo(1);
     }
 

@@ -63,7 +63,7 @@ final class ListEndsTest {
     }
 
     @Test
-    void a_listpack_closed_before_it_is_full_frees_its_preallocated_space() {
+    void a_partly_filled_listpack_frees_its_spare_capacity_when_the_next_listpack_is_started() {
         push(20 * ELEMENTS_PER_LISTPACK + 1, ELEMENT);
 
         push(1, new byte[LISTPACK_BYTES - 20]);

@@ -256,7 +256,7 @@ final class StreamValueTest {
     }
 
     @Test
-    void idempotent_ids_survive_defragmentation_and_a_copy_and_are_freed() {
+    void xadd_idmp_ids_survive_defragmentation_and_copying_without_leaking_memory() {
         int count = 1600;
         for (int i = 1; i <= count; i++) {
             // Only the IDs of producer "busy" will expire.
@@ -326,7 +326,7 @@ final class StreamValueTest {
     // ------------------------------------------------------------------ untrusted input
 
     @Test
-    void a_corrupt_stream_node_is_rejected_or_readable() {
+    void a_corrupted_stream_listpack_either_fails_validation_or_reads_consistently() {
         for (int i = 0; i < 40; i++) {
             addAny();
         }

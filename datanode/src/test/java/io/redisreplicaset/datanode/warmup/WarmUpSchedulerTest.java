@@ -56,7 +56,7 @@ final class WarmUpSchedulerTest {
     }
 
     @Test
-    void jit_warm_up_yes_forces_a_warm_up_even_on_a_master_or_unsuitable_jvm() {
+    void setting_jit_warm_up_to_yes_forces_a_warm_up_even_on_a_master_or_unsuitable_jvm() {
         suitsJvm = false;
         advance(AUTO_DELAY_NANOS);
         assertThat(runs).isEmpty();
@@ -67,7 +67,7 @@ final class WarmUpSchedulerTest {
     }
 
     @Test
-    void jit_warm_up_no_cancels_and_prevents_the_warm_up() {
+    void setting_jit_warm_up_to_no_cancels_and_prevents_the_warm_up() {
         advance(AUTO_DELAY_NANOS);
         settings.set(Directives.JIT_WARM_UP, "no");
         advance(1);

@@ -21,7 +21,7 @@ final class BackupCutIT {
     private Path directory;
 
     @Test
-    void the_write_pause_of_a_slow_backup_expires_but_its_snapshot_stays_readable() throws IOException {
+    void a_slow_backup_can_still_read_its_snapshot_after_its_write_pause_has_timed_out() throws IOException {
         try (ShardedSet set = ShardedSet.start(directory, 1, 1, "--repl-timeout", "1", "--rdbcompression", "no");
                 Wire control = job(set.master(0));
                 Wire snapshot = job(set.master(0));
@@ -44,7 +44,7 @@ final class BackupCutIT {
     }
 
     @Test
-    void a_master_confirms_a_backup_point_only_while_it_reaches_a_majority() throws IOException {
+    void a_master_confirms_the_write_pause_of_a_backup_only_while_it_reaches_a_majority() throws IOException {
         try (ShardedSet set = ShardedSet.start(directory, 1, 2);
                 Wire control = job(set.master(0))) {
             set.assign("0-16383");

@@ -127,7 +127,7 @@ final class ClientHandoverIT {
     }
 
     @Test
-    void multi_survives_a_switchover_but_watch_aborts_exec() {
+    void a_switchover_preserves_an_open_transaction_but_aborts_exec_if_watch_was_used() {
         try (Wire plain = served("MULTI");
                 Wire watching = served("WATCH", "n")) {
             for (int round = 1; round <= NODES; round++) {

@@ -113,7 +113,7 @@ final class ClientHeapPressureIT {
     }
 
     @Test
-    void large_elements_are_saved_while_requests_use_half_of_the_heap() throws IOException {
+    void save_of_large_elements_succeeds_while_client_requests_use_half_of_the_heap() throws IOException {
         try (NodeProcess node = node()) {
             Wire client = connect(node);
             addLongElements(client);
@@ -164,7 +164,7 @@ final class ClientHeapPressureIT {
     }
 
     @Test
-    void maxclients_connections_fit_in_the_heap_beside_a_full_request_budget() throws IOException {
+    void maxclients_connections_fit_in_the_heap_even_when_request_buffers_are_at_their_limit() throws IOException {
         try (NodeProcess node = node()) {
             int max = Integer.parseInt(node.info("maxclients"));
             Wire holder = exhaustRequestBudget(node);

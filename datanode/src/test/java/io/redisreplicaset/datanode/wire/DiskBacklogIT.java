@@ -98,7 +98,7 @@ final class DiskBacklogIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"1gb", "0"})
-    void a_slow_full_sync_under_writes_needs_one_attempt(String diskSize) throws IOException {
+    void a_slow_full_sync_under_write_load_succeeds_on_the_first_attempt(String diskSize) throws IOException {
         try (Server master = start("master", diskSize);
                 Server replica = start("replica", "0");
                 Jedis client = master.client()) {

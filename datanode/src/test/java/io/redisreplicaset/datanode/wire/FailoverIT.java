@@ -129,7 +129,7 @@ final class FailoverIT {
     }
 
     @Test
-    void a_master_refuses_to_replicate_from_its_replica_until_that_is_promoted() throws IOException {
+    void a_master_refuses_to_replicate_from_its_own_replica_until_the_replica_is_promoted() throws IOException {
         attached(Pairing.REDIS_OF_NODE, (master, replica, toMaster, toReplica) -> {
             master.follow(replica);
             master.awaitLog("refusing a replication cycle");

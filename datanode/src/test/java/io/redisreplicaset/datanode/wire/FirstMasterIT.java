@@ -16,7 +16,7 @@ final class FirstMasterIT {
     Path directory = Path.of("");
 
     @Test
-    void three_new_nodes_get_a_master_and_replicate() throws IOException {
+    void after_the_first_election_of_three_new_nodes_writes_reach_both_replicas() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 3)) {
             for (Member each : set.all()) {
                 assertThat(each.status("role")).isEqualTo("joining");
@@ -43,7 +43,7 @@ final class FirstMasterIT {
     }
 
     @Test
-    void the_master_changes_without_a_full_sync() throws IOException {
+    void electing_another_master_needs_no_full_sync() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 3)) {
             set.elect(1, 0);
             set.awaitSynced(0);

@@ -94,7 +94,7 @@ final class FullSyncIT {
 
     /// Each of the three links pairs Redis and data nodes differently. All must reach the same offset and data.
     @Test
-    void a_chain_shares_one_replication_stream() throws IOException {
+    void chained_replicas_of_a_redis_master_get_its_data_and_replication_id() throws IOException {
         try (Server redis = Program.REDIS.start(directory, "redis");
                 Server node = Program.NODE.start(directory, "node");
                 Server second = Program.NODE.start(directory, "second");
@@ -118,7 +118,7 @@ final class FullSyncIT {
     }
 
     @Test
-    void a_chain_below_a_data_node_shares_one_replication_stream() throws IOException {
+    void chained_replicas_of_a_data_node_master_get_its_data_and_replication_id() throws IOException {
         try (Server top = Program.NODE.start(directory, "top");
                 Server redis = Program.REDIS.start(directory, "redis");
                 Server last = Program.NODE.start(directory, "last")) {
@@ -164,7 +164,7 @@ final class FullSyncIT {
     }
 
     @Test
-    void a_full_sync_waits_for_a_script_that_reads_the_old_data() throws IOException {
+    void a_full_sync_does_not_replace_the_data_while_a_script_is_running_on_the_replica() throws IOException {
         try (Server master = Program.REDIS.start(directory, "master", "--repl-diskless-sync-delay", "3600");
                 Server replica = Program.NODE.start(
                         directory, "replica", "--repl-diskless-load", "swapdb", "--busy-reply-threshold", "1");

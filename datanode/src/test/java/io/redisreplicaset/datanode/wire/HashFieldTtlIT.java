@@ -60,7 +60,7 @@ final class HashFieldTtlIT {
     }
 
     @Test
-    void a_replica_without_field_ttl_support_is_rejected_until_no_field_has_one() throws IOException {
+    void a_replica_without_hash_field_ttl_support_can_sync_only_while_no_field_has_a_ttl() throws IOException {
         try (Server master = Program.NODE.start(directory, "master");
                 Server replica = Program.REDIS.start(directory, "replica");
                 Wire toMaster = master.wire();

@@ -264,7 +264,7 @@ final class HostileUpstreamIT {
     }
 
     @Test
-    void script_commands_replicated_by_redis_before_7_are_no_error() throws IOException {
+    void replicated_script_load_and_script_flush_are_applied_without_error() throws IOException {
         String scripts = "*3\r\n$6\r\nSCRIPT\r\n$4\r\nLOAD\r\n$8\r\nreturn 1\r\n*2\r\n$6\r\nSCRIPT\r\n$5\r\nFLUSH\r\n";
         String snapshot = "+FULLRESYNC " + ID + " 1\r\n$" + EMPTY_SNAPSHOT.length() + "\r\n" + EMPTY_SNAPSHOT;
         try (FakeUpstream fakeUpstream = new FakeUpstream((socket, out) -> {
@@ -289,7 +289,7 @@ final class HostileUpstreamIT {
 
     @ParameterizedTest
     @CsvSource({"appendonly, yes, false", "appendonly, yes, true", "save, 3600 1, false", "save, 3600 1, true"})
-    void a_failed_full_sync_keeps_the_files_unless_the_node_is_promoted(
+    void after_a_failed_full_sync_a_restart_restores_the_old_data_unless_the_node_was_promoted(
             String directive, String value, boolean isPromoted) throws IOException {
         // This RDB has a duplicate key: it passes the first check and fails after the old data has been flushed.
         String copy = "REDIS0009\376\0" + "\0\1k\1v".repeat(2) + "\377" + "\0".repeat(8);

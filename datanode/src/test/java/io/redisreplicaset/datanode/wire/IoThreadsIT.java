@@ -47,7 +47,8 @@ final class IoThreadsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"1", "3"})
-    void a_client_may_send_more_and_hang_up_while_its_script_runs(String threads) throws IOException {
+    void a_client_that_disconnects_during_its_script_does_not_break_the_node_or_repeat_commands(String threads)
+            throws IOException {
         try (Server node = node(threads);
                 Wire other = node.wire()) {
             try (Wire leaving = node.wire()) {

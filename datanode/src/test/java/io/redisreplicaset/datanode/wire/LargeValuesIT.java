@@ -137,7 +137,7 @@ final class LargeValuesIT {
     }
 
     @Test
-    void many_readers_of_one_value_are_neither_closed_nor_counted_as_used_memory() throws IOException {
+    void concurrent_gets_of_one_large_value_succeed_without_increasing_used_memory() throws IOException {
         try (NodeProcess node = node("node", "1");
                 Wire first = node.wire();
                 Wire second = node.wire();

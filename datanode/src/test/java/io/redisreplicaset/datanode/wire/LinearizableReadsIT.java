@@ -59,7 +59,7 @@ final class LinearizableReadsIT {
     }
 
     @Test
-    void by_default_a_replaced_master_returns_stale_data() throws IOException {
+    void without_linearizable_reads_a_deposed_master_returns_stale_data() throws IOException {
         try (MemberSet set = start("quorum", "no")) {
             replaceMasterUnnoticed(set);
             long offset = set.node(0).number("offset");
@@ -70,7 +70,7 @@ final class LinearizableReadsIT {
     }
 
     @Test
-    void a_replaced_master_never_returns_stale_data() throws IOException {
+    void with_linearizable_reads_a_deposed_master_never_returns_stale_data() throws IOException {
         try (MemberSet set = start("quorum", "yes")) {
             replaceMasterUnnoticed(set);
             try (Wire reader = set.node(0).client()) {

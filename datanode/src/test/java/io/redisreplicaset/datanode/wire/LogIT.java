@@ -28,7 +28,7 @@ final class LogIT {
     }
 
     @Test
-    void a_port_in_use_is_logged_with_the_message_of_redis(@TempDir Path directory) throws IOException {
+    void a_port_already_in_use_is_logged_with_the_same_message_as_in_redis(@TempDir Path directory) throws IOException {
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 NodeProcess node =
                         NodeProcess.started(LaunchOptions.in(directory).atPort(other.getLocalPort()))) {

@@ -67,7 +67,7 @@ final class MemberCommandsIT {
     }
 
     @Test
-    void commands_adapted_for_managed_nodes_keep_master_and_replica_consistent() throws IOException {
+    void commands_that_bypass_replication_in_redis_keep_a_managed_master_and_replica_identical() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 2, "--replicaset-isolation", "keep-writing")) {
             set.elect(1, 0);
             set.awaitSynced(0);

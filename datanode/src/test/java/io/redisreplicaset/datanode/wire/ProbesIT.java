@@ -71,7 +71,7 @@ final class ProbesIT {
     }
 
     @Test
-    void a_synced_replica_is_ready_only_once_its_voter_status_is_committed() throws IOException {
+    void a_synced_replica_is_ready_only_once_a_voter_list_that_includes_it_is_committed() throws IOException {
         int admin = PeerServer.freePort();
         try (MemberSet set = MemberSet.start(directory, 1)) {
             Member master = set.node(0);

@@ -74,7 +74,7 @@ final class QuorumIT {
     }
 
     @Test
-    void a_pipeline_waits_for_stalled_replicas_and_costs_no_full_sync() throws IOException {
+    void a_large_pipeline_is_throttled_for_stalled_replicas_and_causes_no_full_sync() throws IOException {
         int writes = 3000;
         try (MemberSet set = quorumSet(LONG_TIMEOUT)) {
             // All three must hold a write. A replica outside the quorum could fall behind by more than its buffer.
@@ -233,7 +233,7 @@ final class QuorumIT {
     }
 
     @Test
-    void a_plain_redis_replica_counts_for_wait_and_not_for_the_quorum() throws IOException {
+    void a_plain_redis_replica_counts_for_the_wait_command_but_not_for_the_quorum() throws IOException {
         try (MemberSet set = quorumSet(SHORT_TIMEOUT);
                 var redis = PeerServer.start(
                         Files.createDirectory(directory.resolve("redis")),

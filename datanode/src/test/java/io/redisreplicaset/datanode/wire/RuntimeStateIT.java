@@ -119,7 +119,7 @@ final class RuntimeStateIT {
 
     /// The recording has the state as aux fields in its RDB base, and as records in its incremental file.
     @Test
-    void a_recorded_aof_restores_its_cached_scripts() throws IOException {
+    void a_checked_in_aof_fixture_restores_cached_scripts_and_notify_keyspace_events() throws IOException {
         Path target = Files.createDirectories(directory.resolve("kv-0/appendonlydir"));
         try (Stream<Path> files = Files.list(Path.of("src/test/resources/runtime-state"))) {
             for (Path file : files.toList()) {

@@ -39,7 +39,7 @@ final class SavedFullSyncIT {
     }
 
     @Test
-    void a_cut_over_waits_until_a_failing_save_of_the_import_succeeds() throws IOException {
+    void a_cutover_waits_until_the_imported_data_has_been_saved_successfully() throws IOException {
         try (Server source = Program.REDIS.start(directory, "source", "--repl-diskless-sync-delay", "0");
                 MemberSet set = MemberSet.start(directory, 1, "--save", "3600 1")) {
             populate(source);

@@ -132,7 +132,7 @@ final class SetTlsIT {
     }
 
     @Test
-    void a_prepared_switchover_hands_over_clients_on_preopened_connections() throws IOException {
+    void a_switchover_announced_in_advance_moves_clients_over_already_open_tls_connections() throws IOException {
         Node from = start("required");
         Node to = start("required");
         join(from, to);
@@ -172,7 +172,7 @@ final class SetTlsIT {
 
     @ParameterizedTest
     @CsvSource({"no, allowed", "allowed, preferred", "preferred, required"})
-    void nodes_in_adjacent_tls_modes_replicate_exchange_heartbeats_and_proxy_clients(String ofMaster, String ofReplica)
+    void nodes_one_step_apart_in_a_tls_rollout_can_replicate_and_proxy_clients(String ofMaster, String ofReplica)
             throws IOException {
         Node master = start(ofMaster);
         Node replica = start(ofReplica);

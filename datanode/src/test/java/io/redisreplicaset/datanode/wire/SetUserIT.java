@@ -70,7 +70,7 @@ final class SetUserIT {
     }
 
     @Test
-    void neither_a_client_nor_a_backup_can_ack_for_a_voter() throws IOException {
+    void an_ack_forged_by_a_client_or_the_backup_user_does_not_count_towards_the_quorum() throws IOException {
         try (MemberSet set = MemberSet.start(
                 directory, 2, "--replicaset-durability", "quorum", "--replicaset-quorum-timeout", "600")) {
             set.elect(1, 0);

@@ -38,7 +38,7 @@ final class ShardFilesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"dump.rdb", "appendonlydir"})
-    void a_shard_keeps_its_slots_through_a_load_a_reload_and_a_restart(String file) throws IOException {
+    void a_shard_keeps_its_slots_across_debug_reload_and_a_restart(String file) throws IOException {
         copy(file);
         try (Member node = Member.start(MemberSet.SET_ID, "kv-0", options(MemberSet.SET_ID, " --replicaset-shard 1"))) {
             assertThat(call(node, "DEBUG RELOAD")).isEqualTo("OK");

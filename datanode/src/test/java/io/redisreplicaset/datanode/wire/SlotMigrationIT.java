@@ -102,7 +102,7 @@ final class SlotMigrationIT {
     }
 
     @Test
-    void every_type_arrives_with_its_ttls_groups_and_idempotent_ids() {
+    void a_slot_migration_preserves_every_data_type_with_ttls_and_consumer_groups() {
         String filler = "x".repeat(300);
         repeat(500, "SET {a}plain# #");
         repeat(50, "SET {a}ttl# v# EX 100000");
@@ -272,7 +272,7 @@ final class SlotMigrationIT {
     }
 
     @Test
-    void after_a_possibly_lossy_election_slots_are_down_until_reassigned() {
+    void keys_return_clusterdown_after_a_potentially_lossy_failover_until_the_next_slot_assignment() {
         ok(source, "SET {a} v");
         set.awaitReplicas(source);
 

@@ -28,7 +28,8 @@ final class SlowReplicaIT {
 
     @ParameterizedTest(name = "repl-diskless-sync {0}, transport {1}")
     @CsvSource({"yes,epoll", "no,epoll", "yes,io_uring", "no,io_uring", "no,nio"})
-    void a_full_sync_may_take_longer_than_the_timeout(String diskless, String transport) throws IOException {
+    void a_full_sync_that_makes_progress_is_not_aborted_by_repl_timeout(String diskless, String transport)
+            throws IOException {
         try (Server master = Program.NODE.start(
                         directory,
                         "master",

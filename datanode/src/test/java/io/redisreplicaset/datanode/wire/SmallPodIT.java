@@ -50,7 +50,7 @@ final class SmallPodIT {
     }
 
     @Test
-    void a_value_just_below_the_limit_is_replicated() throws IOException {
+    void a_value_just_below_the_size_limit_is_replicated() throws IOException {
         String value = "x".repeat(12_000_000);
         assertReplicated(client -> {
             for (int i = 0; i < 2; i++) {
@@ -124,7 +124,7 @@ final class SmallPodIT {
     }
 
     @Test
-    void long_lines_of_unauthenticated_clients_do_not_stay_on_the_heap() throws IOException {
+    void long_inline_commands_from_unauthenticated_clients_do_not_exhaust_the_heap() throws IOException {
         List<Wire> unauthenticated = new ArrayList<>();
         try (NodeProcess node = node("node");
                 Wire client = new Wire(node.port())) {
@@ -157,7 +157,8 @@ final class SmallPodIT {
         "ACL SETUSER user,-ERR an option",
         "INCRBYFLOAT key,-ERR value is not"
     })
-    void a_12_mb_non_value_argument_is_rejected(String command, String refusal) throws IOException {
+    void a_12_mb_argument_is_rejected_where_the_command_does_not_expect_a_value(String command, String refusal)
+            throws IOException {
         try (NodeProcess node = node("node");
                 Wire client = node.wire()) {
             assertThat(client.callText((command + " " + "X".repeat(12_000_000)).split(" ", -1)))
@@ -205,7 +206,7 @@ final class SmallPodIT {
     }
 
     @Test
-    void users_are_refused_before_their_rules_fill_the_heap() throws IOException {
+    void acl_setuser_is_rejected_before_acl_rules_exhaust_the_heap() throws IOException {
         String refusal = "-ERR ACL users and rules are limited to";
         try (NodeProcess node = node("node");
                 Wire client = node.wire()) {

@@ -74,7 +74,7 @@ final class StreamStateIT {
     }
 
     @Test
-    void a_recorded_aof_restores_its_stream_state() throws IOException {
+    void a_checked_in_aof_fixture_restores_the_expected_stream_state() throws IOException {
         Files.copy(
                 Path.of("src/test/resources/rdb/stream-state.aof"),
                 Files.createDirectory(directory.resolve("node")).resolve("appendonly.aof"));

@@ -133,7 +133,7 @@ final class SwitchoverIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"async", "quorum"})
-    void no_write_is_lost_and_none_is_left_without_an_answer(String durability) throws IOException {
+    void repeated_switchovers_lose_no_write_and_leave_no_write_unanswered(String durability) throws IOException {
         // Use a long isolation timeout, so that late heartbeats on a busy machine cause no rejected writes.
         try (MemberSet set = MemberSet.start(
                 directory, 3, "--replicaset-durability", durability, "--replicaset-isolation-timeout", "30000")) {

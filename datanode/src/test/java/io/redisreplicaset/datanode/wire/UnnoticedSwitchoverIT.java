@@ -189,7 +189,7 @@ final class UnnoticedSwitchoverIT {
     /// The old master's connections close when it exits. A client that sees the error has lost no write, and a
     /// client that resends duplicates none.
     @Test
-    void stopping_the_old_master_causes_at_most_one_pool_error_and_none_with_test_on_borrow()
+    void stopping_the_old_master_causes_at_most_one_jedis_pool_error_and_none_with_test_on_borrow()
             throws IOException, InterruptedException {
         GenericObjectPoolConfig<Jedis> testing = new GenericObjectPoolConfig<>();
         testing.setTestOnBorrow(true);

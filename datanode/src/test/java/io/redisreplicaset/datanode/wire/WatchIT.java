@@ -69,7 +69,7 @@ final class WatchIT {
     }
 
     @Test
-    void a_watcher_gets_a_push_at_least_once_a_second() throws IOException {
+    void replicaset_watch_pushes_the_status_at_least_once_a_second() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1);
                 Wire watch = watching(set.node(0))) {
             int inTime = 0;
@@ -85,7 +85,7 @@ final class WatchIT {
     }
 
     @Test
-    void a_resp3_watcher_receives_status_as_a_push_with_a_map() throws IOException {
+    void replicaset_watch_in_resp3_sends_the_status_as_a_push_with_a_map() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1);
                 Wire watch = set.node(0).coordinator()) {
             watch.call("HELLO", "3");
@@ -98,7 +98,7 @@ final class WatchIT {
     }
 
     @Test
-    void a_watcher_is_notified_of_roles_links_and_commits() throws IOException {
+    void replicaset_watch_reports_role_changes_link_changes_and_committed_epochs() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 3);
                 Wire master = watching(set.node(0));
                 Wire replica = watching(set.node(1))) {
@@ -120,7 +120,7 @@ final class WatchIT {
     }
 
     @Test
-    void a_watcher_is_notified_of_a_silent_peer() throws IOException {
+    void replicaset_watch_reports_a_peer_that_stops_answering() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 3);
                 Wire watch = watching(set.node(1))) {
             set.elect(1, 0);
@@ -134,7 +134,7 @@ final class WatchIT {
     }
 
     @Test
-    void a_watch_connection_stays_open_when_fencing_closes_clients() throws IOException {
+    void a_replicaset_watch_connection_stays_open_when_fencing_closes_clients() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1);
                 Wire watch = watching(set.node(0));
                 Wire client = set.node(0).client()) {

@@ -26,7 +26,7 @@ final class EffectiveFlagsTest {
     private final Transaction transaction = new Transaction(10, new QueryBufferBudget(10_000));
 
     @Test
-    void outside_a_transaction_a_command_has_its_own_flags() {
+    void outside_multi_the_effective_flags_are_the_flags_of_the_command_itself() {
         assertThat(new EffectiveFlags(GET, null).isData()).isTrue();
         assertThat(new EffectiveFlags(GET, null).isQueued()).isFalse();
         assertThat(new EffectiveFlags(PING, null).isData()).isFalse();

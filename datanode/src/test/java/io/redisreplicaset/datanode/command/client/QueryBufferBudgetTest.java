@@ -11,7 +11,7 @@ final class QueryBufferBudgetTest {
     private final QueryBufferBudget budget = new QueryBufferBudget(1_000);
 
     @Test
-    void a_request_must_fit_in_the_remaining_budget_with_headroom_for_small_ones() {
+    void only_small_requests_may_slightly_exceed_the_query_buffer_budget() {
         budget.resized(0, 600);
 
         assertThat(budget.has(400)).isTrue();

@@ -81,7 +81,7 @@ final class BlockingKeysTest {
     }
 
     @Test
-    void serves_clients_in_order_and_forgets_unblocked_ones() {
+    void clients_blocked_on_a_key_are_listed_in_arrival_order_until_they_are_removed() {
         BlockReason.ForKeys secondWait = wait(0, "a", "b");
         waits.add(second, secondWait);
         waits.add(first, wait(0, "a"));
@@ -94,7 +94,7 @@ final class BlockingKeysTest {
     }
 
     @Test
-    void replacing_a_database_signals_all_its_blocking_keys() {
+    void replacing_a_database_marks_all_its_keys_with_blocked_clients_as_changed() {
         waits.add(first, wait(0, "a", "b"));
         waits.add(second, wait(1, "c"));
 

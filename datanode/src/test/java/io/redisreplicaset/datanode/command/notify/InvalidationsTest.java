@@ -80,7 +80,7 @@ final class InvalidationsTest {
     }
 
     @Test
-    void too_many_bcast_changes_become_one_null_invalidation() {
+    void bcast_tracking_sends_one_null_invalidation_when_too_many_keys_change_at_once() {
         reader.send("CLIENT TRACKING OFF");
         reader.send("CLIENT TRACKING ON BCAST PREFIX key");
 

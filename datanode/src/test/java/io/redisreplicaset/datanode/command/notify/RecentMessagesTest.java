@@ -8,7 +8,7 @@ final class RecentMessagesTest {
     private final RecentMessages recent = new RecentMessages();
 
     @Test
-    void history_is_incomplete_for_offsets_before_recording_began() {
+    void the_pubsub_history_is_reported_incomplete_for_offsets_before_recording_began() {
         assertThat(recent.areAllSince(100)).isFalse();
 
         recent.keepFrom(100, 0);

@@ -46,7 +46,7 @@ final class TrackingTableTest {
     }
 
     @Test
-    void releases_the_budget_of_removed_keys() {
+    void removed_keys_no_longer_count_against_the_memory_limit_of_the_table() {
         for (int round = 0; round < 100; round++) {
             keys.add(key("a"), 1);
             keys.add(key("a"), 2);

@@ -244,7 +244,8 @@ final class AofCrashTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"appendonly no", "appendonly yes"})
-    void data_and_offset_survive_any_crash_while_a_snapshot_replaces_the_aof(String nextStart) throws IOException {
+    void a_crash_while_converting_the_aof_to_an_rdb_file_loses_neither_data_nor_offset(String nextStart)
+            throws IOException {
         Map<Path, String> files = countedToTwo();
         long offset = restartOn(files).offset;
 

@@ -48,7 +48,7 @@ final class AofStartupLoaderTest {
     }
 
     @Test
-    void a_truncated_file_fails_startup_if_configured_or_if_it_is_not_the_last_file() throws IOException {
+    void a_truncated_aof_fails_startup_if_aof_load_truncated_is_off_or_a_later_aof_file_exists() throws IOException {
         AofNode first = AofNode.standalone(directory);
         Files.writeString(first.part("1.incr.aof"), "*2\r\n$4");
         assertThat(AofNode.standalone(directory, "aof-load-truncated no").log())
@@ -94,7 +94,7 @@ final class AofStartupLoaderTest {
     }
 
     @Test
-    void a_corrupt_aof_fails_startup_and_is_not_trusted_as_complete_after_repair() throws IOException {
+    void a_corrupt_aof_fails_startup_and_after_manual_repair_counts_as_possibly_missing_writes() throws IOException {
         AofNode first = AofNode.member(directory);
         first.ask("SET a early");
         Path increment = first.part("1.incr.aof");
@@ -113,7 +113,7 @@ final class AofStartupLoaderTest {
     }
 
     @Test
-    void starting_with_weaker_durability_must_first_clear_the_durability_guarantee_on_disk() {
+    void after_running_with_weaker_durability_the_aof_counts_as_possibly_missing_acked_writes() {
         AofNode.member(directory).ask("SET a 1");
         AofNode refused = new AofNode(directory, true);
         refused.coversAllAcks = false;
@@ -128,7 +128,7 @@ final class AofStartupLoaderTest {
     }
 
     @Test
-    void a_member_keeps_its_data_and_offset_when_the_aof_is_disabled_and_enabled() {
+    void a_managed_node_keeps_its_data_and_offset_across_restarts_that_toggle_appendonly() {
         AofNode first = AofNode.member(directory);
         first.ask("SET a 1");
 
@@ -179,7 +179,7 @@ final class AofStartupLoaderTest {
     }
 
     @Test
-    void a_managed_node_restarts_after_a_write_that_depends_on_a_repl_none_script_write() {
+    void a_script_write_with_repl_none_survives_the_restart_of_a_managed_node() {
         AofNode first = AofNode.member(directory);
         first.node.dependencies.isMember = true;
         first.ask("EVAL redis.set_repl(redis.REPL_NONE);redis.call('set','quiet','1') 0");
@@ -271,7 +271,7 @@ final class AofStartupLoaderTest {
     }
 
     @Test
-    void an_aof_without_rdb_preamble_restores_a_stream_with_xsetid_below_a_deleted_entry() {
+    void an_aof_without_rdb_preamble_restores_a_stream_whose_last_id_is_below_its_max_deleted_id() {
         AofNode first = AofNode.standalone(directory, "aof-use-rdb-preamble no");
         List.of("XADD s 1-0 a b", "XADD s 5-0 a b", "XDEL s 5-0", "XSETID s 2-0", "BGREWRITEAOF")
                 .forEach(first::ask);

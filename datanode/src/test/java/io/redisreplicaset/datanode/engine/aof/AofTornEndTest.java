@@ -58,7 +58,7 @@ final class AofTornEndTest {
     }
 
     @Test
-    void a_truncated_value_that_resembles_a_commit_record_is_discarded() throws IOException {
+    void a_truncated_last_write_is_discarded_even_if_its_value_looks_like_a_commit_record() throws IOException {
         AofNode node = AofNode.member(directory);
         write(node, "INCR a");
         byte[] whole = write(node, "SET b x\r\n#RRS-AT:1\r\n" + LONG);
@@ -85,7 +85,7 @@ final class AofTornEndTest {
     }
 
     @Test
-    void a_torn_last_write_is_discarded_even_if_replaying_it_fails_before_the_checksum() throws IOException {
+    void a_torn_last_write_is_discarded_even_if_the_damage_makes_one_of_its_commands_fail() throws IOException {
         AofNode node = AofNode.member(directory);
         int sound = write(node, "INCR a").length;
         byte[] whole = write(node, "SET " + LONG + " x", "RENAME " + LONG + " b");
@@ -95,7 +95,7 @@ final class AofTornEndTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_missing_sector_is_corruption_if_a_later_write_shows_it_was_fsynced(boolean isFirstSector)
+    void a_zeroed_sector_fails_startup_if_a_later_record_proves_that_the_sector_was_fsynced(boolean isFirstSector)
             throws IOException {
         AofNode node = new AofNode(directory, true, "appendfsync everysec");
         node.coversAllAcks = false;
@@ -111,7 +111,7 @@ final class AofTornEndTest {
     }
 
     @Test
-    void a_missing_sector_that_overlaps_an_acknowledged_write_is_corruption() throws IOException {
+    void a_zeroed_sector_inside_an_acknowledged_write_fails_startup() throws IOException {
         AofNode node = AofNode.member(directory);
         int acked = write(node, "SET b " + LONG).length;
 
@@ -119,7 +119,7 @@ final class AofTornEndTest {
     }
 
     @Test
-    void a_flipped_bit_is_corruption_even_if_the_value_contains_zeroed_sectors() throws IOException {
+    void a_flipped_bit_fails_startup_even_if_the_value_contains_whole_sectors_of_zeros() throws IOException {
         AofNode node = AofNode.member(directory);
         int sound = write(node, "INCR a").length;
         byte[] whole = write(node, "SET b x" + "\0".repeat(3 * SECTOR) + "x");

@@ -56,7 +56,7 @@ final class AppendOnlyFileTest {
 
     @ParameterizedTest
     @CsvSource({"yes, 2", "no, 0"})
-    void with_incremental_fsync_a_base_is_fsynced_every_four_megabytes(String isWanted, int moreSyncs) {
+    void with_incremental_fsync_the_aof_base_file_is_fsynced_every_four_megabytes(String isWanted, int moreSyncs) {
         AofNode aof = AofNode.standalone(directory, "rdbcompression no", "aof-rewrite-incremental-fsync " + isWanted);
         int ofAnEmptyBase = syncsOfRewrite(aof);
         aof.ask("DEBUG POPULATE 1000 key 10000");
@@ -72,7 +72,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void with_no_appendfsync_on_rewrite_nothing_is_fsynced_while_a_base_is_written() {
+    void no_appendfsync_on_rewrite_suspends_fsync_during_an_aof_rewrite() {
         AofNode aof = AofNode.standalone(directory, "no-appendfsync-on-rewrite yes");
         aof.snapshotRunner.hangs = true;
         aof.ask("BGREWRITEAOF");
@@ -88,7 +88,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void each_second_with_a_write_gets_one_timestamp() throws IOException {
+    void the_aof_gets_one_timestamp_annotation_for_each_second_with_writes() throws IOException {
         AofNode aof = AofNode.standalone(directory, "aof-timestamp-enabled yes");
         long second = aof.node.clock.unixMillis() / 1000;
 
@@ -127,7 +127,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void waitaof_ends_with_an_error_when_the_file_is_turned_off() {
+    void a_blocked_waitaof_gets_an_error_when_appendonly_is_disabled() {
         AofNode aof = AofNode.standalone(directory, "appendfsync no");
         aof.client.send("SET a 1");
         assertThat(aof.client.send("WAITAOF 1 1 0")).isEmpty();
@@ -160,7 +160,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void a_rewrite_whose_base_has_filled_the_disk_frees_the_space() {
+    void writes_recover_after_the_temp_file_of_an_aof_rewrite_fills_the_disk() {
         AofNode aof = AofNode.standalone(directory, "appendfsync everysec");
         Path base = directory.resolve("appendonlydir/temp-appendonly.aof.base-2");
         aof.snapshotRunner.hangs = true;
@@ -279,7 +279,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void growth_triggers_a_rewrite_and_a_failed_rewrite_does_not_block_writes() {
+    void aof_growth_triggers_a_rewrite_and_a_failed_rewrite_does_not_block_writes() {
         AofNode aof = AofNode.standalone(directory, "auto-aof-rewrite-min-size 1kb");
         aof.ask("SET a " + "x".repeat(2000));
         aof.volume.refuses = "makeFolder"::equals;
@@ -298,7 +298,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void bgrewriteaof_replies_started_during_the_flushall_save_and_scheduled_during_bgsave() {
+    void bgrewriteaof_is_postponed_by_bgsave_but_not_by_the_save_that_follows_flushall() {
         AofNode aof = AofNode.standalone(directory);
         Snapshots snapshots = new Snapshots(
                 aof.node.core.env(),
@@ -336,7 +336,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void the_aof_base_file_of_a_full_sync_is_completed_before_exit() {
+    void shutdown_right_after_a_full_sync_still_writes_the_synced_data_to_the_aof() {
         AofNode aof = AofNode.member(directory);
         aof.client.send("DEBUG POPULATE 10");
         aof.file.dataIsReplaced();
@@ -347,7 +347,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void changes_that_cannot_be_appended_are_saved_in_a_new_base_file_before_exit() {
+    void shutdown_rewrites_the_aof_if_pending_writes_cannot_be_appended() {
         AofNode aof = AofNode.member(directory, "appendfsync everysec");
         aof.volume.refuses =
                 call -> call.equals("write") && aof.part("1.incr.aof").toFile().length() > 5000;
@@ -392,7 +392,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void info_has_redis_fields_in_redis_order() {
+    void info_lists_the_aof_fields_in_the_same_order_as_redis() {
         assertThat(AofNode.standalone(directory, "appendonly no").info())
                 .containsExactly(
                         "aof_enabled:0",

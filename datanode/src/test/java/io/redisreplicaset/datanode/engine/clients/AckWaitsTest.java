@@ -17,7 +17,7 @@ final class AckWaitsTest {
     }
 
     @Test
-    void an_event_loop_iteration_does_not_count_acks_per_waiting_client() {
+    void replica_acks_are_not_recounted_for_each_client_blocked_in_wait() {
         for (int i = 0; i < 200; i++) {
             waiting("WAIT 1 " + (1000 + i));
         }

@@ -32,7 +32,7 @@ final class BlockedClientsTest {
     }
 
     @Test
-    void an_unserved_client_keeps_its_queue_position() {
+    void a_client_that_calls_blpop_again_queues_behind_the_clients_still_blocked() {
         first.send("BLPOP q 0");
         second.send("BLPOP q 0");
         third.send("BLPOP q 0");
@@ -262,7 +262,7 @@ final class BlockedClientsTest {
     }
 
     @Test
-    void an_unblocked_client_resumes_reading_at_the_end_of_the_event_loop_iteration() {
+    void input_of_an_unblocked_client_is_read_again_only_at_the_end_of_the_event_loop_iteration() {
         first.send("BLPOP q 0");
         int before = first.connection.resumed;
 

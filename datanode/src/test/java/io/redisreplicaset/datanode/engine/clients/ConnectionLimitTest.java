@@ -23,7 +23,7 @@ final class ConnectionLimitTest {
     }
 
     @Test
-    void a_client_over_the_limit_gets_an_error_and_is_closed() {
+    void a_client_beyond_maxclients_gets_an_error_and_is_closed() {
         EngineUnderTest small = new EngineUnderTest("maxclients 1");
         ClientUnderTest first = small.client();
 
@@ -69,7 +69,7 @@ final class ConnectionLimitTest {
     }
 
     @Test
-    void the_oldest_unauthenticated_connection_is_closed_when_the_reserve_is_full() {
+    void the_oldest_unauthenticated_connection_is_closed_when_all_reserved_connections_are_in_use() {
         EngineUnderTest small = new EngineUnderTest(true, "maxclients 1");
         small.client();
         List<ClientUnderTest> mute = clients(small, ConnectionLimit.RESERVED_SLOTS);
@@ -82,7 +82,7 @@ final class ConnectionLimitTest {
     }
 
     @Test
-    void reserved_connections_are_also_limited() {
+    void a_connection_is_rejected_once_maxclients_and_all_reserved_connections_are_in_use() {
         EngineUnderTest small = new EngineUnderTest(true, "maxclients 1");
         small.client();
         clients(small, ConnectionLimit.RESERVED_SLOTS).forEach(ConnectionLimitTest::assertIsServed);

@@ -26,7 +26,7 @@ final class HeldRequestsTest {
     private final ClientUnderTest other = node.client();
 
     @Test
-    void a_script_that_awaits_the_first_commit_is_not_retried_before_it() {
+    void eval_on_a_new_master_stays_blocked_until_the_first_quorum_commit() {
         writePath.replyGate().on(true);
         writePath.mastership().begin(writePath.mastership().succession());
         client.send("EVAL", "return 1", "0");
@@ -41,7 +41,7 @@ final class HeldRequestsTest {
     }
 
     @Test
-    void a_paused_read_runs_after_the_pause_although_writes_wait_for_replicas() {
+    void a_read_resumes_after_client_pause_even_while_writes_wait_for_slow_replicas() {
         writePath.backPressure().limit(0, false);
         other.send("CLIENT PAUSE 10");
         other.send("SET a 1");
@@ -54,7 +54,7 @@ final class HeldRequestsTest {
     }
 
     @Test
-    void a_held_read_runs_once_reads_open_although_writes_stay_closed() {
+    void a_delayed_read_runs_once_reads_are_allowed_even_if_writes_are_still_delayed() {
         node.dependencies.verdict = new WriteVerdict.Park();
         node.dependencies.readsAreParked = true;
         assertThat(client.send("EXISTS a")).isEmpty();
@@ -68,7 +68,7 @@ final class HeldRequestsTest {
     }
 
     @Test
-    void a_ping_held_for_unread_output_does_not_wait_for_the_replies_of_other_clients() {
+    void a_ping_runs_once_its_client_drains_its_output_even_while_other_clients_await_a_quorum() {
         node.core.memoryLimits().use().bufferLimits(new BufferLimits(48 * MIB, 32 * MIB));
         writePath.replyGate().on(true);
         other.send("SET a " + "v".repeat(1000));
@@ -83,7 +83,7 @@ final class HeldRequestsTest {
     }
 
     @Test
-    void the_event_loop_sleeps_only_while_no_held_request_can_run() {
+    void the_event_loop_does_not_sleep_while_a_delayed_request_is_ready_to_run() {
         other.send("CLIENT PAUSE 1000 WRITE");
         client.send("SET a 1");
         node.runIteration();
@@ -99,7 +99,7 @@ final class HeldRequestsTest {
     }
 
     @Test
-    void writes_keep_their_order_when_the_reason_to_hold_them_changes() {
+    void writes_delayed_by_both_backpressure_and_client_pause_run_in_arrival_order() {
         writePath.backPressure().limit(0, false);
         client.send("INCR n");
         other.send("CLIENT PAUSE 10 WRITE");
@@ -114,7 +114,7 @@ final class HeldRequestsTest {
     }
 
     @Test
-    void a_held_write_runs_although_the_clients_held_before_and_after_it_have_left() {
+    void a_paused_write_still_runs_after_other_paused_clients_disconnect() {
         ClientUnderTest last = node.client();
         other.send("CLIENT PAUSE 10 WRITE");
         List.of(other, client, last).forEach(each -> each.send("INCR n"));
@@ -129,7 +129,7 @@ final class HeldRequestsTest {
     }
 
     @Test
-    void info_counts_each_held_request_under_its_current_reason() {
+    void info_clients_counts_delayed_requests_by_their_current_cause() {
         writePath.backPressure().limitLarge(0);
         other.send("CLIENT PAUSE 10 WRITE");
         client.send("SET large " + "v".repeat(MIB));
@@ -146,7 +146,7 @@ final class HeldRequestsTest {
     }
 
     @Test
-    void the_monitoring_page_has_a_row_for_every_reason() throws IOException {
+    void every_cause_of_delaying_a_request_is_listed_in_the_monitoring_docs() throws IOException {
         assertThat(Files.readString(Path.of("../docs/monitoring.md")))
                 .containsSubsequence(Stream.of(HoldReason.values())
                         .map(reason -> "| `" + reason.name().toLowerCase(Locale.ROOT) + "` |")

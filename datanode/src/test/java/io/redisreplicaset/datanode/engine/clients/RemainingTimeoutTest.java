@@ -24,7 +24,8 @@ final class RemainingTimeoutTest {
             XREADGROUP BLOCK 5 GROUP block streams STREAMS a > | 2000000    | XREADGROUP BLOCK 2 GROUP block streams STREAMS a >
             XREADGROUP GROUP g c NOACK BLOCK 5 STREAMS a >     | 2000000    | XREADGROUP GROUP g c NOACK BLOCK 2 STREAMS a >
             """)
-    void rewrites_only_the_timeout_argument_and_never_to_zero(String blocked, long remainingNanos, String expected) {
+    void the_timeout_of_a_blocking_command_is_replaced_by_the_remaining_time_but_never_by_zero(
+            String blocked, long remainingNanos, String expected) {
         Request carried = RemainingTimeout.apply(Request.of(blocked.split(" ", -1)), remainingNanos);
 
         assertThat(IntStream.range(0, carried.count()).mapToObj(carried::text))

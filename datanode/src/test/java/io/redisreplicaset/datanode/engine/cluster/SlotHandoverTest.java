@@ -38,7 +38,7 @@ final class SlotHandoverTest {
     }
 
     @Test
-    void clients_are_redirected_only_once_the_handover_is_decided() {
+    void clients_wait_during_a_slot_handover_and_are_redirected_once_the_slot_has_its_new_owner() {
         ClientUnderTest blocked = shard.waiting("BLPOP b 0");
         ClientUnderTest unaffected = shard.waiting("BLPOP c 0");
         shard.hold(SLOT_OF_B);
@@ -63,7 +63,7 @@ final class SlotHandoverTest {
     }
 
     @Test
-    void an_undecided_handover_gives_tryagain_after_a_second() {
+    void a_request_gets_tryagain_if_the_owner_of_its_slot_is_still_undecided_after_one_second() {
         shard.awaitOwner(LOWER_HALF, SLOT_OF_A);
         ClientUnderTest early = shard.waiting("GET a");
         client.sendPipeline("MULTI", "GET b", "FLUSHDB", "EXEC");

@@ -85,7 +85,7 @@ final class SlotRoutingTest {
     }
 
     @Test
-    void a_shard_with_unconfirmed_slots_returns_clusterdown_but_still_redirects() {
+    void a_shard_unsure_of_its_slots_returns_clusterdown_for_its_own_keys_and_moved_for_others() {
         shard.serve(UNCONFIRMED);
         assertThat(shard.ask("GET b")).isEqualTo("-CLUSTERDOWN The cluster is down");
         assertThat(shard.ask("DBSIZE")).startsWith("-CLUSTERDOWN");
@@ -135,7 +135,7 @@ final class SlotRoutingTest {
     }
 
     @Test
-    void a_single_shard_allows_and_counts_cross_slot_commands_until_a_second_is_added() {
+    void cross_slot_commands_are_allowed_and_counted_only_while_the_cluster_has_one_shard() {
         ShardUnderTest only = new ShardUnderTest();
         only.serve(SlotRecord.absent(0).atPromotion(true));
         assertThat(only.ask("EVAL", "return redis.call('get',KEYS[1])", "1", "a"))
@@ -164,7 +164,7 @@ final class SlotRoutingTest {
     }
 
     @Test
-    void routing_allocates_nothing() {
+    void routing_a_command_to_its_slot_allocates_no_heap_memory() {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         Request[] requests = {Request.of("SET", "b", "value"), Request.of("EXISTS", "b", "{b}1")};
         client.sendPipeline("SET b value", "EXISTS b {b}1");

@@ -58,7 +58,7 @@ final class CutPauseTest {
     }
 
     @Test
-    void a_write_pause_is_confirmed_only_after_a_majority_answers_a_later_heartbeat() {
+    void a_backup_write_pause_is_confirmed_only_if_a_majority_answers_after_the_pause_ends() {
         assertThat(pause.hold(JOB, 0)).isEqualTo(new CutPause.State(7, QUIET));
         assertThat(master.isPaused).isTrue();
         pause.release(JOB, 10);
@@ -73,7 +73,7 @@ final class CutPauseTest {
     }
 
     @Test
-    void an_expired_write_pause_is_invalid_and_the_next_must_wait_nine_times_its_length() {
+    void after_a_backup_write_pause_times_out_new_pauses_are_rejected_for_nine_times_as_long() {
         pause.hold(JOB, 0);
         assertThatThrownBy(() -> pause.hold(JOB, 1)).hasMessageContaining("too recently");
         pause.endIfVoid(CutPause.MAX_NANOS);
@@ -85,7 +85,7 @@ final class CutPauseTest {
     }
 
     @Test
-    void a_failover_invalidates_the_write_pause() {
+    void a_failover_invalidates_a_backup_write_pause() {
         pause.hold(JOB, 0);
         master.epoch = 0;
 
@@ -94,7 +94,7 @@ final class CutPauseTest {
     }
 
     @Test
-    void even_an_aborted_slot_migration_invalidates_the_write_pause() {
+    void a_slot_migration_invalidates_a_backup_write_pause_even_if_the_migration_is_aborted() {
         pause.hold(JOB, 0);
         master.record = SlotRecord.parse(IMPORTING);
         pause.endIfVoid(1);

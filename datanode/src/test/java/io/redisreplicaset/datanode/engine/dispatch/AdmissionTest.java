@@ -204,7 +204,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_replica_that_hides_stale_data_still_answers_status_commands() {
+    void a_stale_replica_rejects_get_and_ping_with_masterdown_but_answers_role_and_config_get() {
         node.dependencies.isReplica = true;
         node.dependencies.hidesStaleData = true;
 
@@ -256,7 +256,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_transaction_begun_before_a_load_is_aborted() {
+    void exec_fails_with_execabort_if_the_node_started_loading_after_multi() {
         client.sendPipeline("MULTI", "GET a");
         node.core.dataset().state().beginLoading();
 
@@ -303,7 +303,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_postponed_write_runs_once_writes_reopen_and_does_not_block_reads() {
+    void a_delayed_write_does_not_block_reads_and_runs_once_writes_are_allowed_again() {
         node.dependencies.verdict = new WriteVerdict.Park();
 
         assertThat(client.send("SET a 1")).isEmpty();
@@ -317,7 +317,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void closed_writes_reject_set_and_publish_but_not_get() {
+    void a_master_without_a_quorum_rejects_set_and_publish_but_serves_get() {
         node.dependencies.verdict = new WriteVerdict.Refuse("NOQUORUM writes are closed");
 
         assertThat(client.send("SET a 1")).isEqualTo("-NOQUORUM writes are closed");
@@ -337,7 +337,7 @@ final class AdmissionTest {
     }
 
     @Test
-    void postponed_reads_run_once_reads_reopen_and_do_not_block_ping() {
+    void a_delayed_read_does_not_block_ping_and_runs_once_reads_are_allowed_again() {
         node.dependencies.readsAreParked = true;
 
         assertThat(client.send("GET a")).isEmpty();

@@ -34,7 +34,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void pipelined_requests_share_one_wall_clock_reading() {
+    void pipelined_commands_with_equal_ttls_get_the_same_expiry_time() {
         node.clock.nanosPerRead(1_000_000_000);
 
         client.sendPipeline("SET a 1 PX 10", "SET b 1 PX 10");
@@ -175,7 +175,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void a_partly_executed_command_is_not_propagated() {
+    void a_write_that_runs_out_of_memory_halfway_is_logged_as_critical_and_not_propagated() {
         node.commands()
                 .add(define(CommandGroup.GENERIC, "half", 1, "1.0.0", "")
                         .flags(CommandFlag.WRITE)
@@ -261,7 +261,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void save_bgsave_debug_reload_and_shutdown_pass_on_their_options() {
+    void options_of_bgsave_debug_reload_and_shutdown_reach_their_handlers() {
         assertThat(client.send("SAVE")).isEqualTo("+OK");
         assertThat(client.send("BGSAVE SCHEDULE")).isEqualTo("+Background saving started");
         assertThat(client.sendPipeline("MULTI", "BGSAVE", "EXEC"))
@@ -303,7 +303,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void reset_turns_no_evict_off() {
+    void the_reset_command_turns_client_no_evict_off() {
         client.sendPipeline("CLIENT NO-EVICT on", "RESET");
 
         assertThat(client.send("CLIENT INFO")).contains(" flags=N ");

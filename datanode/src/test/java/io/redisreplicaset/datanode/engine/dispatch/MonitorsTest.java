@@ -34,7 +34,7 @@ final class MonitorsTest {
     }
 
     @Test
-    void a_monitor_has_no_access_to_keys() {
+    void a_client_in_monitor_mode_cannot_access_keys() {
         assertThat(monitor.send("SET key value")).isEqualTo("-ERR Replica can't interact with the keyspace");
         assertThat(monitor.send("GET key")).isEqualTo("-ERR Replica can't interact with the keyspace");
     }

@@ -111,7 +111,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void a_no_op_write_before_demotion_does_not_allow_a_script_to_write_afterwards() {
+    void a_script_whose_earlier_write_changed_nothing_gets_readonly_after_demotion() {
         deposeDuringScript();
 
         assertThat(eval("redis.call('DEL','none') for i=1,1000000 do end redis.call('SET','a',1)"))
@@ -234,7 +234,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void scripts_are_rejected_or_postponed_like_plain_reads_and_writes() {
+    void eval_is_rejected_or_delayed_under_the_same_conditions_as_plain_commands() {
         node.dependencies.verdict = new WriteVerdict.Refuse("NOQUORUM nobody there");
         assertThat(eval("return 1")).isEqualTo("-NOQUORUM nobody there");
 
@@ -251,7 +251,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void a_script_cannot_write_while_writes_are_closed_or_paused() {
+    void a_script_cannot_write_while_the_node_rejects_or_pauses_writes() {
         node.dependencies.isReplica = true;
         client.send("CONFIG SET replica-read-only no");
 
@@ -350,14 +350,14 @@ final class ScriptsTest {
     }
 
     @Test
-    void os_clock_counts_seconds() {
+    void the_lua_os_clock_function_returns_seconds() {
         node.clock.advanceMillis(1500);
 
         assertThat(eval("return os.clock() * 1000")).isEqualTo(":1500");
     }
 
     @Test
-    void the_cache_keeps_500_evaluated_scripts_besides_the_loaded_ones() {
+    void the_script_cache_keeps_at_most_500_eval_scripts_plus_those_from_script_load() {
         client.send("SCRIPT", "LOAD", "return 0");
         for (int i = 0; i <= 502; i++) {
             eval("return " + i);
@@ -380,7 +380,7 @@ final class ScriptsTest {
                 "local s=string.rep('x',10000) for i=1,200 do redis.call('SET','k',s) end",
                 "for i=1,20000 do redis.call('SET','k',i) end"
             })
-    void script_writes_beyond_the_propagation_limit_fail_with_oom(String script) {
+    void script_writes_beyond_the_replication_size_limit_fail_with_oom(String script) {
         node.core.memoryLimits().use().bufferLimits(new BufferLimits(2 << 20, 2 << 20));
         node.takePropagated();
 
@@ -391,7 +391,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void scripts_in_a_transaction_share_the_propagation_limit() {
+    void scripts_in_a_transaction_share_one_replication_size_limit() {
         node.core.memoryLimits().use().bufferLimits(new BufferLimits(2 << 20, 2 << 20));
         client.send("MULTI");
         client.send("EVAL", "for i=1,20000 do redis.pcall('SET','k',i) end return 1", "0");

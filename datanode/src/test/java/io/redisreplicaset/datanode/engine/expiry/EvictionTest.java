@@ -223,7 +223,7 @@ final class EvictionTest {
     }
 
     @Test
-    void a_snapshot_is_aborted_before_its_memory_causes_an_oom_error() {
+    void a_snapshot_is_aborted_before_its_copy_on_write_memory_makes_writes_fail_with_oom() {
         limit("allkeys-lru", 8 << 20);
         fitBudgetToMaxmemory();
         Memory memory = node.core.dataset().keyspace().memory();
@@ -240,7 +240,7 @@ final class EvictionTest {
 
     @ParameterizedTest
     @ValueSource(ints = {33_000, 70_000})
-    void eviction_keeps_accepting_values_whose_size_causes_high_fragmentation(int length) {
+    void writes_succeed_under_allkeys_lru_even_if_their_value_size_fragments_memory(int length) {
         limit("allkeys-lru", 4 << 20);
         fitBudgetToMaxmemory();
 
@@ -263,7 +263,7 @@ final class EvictionTest {
     }
 
     @Test
-    void an_idle_node_evicts_until_it_is_within_its_limit_and_then_sleeps() {
+    void an_idle_node_evicts_down_to_maxmemory_and_then_lets_the_event_loop_sleep() {
         fill(0, 500);
         client.send("CONFIG SET maxmemory-eviction-tenacity 0");
         limit("allkeys-random", -300_000);
@@ -349,7 +349,7 @@ final class EvictionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"noeviction", "volatile-lru"})
-    void a_transaction_that_exceeds_maxmemory_before_its_script_stays_atomic(String policy) {
+    void a_transaction_with_a_script_is_not_interrupted_by_eviction_when_it_exceeds_maxmemory(String policy) {
         limit(policy, 100_000);
         client.send("MULTI");
         client.send("SET k v PXAT 1800000000000");
@@ -404,7 +404,7 @@ final class EvictionTest {
     }
 
     @Test
-    void a_pipeline_leaves_a_large_excess_to_the_event_loop() {
+    void a_pipeline_evicts_only_a_bounded_number_of_keys_when_far_above_maxmemory() {
         fill(0, 6000);
         node.clock.nanosPerRead(25_000); // about 320 keys per time budget
         limit("allkeys-random", -5_500_000);

@@ -339,7 +339,7 @@ final class ExpiryTest {
     }
 
     @Test
-    void a_read_from_the_master_link_counts_an_expired_key_as_a_hit() {
+    void a_replicated_get_of_an_expired_key_counts_as_a_keyspace_hit() {
         Client upstream = new Client(7, new FakeConnection("10.9.9.9:1"), 0);
         upstream.kind(Client.Kind.UPSTREAM);
         expiring("a", 100);

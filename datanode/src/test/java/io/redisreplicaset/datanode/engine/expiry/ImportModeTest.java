@@ -25,7 +25,7 @@ final class ImportModeTest {
     }
 
     @Test
-    void keys_expire_once_the_mode_is_off() {
+    void keys_expire_again_once_import_mode_is_turned_off() {
         importer.sendPipeline("CLIENT IMPORT-SOURCE ON", "SET a 1 PXAT 1", "CONFIG SET import-mode no");
 
         assertThat(importer.sendPipeline("GET a", "DBSIZE")).isEqualTo("nil\n:0");
@@ -33,7 +33,7 @@ final class ImportModeTest {
     }
 
     @Test
-    void a_script_of_the_importer_sees_expired_keys() {
+    void a_script_run_by_the_import_source_client_sees_expired_keys() {
         importer.sendPipeline("CLIENT IMPORT-SOURCE ON", "SET a 1 PXAT 1");
 
         importer.send("EVAL", "return redis.call('INCR', 'a')", "0");
@@ -43,7 +43,7 @@ final class ImportModeTest {
     }
 
     @Test
-    void writes_fail_instead_of_evicting() {
+    void in_import_mode_writes_above_maxmemory_get_oom_and_no_key_is_evicted() {
         importer.sendPipeline("SET a 1", "CONFIG SET maxmemory-policy allkeys-lru maxmemory 1");
 
         assertThat(importer.send("SET b 1")).startsWith("-OOM");
@@ -51,7 +51,7 @@ final class ImportModeTest {
     }
 
     @Test
-    void an_import_source_client_is_handed_off_only_to_a_master_in_import_mode() {
+    void a_switchover_closes_an_import_source_client_unless_the_new_master_is_in_import_mode() {
         byte[] state = Ascii.bytes("*2\r\n$13\r\nimport-source\r\n$1\r\n1\r\n");
 
         node.sessions.receive(importer.client(), state);

@@ -43,7 +43,7 @@ final class MemoryReclaimerTest {
     }
 
     @Test
-    void compaction_pauses_longer_at_lower_fragmentation() {
+    void the_delay_between_defragmentation_steps_shrinks_as_fragmentation_grows() {
         assertThat(MemoryReclaimer.pauseNanos(1000, 1000)).isEqualTo(4_000_000);
         assertThat(MemoryReclaimer.pauseNanos(1000, 1100)).isEqualTo(4_000_000);
         assertThat(MemoryReclaimer.pauseNanos(1000, 1500)).isEqualTo(800_000);

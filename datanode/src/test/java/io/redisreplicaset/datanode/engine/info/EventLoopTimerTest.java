@@ -48,7 +48,7 @@ final class EventLoopTimerTest {
     }
 
     @Test
-    void the_maximum_ignores_time_between_iterations() {
+    void the_longest_iteration_metric_excludes_idle_time_between_iterations() {
         for (long millis : new long[] {3, 9, 4}) {
             pass(100, 50);
             timer.begin();

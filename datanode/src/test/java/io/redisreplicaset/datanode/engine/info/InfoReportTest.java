@@ -190,7 +190,7 @@ final class InfoReportTest {
     }
 
     @Test
-    void reports_the_initial_budget_and_the_usage_of_the_running_snapshot() {
+    void info_memory_reports_the_copy_on_write_budget_and_usage_of_a_running_snapshot() {
         Memory memory = node.core.dataset().keyspace().memory();
         int piece = memory.allocate(1 << 20);
         memory.beginSnapshot(5_000_000);
@@ -216,7 +216,7 @@ final class InfoReportTest {
     }
 
     @Test
-    void estimates_expired_stale_perc() {
+    void expired_stale_perc_rises_above_zero_after_active_expiry_finds_expired_keys() {
         client.send("SET stays 1 PX 100000");
         client.send("SET goes 1 PX 1");
         assertThat(lines("stats")).contains("expired_stale_perc:0.00", "expired_time_cap_reached_count:0");

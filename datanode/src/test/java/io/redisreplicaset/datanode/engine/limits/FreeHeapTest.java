@@ -52,7 +52,7 @@ final class FreeHeapTest {
     }
 
     @Test
-    void the_replication_stream_gets_a_gc_even_when_the_pause_budget_is_spent() {
+    void an_allocation_for_replication_may_force_a_gc_even_above_the_gc_time_limit() {
         pauseNanos = 2_000_000_000;
         assertThat(heap.has(30 * MB)).isFalse();
         garbageBytes = 10 * MB;

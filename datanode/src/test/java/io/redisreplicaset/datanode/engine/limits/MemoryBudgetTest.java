@@ -19,7 +19,7 @@ final class MemoryBudgetTest {
     }
 
     @Test
-    void every_container_size_leaves_headroom_for_loading_and_for_its_largest_value() {
+    void every_container_size_leaves_headroom_above_maxmemory_for_writes_and_for_loading() {
         for (long limit = 200 * MIB; limit <= 57 * 1024 * MIB; limit += 37 * MIB) {
             MemoryBudget pod = MemoryBudget.ofContainer(limit);
 

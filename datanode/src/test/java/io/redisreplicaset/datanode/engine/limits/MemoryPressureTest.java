@@ -61,7 +61,8 @@ final class MemoryPressureTest {
 
     @ParameterizedTest
     @CsvSource({"55, 0", "65, 1", "75, 2", "85, 3", "95, 4"})
-    void memory_is_recovered_in_the_documented_order_and_no_further_than_needed(long liveMib, int steps) {
+    void memory_pressure_forces_a_gc_before_dropping_clients_snapshots_and_replicas_only_as_needed(
+            long liveMib, int steps) {
         garbageBytes = 10 * MIB;
         large.connection.pendingBytes = 10 * MIB;
         holdInSnapshot(10 * MIB);
@@ -78,7 +79,7 @@ final class MemoryPressureTest {
     }
 
     @Test
-    void a_client_is_evicted_for_the_replication_stream_but_not_for_another_upload() {
+    void a_client_is_evicted_to_make_room_for_replication_but_not_for_the_request_of_another_client() {
         liveBytes = 60 * MIB;
         large.connection.inputBytes = 24 * MIB;
 
@@ -113,7 +114,7 @@ final class MemoryPressureTest {
     }
 
     @Test
-    void a_large_request_aborts_only_a_snapshot_that_is_slowed_on_purpose() {
+    void a_large_request_aborts_a_snapshot_to_free_memory_only_if_the_snapshot_is_deliberately_slowed() {
         liveBytes = 60 * MIB;
         holdInSnapshot(24 * MIB);
         node.core.memoryLimits().use().measure();
@@ -162,7 +163,7 @@ final class MemoryPressureTest {
     }
 
     @Test
-    void writes_are_refused_below_maxmemory_while_the_rest_of_the_process_needs_the_memory() {
+    void writes_get_oom_below_maxmemory_while_the_java_heap_takes_too_much_of_the_pod_memory() {
         writer.send("SETRANGE key 30000000 x");
         liveBytes = 69 * MIB;
         node.advanceTime(100);

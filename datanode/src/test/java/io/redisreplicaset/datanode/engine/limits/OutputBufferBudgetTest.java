@@ -89,7 +89,7 @@ final class OutputBufferBudgetTest {
     }
 
     @Test
-    void sent_replies_use_no_budget() {
+    void replies_already_sent_do_not_count_against_the_output_buffer_budget() {
         node.sessions.outputBudget().reserveOutput(other.client(), 10 * MB);
         node.sessions.outputBudget().reserveOutput(client.client(), 10 * MB);
 
@@ -98,7 +98,7 @@ final class OutputBufferBudgetTest {
     }
 
     @Test
-    void a_large_reply_cannot_use_the_budget_of_buffers_not_yet_freed() {
+    void a_client_with_a_large_reply_is_closed_if_evicting_another_client_frees_no_memory_in_time() {
         node.sessions.outputBudget().reserveOutput(other.client(), 11 * MB);
         other.connection.pendingBytes = 11 * MB;
         other.connection.freesLater = true;

@@ -44,7 +44,7 @@ final class ScriptHeapTest {
     }
 
     @Test
-    void new_garbage_allows_another_gc_within_the_same_second() {
+    void a_second_gc_is_forced_within_one_second_if_new_garbage_has_accumulated() {
         free = 800;
         heap.grant(250);
         free = 100;

@@ -15,13 +15,13 @@ final class SnapshotThrottleTest {
     private final SnapshotThrottle throttle = new SnapshotThrottle(100 * MIB, 0, 0);
 
     @Test
-    void a_write_is_admitted_only_if_its_size_fits_the_allowance() {
+    void during_a_snapshot_a_write_is_admitted_only_if_it_fits_its_share_of_the_spare_memory() {
         assertThat(throttle.admits(75 * MIB, 100 * MIB)).isTrue();
         assertThat(throttle.admits(76 * MIB, 100 * MIB)).isFalse();
     }
 
     @Test
-    void the_write_allowance_does_not_grow_without_snapshot_progress() {
+    void an_exhausted_write_allowance_is_not_refilled_while_the_snapshot_makes_no_progress() {
         for (int step = 1; step <= STEPS; step++) {
             throttle.advance(25 * MIB, 0, step, step * STEP_NANOS);
             assertThat(throttle.admits(1, 25 * MIB)).isFalse();
@@ -30,7 +30,8 @@ final class SnapshotThrottleTest {
 
     @ParameterizedTest
     @CsvSource({"0, 3", "10, 40"})
-    void a_heavy_writer_is_throttled_evenly_even_if_the_budget_shrinks_halfway(long lostMib, int maxWaitSteps) {
+    void throttled_writes_never_stall_long_even_if_spare_memory_shrinks_during_the_snapshot(
+            long lostMib, int maxWaitSteps) {
         long spare = 100 * MIB;
         int servedAt = 0;
         for (int step = 0; step < STEPS; step++) {
@@ -46,7 +47,7 @@ final class SnapshotThrottleTest {
     }
 
     @Test
-    void freed_memory_increases_the_write_allowance() {
+    void freeing_memory_during_a_snapshot_admits_more_writes() {
         throttle.advance(0, 0.5, 1, 0);
         throttle.advance(80 * MIB, 0.5, 2, 0);
 
@@ -67,7 +68,7 @@ final class SnapshotThrottleTest {
     }
 
     @Test
-    void small_writes_are_served_evenly_from_the_reserve_if_no_memory_is_spare() {
+    void without_spare_memory_small_writes_proceed_steadily_and_large_writes_wait() {
         long spare = -10 * MIB;
         SnapshotThrottle starved = new SnapshotThrottle(spare, 40 * MIB, 0);
         int servedAt = 0;

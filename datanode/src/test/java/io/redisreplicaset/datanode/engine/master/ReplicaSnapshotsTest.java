@@ -152,7 +152,7 @@ final class ReplicaSnapshotsTest {
     }
 
     @Test
-    void a_late_replica_gets_the_next_snapshot_once_the_first_is_written() {
+    void a_replica_that_connects_during_a_diskless_snapshot_waits_for_the_next_snapshot() {
         runIterations(0);
         ReplicaPeer first = replica(true);
         snapshots.serve(node.clock.nanos());
@@ -195,7 +195,7 @@ final class ReplicaSnapshotsTest {
     }
 
     @Test
-    void a_snapshot_ends_when_its_last_replica_is_dropped() throws IOException {
+    void a_replication_snapshot_is_cancelled_when_its_last_replica_disconnects() throws IOException {
         ReplicaPeer replica = replica(true);
         snapshots.serve(node.clock.nanos());
         node.snapshotRunner.runSome(0);
@@ -310,7 +310,7 @@ final class ReplicaSnapshotsTest {
     }
 
     @Test
-    void a_replica_that_attaches_during_a_save_shares_the_file_and_the_stream_after_it() {
+    void a_replica_that_joins_a_running_disk_based_sync_gets_the_same_rdb_and_all_later_writes() {
         node.settings.set(Directives.REPL_DISKLESS_SYNC, false);
         ReplicaPeer first = replica(true);
         snapshots.serve(node.clock.nanos());
@@ -352,7 +352,7 @@ final class ReplicaSnapshotsTest {
     }
 
     @Test
-    void a_flush_is_saved_without_waiting_for_a_frozen_replica() throws IOException {
+    void the_save_after_flushall_does_not_wait_for_a_stalled_full_sync() throws IOException {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
         ((FakeOutput) replica(true).output()).isFull = true;
         snapshots.serve(node.clock.nanos());

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class BacklogHoldTest {
     @Test
-    void a_backlog_problem_is_reported_until_a_minute_after_it_clears() {
+    void a_disk_backlog_error_stays_in_the_status_for_one_minute_after_it_is_resolved() {
         BacklogHold hold = new BacklogHold();
         BacklogReport first = new BacklogReport(0, 0, 0, "I/O error", "cache-1", 0);
 

@@ -77,7 +77,7 @@ final class MemberBusyTest {
     // ------------------------------------------------------------------ scripts
 
     @Test
-    void a_killed_script_call_is_rejected_for_ten_times_its_run_time() {
+    void repeating_a_timed_out_eval_is_rejected_for_ten_times_as_long_as_the_script_ran() {
         node.promote(1);
         String script = "while ARGV[1] == 'bad' do end return 1";
 
@@ -91,7 +91,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void a_script_call_killed_twice_is_rejected_four_times_as_long() {
+    void a_second_timeout_of_the_same_eval_quadruples_the_time_for_which_it_is_rejected() {
         node.promote(1);
         eval(ENDLESS, "");
         clock.advanceMillis(320_000);
@@ -110,7 +110,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void slow_pattern_matching_is_killed_before_the_busy_timeout_and_a_retry_immediately() {
+    void a_slow_keys_command_is_killed_before_the_busy_timeout_and_its_retry_is_killed_at_once() {
         node.promote(1);
         ClientUnderTest client = node.client();
         client.send("SET", "a".repeat(200_000), "1");
@@ -192,7 +192,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void an_endless_script_in_a_retried_transaction_is_rejected_after_two_kills() {
+    void an_endless_script_inside_multi_is_rejected_after_it_has_timed_out_twice() {
         node.promote(1);
         String slow = "for i = 1, 280 do redis.call('PING') end";
         long began = clock.nanos();
@@ -257,7 +257,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void a_loop_over_slow_commands_is_killed_in_time_whatever_the_busy_reply_threshold() {
+    void an_endless_script_is_killed_at_the_busy_timeout_even_with_busy_reply_threshold_zero() {
         node.promote(1);
         node.ask("CONFIG SET busy-reply-threshold 0");
         ClientUnderTest client = node.client();
@@ -302,7 +302,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void a_switchover_pause_lets_the_running_script_write_and_blocks_the_next() {
+    void a_switchover_pause_lets_the_running_script_write_and_delays_the_next_script() {
         node.promote(1);
         ClientUnderTest operator = operator();
         List<String> paused = new ArrayList<>();
@@ -321,7 +321,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void without_a_failover_a_writing_script_is_killed_at_twice_the_busy_timeout_and_propagated() {
+    void an_endless_script_that_has_written_is_killed_at_twice_the_busy_timeout_if_no_failover_occurs() {
         node.promote(1);
         long before = node.offset();
         ClientUnderTest client = node.client();
@@ -503,7 +503,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void the_standby_thread_does_not_answer_invalid_or_unauthorized_requests() {
+    void a_busy_node_does_not_answer_invalid_or_unauthorized_requests_from_its_background_thread() {
         node.runLongCommand(700);
 
         assertThat(fromStandby(InternalUser.OPERATOR, "REPLICASET STATUS")).isPresent();

@@ -59,7 +59,7 @@ final class MemberCommandsTest {
     }
 
     @Test
-    void a_killed_client_first_gets_the_reply_that_waits_for_the_quorum() {
+    void a_killed_client_still_gets_the_reply_to_a_write_that_was_awaiting_the_quorum() {
         WiredNode node = WiredNode.member(directory, "kv-0");
         String voter = "b".repeat(40);
         node.promote(1, voter);
@@ -90,7 +90,7 @@ final class MemberCommandsTest {
     }
 
     @Test
-    void a_client_pause_ends_at_an_election() {
+    void fencing_a_node_ends_client_pause() {
         WiredNode node = WiredNode.member(directory, "kv-0");
         node.ask("CLIENT PAUSE 60000 WRITE");
 
@@ -115,7 +115,7 @@ final class MemberCommandsTest {
     }
 
     @Test
-    void operator_settings_bypass_and_update_the_limits_on_config_set() {
+    void config_set_on_a_managed_node_is_limited_by_the_values_last_applied_by_the_operator() {
         WiredNode node = master("maxmemory 10mb");
         assertThat(node.ask("CONFIG SET maxmemory 20mb"))
                 .endsWith("expected at most 10485760 on a member of a set, got 20971520. Set it in spec.config");
@@ -128,7 +128,7 @@ final class MemberCommandsTest {
     }
 
     @Test
-    void a_refused_setting_leaves_the_others_of_its_request_unchanged() {
+    void config_set_applies_no_setting_if_one_of_them_is_reserved_for_the_operator() {
         WiredNode node = master();
 
         assertThat(node.ask("CONFIG SET hz 20 requirepass other")).contains("'requirepass'", "spec.auth");
@@ -137,7 +137,7 @@ final class MemberCommandsTest {
     }
 
     @Test
-    void a_lowered_maxmemory_does_not_limit_a_full_sync() {
+    void lowering_maxmemory_with_config_set_does_not_reduce_the_memory_allowed_for_a_full_sync() {
         WiredNode node = master("maxmemory 10mb");
 
         assertThat(node.ask("CONFIG SET maxmemory 1")).isEqualTo("+OK");

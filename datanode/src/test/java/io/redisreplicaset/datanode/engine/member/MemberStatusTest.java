@@ -32,7 +32,7 @@ final class MemberStatusTest {
     private static final String RELEASE = "0.4";
 
     @Test
-    void the_status_reply_matches_the_recording_for_this_release() throws IOException {
+    void the_replicaset_status_reply_matches_the_golden_file_of_this_release() throws IOException {
         EngineCore core = new EngineUnderTest("maxmemory 10mb").core;
         String actual = status(core)
                 .replace(bulk(ServerVersion.ours()), bulk(RELEASE))

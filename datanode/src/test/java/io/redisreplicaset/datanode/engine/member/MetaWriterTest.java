@@ -48,7 +48,7 @@ final class MetaWriterTest {
     }
 
     @Test
-    void a_write_completes_only_once_it_is_on_disk() {
+    void a_metadata_write_completes_only_once_it_is_on_disk() {
         long number = write(FIRST);
         assertThat(writer.queue().isOnDisk(number)).isFalse();
         assertThat(remembered).isEmpty();
@@ -60,7 +60,7 @@ final class MetaWriterTest {
     }
 
     @Test
-    void queued_writes_are_coalesced_into_the_newest() {
+    void of_several_queued_metadata_writes_only_the_newest_is_written() {
         write(FIRST);
         long second = write(SECOND);
         long third = write(THIRD);
@@ -74,7 +74,7 @@ final class MetaWriterTest {
     }
 
     @Test
-    void metadata_equal_to_the_write_in_flight_is_not_written_again() {
+    void identical_metadata_submitted_twice_is_written_once() {
         long number = write(FIRST);
 
         assertThat(write(FIRST)).isEqualTo(number);
@@ -163,7 +163,7 @@ final class MetaWriterTest {
     }
 
     @Test
-    void a_hung_disk_probe_disables_voting() {
+    void a_node_cannot_vote_while_its_disk_health_check_hangs() {
         write(FIRST);
         disk.run();
         disk.hangs = true;
@@ -177,7 +177,7 @@ final class MetaWriterTest {
     }
 
     @Test
-    void a_failed_save_disables_voting_until_a_disk_probe_succeeds() {
+    void after_a_failed_save_a_node_cannot_vote_until_a_disk_health_check_succeeds() {
         write(FIRST);
         disk.run();
 
@@ -193,7 +193,7 @@ final class MetaWriterTest {
     }
 
     @Test
-    void a_write_started_before_a_failed_save_does_not_replace_the_disk_probe() {
+    void a_failed_save_triggers_a_disk_health_check_even_if_a_metadata_write_is_in_flight() {
         write(FIRST);
         writer.onSaveResult("Input/output error");
 
@@ -204,7 +204,7 @@ final class MetaWriterTest {
     }
 
     @Test
-    void a_synchronous_write_follows_pending_writes_and_times_out_on_a_hung_disk() throws IOException {
+    void a_synchronous_metadata_write_runs_after_queued_writes_and_times_out_on_a_hung_disk() throws IOException {
         write(FIRST);
 
         writer.writeNow(SECOND);

@@ -40,7 +40,7 @@ final class BusyLimitsTest {
     }
 
     @Test
-    void a_short_busy_timeout_still_leaves_ten_seconds_for_a_failover() {
+    void a_script_that_has_written_is_killed_no_sooner_than_ten_seconds_after_the_busy_timeout() {
         BusyLimits limits = new BusyLimits(1000, 400);
         var serving = new BusyLimits.MemberState(false, false, 0);
 
@@ -49,7 +49,7 @@ final class BusyLimitsTest {
     }
 
     @Test
-    void only_a_script_that_ran_long_itself_counts_as_the_cause_of_a_timeout() {
+    void a_killed_script_is_blamed_for_the_busy_timeout_only_if_its_own_run_time_was_long() {
         assertThat(LIMITS.causedTimeout(BusyLimits.Kill.TIMEOUT, 30_000)).isTrue();
         assertThat(LIMITS.causedTimeout(BusyLimits.Kill.TIMEOUT, 1)).isFalse();
         assertThat(LIMITS.causedTimeout(BusyLimits.Kill.STALL, 1000)).isFalse();

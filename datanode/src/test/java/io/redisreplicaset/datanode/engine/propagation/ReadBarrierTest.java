@@ -50,7 +50,7 @@ final class ReadBarrierTest {
                 "FUNCTION LIST",
                 "FUNCTION DUMP"
             })
-    void a_linearizable_read_waits_for_a_later_commit(String commands) {
+    void a_linearizable_read_is_answered_only_after_the_quorum_acks_a_later_offset(String commands) {
         assertThat(client.sendPipeline(commands.split(";"))).isEmpty();
         node.advanceTime(10);
         node.runIteration();
@@ -62,7 +62,7 @@ final class ReadBarrierTest {
     }
 
     @Test
-    void concurrent_reads_share_one_replicated_ping() {
+    void concurrent_linearizable_reads_are_confirmed_by_a_single_ping_to_the_replicas() {
         List<ClientUnderTest> readers = Stream.generate(node::client).limit(20).toList();
         readers.forEach(reader -> reader.send("GET key"));
         assertThat(node.scheduler.maySleepNanos()).isZero();
@@ -75,7 +75,7 @@ final class ReadBarrierTest {
     }
 
     @Test
-    void a_replicated_ping_sent_before_a_read_does_not_confirm_that_read() {
+    void a_linearizable_read_is_not_released_by_the_ack_of_a_ping_sent_before_the_read() {
         ClientUnderTest later = node.client();
         client.send("GET key");
         node.runIteration();
@@ -96,7 +96,7 @@ final class ReadBarrierTest {
     }
 
     @Test
-    void a_fenced_master_confirms_its_reads_only_after_it_resumes() {
+    void a_linearizable_read_on_a_fenced_master_is_answered_only_after_the_master_resumes() {
         client.send("GET key");
         node.core.writePath().propagation().closedWhile(() -> true);
         node.runIteration();

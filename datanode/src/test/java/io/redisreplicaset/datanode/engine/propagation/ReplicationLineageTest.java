@@ -60,7 +60,7 @@ final class ReplicationLineageTest {
     }
 
     @Test
-    void a_discarded_replication_id_cannot_be_resumed() {
+    void psync_with_a_discarded_replication_id_gets_a_full_sync() {
         lineage.keep();
         ReplicationId kept = lineage.history().id();
         lineage.forget();
@@ -78,13 +78,13 @@ final class ReplicationLineageTest {
     }
 
     @Test
-    void data_synced_without_a_replication_id_requires_another_full_sync() {
+    void a_replica_that_synced_without_a_replication_id_requests_a_full_sync_next_time() {
         lineage.replacedWithoutId();
         assertThat(lineage.request()).isEqualTo(new PsyncRequest.Full());
     }
 
     @Test
-    void writes_advance_the_offset_of_a_replica_promoted_before_it_connected() {
+    void a_replica_promoted_right_after_loading_its_rdb_accepts_psync_from_the_saved_offset() {
         lineage.loaded(new ReplicationPosition(THEIRS, 1000, 0), false);
         lineage.promoted();
         Optional<ReplicationPosition> before = lineage.position();
@@ -139,7 +139,7 @@ final class ReplicationLineageTest {
     }
 
     @Test
-    void a_promoted_upstream_changes_the_replication_id() {
+    void a_replica_adopts_the_new_replication_id_of_its_upstream_and_remembers_the_old_id() {
         lineage.replacedBy(THEIRS, 1000, 0);
         lineage.continuedUnder(OTHER);
         assertThat(lineage.history())
@@ -167,7 +167,7 @@ final class ReplicationLineageTest {
     }
 
     @Test
-    void data_lost_during_a_load_has_no_replication_position() {
+    void a_node_that_discarded_its_data_has_no_offset_and_requests_a_full_sync() {
         lineage.replacedBy(THEIRS, 1000, 0);
         lineage.forget();
         assertThat(lineage.request()).isEqualTo(new PsyncRequest.Full());

@@ -40,7 +40,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void a_disabled_gate_sends_replies_immediately() {
+    void replies_are_sent_immediately_when_waiting_for_a_quorum_is_disabled() {
         pass(client, "a", true, 100, 0);
 
         assertThat(sent(connection)).isEqualTo("+a");
@@ -48,7 +48,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void does_not_hold_an_empty_reply() {
+    void an_empty_reply_does_not_wait_for_a_quorum() {
         on();
         gate.pass(client, new RespWriter(), true, 100, 0);
 
@@ -56,7 +56,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void holds_a_data_reply_until_its_offset_is_committed() {
+    void a_reply_that_depends_on_data_waits_until_a_quorum_has_acked_its_offset() {
         on();
         pass(client, "a", true, 100, 0);
         assertThat(sent(connection)).isEmpty();
@@ -80,7 +80,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void sends_a_reply_that_depends_on_no_data() {
+    void a_reply_that_depends_on_no_data_does_not_wait_for_a_quorum() {
         on();
 
         pass(client, "PONG", false, 100, 0);
@@ -156,7 +156,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void releases_in_offset_order() {
+    void a_commit_releases_only_the_replies_at_or_below_the_committed_offset() {
         on();
         pass(client, "a", true, 100, 0);
         pass(other, "b", true, 110, 0);
@@ -184,7 +184,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void disabling_the_gate_releases_held_replies() {
+    void waiting_replies_are_sent_when_waiting_for_a_quorum_is_disabled() {
         on();
         pass(client, "a", true, 100, 0);
 
@@ -195,7 +195,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void stops_reading_from_a_client_with_too_many_held_bytes() {
+    void reading_from_a_client_stops_while_too_many_of_its_reply_bytes_await_a_quorum() {
         on();
         String large = "x".repeat(600 * 1024);
         pass(client, large, true, 100, 0);
@@ -209,7 +209,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void reports_an_unknown_outcome_after_the_timeout() {
+    void a_client_whose_reply_times_out_waiting_for_a_quorum_gets_noquorum_and_is_closed() {
         on();
         pass(client, "a", true, 100, 0);
         pass(client, "b", true, 110, 500 * MILLI);

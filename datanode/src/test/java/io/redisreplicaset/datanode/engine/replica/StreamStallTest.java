@@ -10,7 +10,7 @@ final class StreamStallTest {
     private final StreamStall stall = new StreamStall(1000 * MILLI);
 
     @Test
-    void stall_time_runs_from_the_first_pause_until_the_stream_advances() {
+    void a_replication_stall_is_timed_from_its_first_cause_and_reports_its_latest_cause() {
         stall.held("CLIENT PAUSE", 1000 * MILLI);
         stall.held("a script is running", 2000 * MILLI);
 
@@ -22,7 +22,7 @@ final class StreamStallTest {
     }
 
     @Test
-    void a_persistent_lag_is_a_stall_but_data_in_flight_is_not() {
+    void a_lagging_replica_counts_as_stalled_only_if_the_lag_outlasts_one_heartbeat() {
         stall.upstreamReported(true, 0);
         assertThat(stall.millis(200 * MILLI)).isZero();
 

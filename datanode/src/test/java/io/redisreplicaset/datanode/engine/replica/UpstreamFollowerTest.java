@@ -110,7 +110,7 @@ final class UpstreamFollowerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"disabled", "swapdb"})
-    void a_full_sync_replaces_the_data_and_applies_commands_from_the_same_packet(String disklessLoad) {
+    void commands_in_the_same_packet_as_the_rdb_are_applied_after_the_full_sync(String disklessLoad) {
         node.ask("CONFIG SET repl-diskless-load " + disklessLoad);
         node.ask("SET old 1");
         FakeUpstream upstream = follow();
@@ -127,7 +127,7 @@ final class UpstreamFollowerTest {
     }
 
     @Test
-    void a_full_sync_with_keepalives_and_an_eof_mark_can_arrive_byte_by_byte() {
+    void a_diskless_full_sync_with_keepalives_loads_when_received_byte_by_byte() {
         FakeUpstream upstream = follow();
         upstream.completesHandshake();
         String mark = "e".repeat(40);
@@ -229,7 +229,7 @@ final class UpstreamFollowerTest {
     }
 
     @Test
-    void continue_with_a_new_id_keeps_the_old_one_as_replid2_and_disconnects_replicas() {
+    void a_continue_reply_with_a_new_replication_id_sets_replid2_and_disconnects_sub_replicas() {
         FakeUpstream first = synced();
         FakeReplica replica = FakeReplica.online(node, 7002);
         FakeUpstream second = cut(first);

@@ -121,7 +121,7 @@ final class UpstreamLoadsTest {
     }
 
     @Test
-    void data_that_must_be_kept_stays_until_the_snapshot_is_fully_loaded() {
+    void old_data_needed_for_the_quorum_is_kept_until_the_full_sync_has_loaded() {
         byte[] masterSnapshot = masterSnapshot(100_000_000);
         load.take(masterSnapshot, 0, masterSnapshot.length - 1);
         for (int i = 0; i < 10; i++) {
@@ -151,7 +151,7 @@ final class UpstreamLoadsTest {
     }
 
     @Test
-    void unprotected_old_data_is_dropped_before_loading() {
+    void old_data_not_needed_for_the_quorum_is_flushed_before_the_full_sync_loads() {
         othersCountOnData = false;
         byte[] masterSnapshot = masterSnapshot(100_000_000);
         load.take(masterSnapshot, 0, masterSnapshot.length / 2);
@@ -255,7 +255,7 @@ final class UpstreamLoadsTest {
     }
 
     @Test
-    void clients_wait_for_the_whole_load_of_a_small_file() {
+    void clients_wait_instead_of_getting_a_loading_error_while_a_small_rdb_loads() {
         beginToLoadFromFile();
 
         do {
@@ -268,7 +268,7 @@ final class UpstreamLoadsTest {
     }
 
     @Test
-    void clients_do_not_wait_long_for_a_stalled_disk() {
+    void clients_stop_waiting_for_an_rdb_load_that_has_stalled_for_two_seconds() {
         beginToLoadFromFile();
 
         node.clock.advanceNanos(2_000_000_000L);
@@ -278,7 +278,7 @@ final class UpstreamLoadsTest {
     }
 
     @Test
-    void clients_do_not_wait_for_a_cancelled_load() {
+    void clients_stop_waiting_when_the_rdb_load_is_cancelled() {
         beginToLoadFromFile();
 
         load.cancel();
@@ -287,7 +287,7 @@ final class UpstreamLoadsTest {
     }
 
     @Test
-    void clients_do_not_wait_for_a_large_file() {
+    void clients_get_a_loading_error_instead_of_waiting_while_a_large_rdb_loads() {
         node.settings.set(Directives.LOADING_EVENTS_INTERVAL_BYTES, 1024L);
 
         beginToLoadFromFile();

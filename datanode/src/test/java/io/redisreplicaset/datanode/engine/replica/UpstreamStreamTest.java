@@ -100,7 +100,7 @@ final class UpstreamStreamTest {
     }
 
     @Test
-    void a_managed_replica_stops_its_offset_before_a_failed_command() {
+    void a_managed_replica_stops_replicating_at_a_failed_command_without_advancing_its_offset() {
         take("SET key 1", "INCRBYFLOAT key nonsense", "SET other 2");
 
         assertThat(stream.applyError())
@@ -143,7 +143,7 @@ final class UpstreamStreamTest {
     }
 
     @Test
-    void an_invalid_epoch_marker_stops_replication_before_its_offset() {
+    void a_replica_stops_replicating_at_an_invalid_epoch_marker() {
         takesMarkers = false;
         take("SET key 1", "PUBLISH " + HistoryMarker.CHANNEL + " nonsense", "SET other 2");
 
@@ -156,7 +156,7 @@ final class UpstreamStreamTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"yes", "no"})
-    void a_standalone_replica_stops_its_offset_before_an_unknown_command(String readOnly) {
+    void a_standalone_replica_stops_replicating_at_an_unknown_command(String readOnly) {
         isMember = false;
         node.client().send("CONFIG SET replica-read-only " + readOnly);
         take("SET key 1", "ARSET array 0 value", "SET other 2");

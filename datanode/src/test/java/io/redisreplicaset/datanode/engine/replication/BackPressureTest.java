@@ -121,7 +121,7 @@ final class BackPressureTest {
     }
 
     @Test
-    void one_frozen_replica_slows_writers_for_four_seconds_and_never_stops_them() {
+    void a_frozen_replica_is_dropped_within_about_four_seconds_and_writes_continue() {
         assertThat(millisUntilThirdIsDropped()).isBetween(2000L, 4500L);
 
         step(toSecond);
@@ -142,7 +142,7 @@ final class BackPressureTest {
     }
 
     @Test
-    void writers_wait_for_a_slow_full_sync() {
+    void writes_are_throttled_so_that_a_slow_full_sync_succeeds_without_a_retry() {
         millisUntilThirdIsDropped();
         step(toSecond);
         step(toSecond);

@@ -55,7 +55,7 @@ final class FailoverTest {
     }
 
     @Test
-    void the_stream_pauses_and_reads_continue_until_a_replica_catches_up() {
+    void failover_pauses_writes_but_serves_reads_while_no_replica_has_caught_up() {
         assertThat(node.ask("FAILOVER")).isEqualTo("+OK");
         assertThat(replica.stream()).containsExactly("REPLCONF GETACK *");
         holdWrite();
@@ -86,7 +86,7 @@ final class FailoverTest {
     }
 
     @Test
-    void failover_to_waits_for_the_named_replica_even_if_another_is_caught_up() {
+    void failover_with_a_named_target_waits_for_that_replica_even_if_another_is_caught_up() {
         FakeReplica named = FakeReplica.online(node, 7003);
         node.ask("SET k w");
         node.ask("FAILOVER TO 10.0.0.1 7003");
@@ -196,7 +196,7 @@ final class FailoverTest {
     }
 
     @Test
-    void a_replica_takes_over_only_with_a_matching_replication_id() {
+    void psync_failover_promotes_a_replica_only_if_the_replication_id_matches() {
         follow();
 
         assertThat(askToTakeOver("b".repeat(40), 101)).startsWith("-ERR PSYNC FAILOVER replid must match");

@@ -43,7 +43,7 @@ final class MembersReplicationTest {
     }
 
     @Test
-    void a_script_that_holds_up_the_stream_of_a_replica_is_killed() {
+    void a_script_on_a_replica_is_killed_if_it_blocks_replication() {
         master.promote(1, second.status("nodeId"));
         follow(second, master);
         second.engine.clock.nanosPerRead(1_000_000);

@@ -43,7 +43,7 @@ final class ReplicationTest {
     // ------------------------------------------------------------------ PSYNC and SYNC
 
     @Test
-    void a_new_replica_gets_a_full_sync_and_later_writes_once_it_has_acked() {
+    void after_a_diskless_full_sync_the_master_streams_writes_only_once_the_replica_acks() {
         node.ask("SET before 1");
         String digest = node.engine.digest();
         FakeReplica replica = new FakeReplica(node, 7002);
@@ -82,7 +82,7 @@ final class ReplicationTest {
     }
 
     @Test
-    void sync_gets_a_snapshot_of_known_length_and_the_stream_without_any_ack() {
+    void the_legacy_sync_command_gets_a_length_prefixed_rdb_and_later_writes_without_acking() {
         ClientUnderTest tool = node.client();
 
         tool.send("SYNC");
@@ -123,7 +123,7 @@ final class ReplicationTest {
     }
 
     @Test
-    void psync_is_rejected_with_pending_output() {
+    void psync_is_rejected_if_the_client_has_unsent_replies() {
         assertThat(node.client().sendPipeline("PING", "PSYNC ? -1"))
                 .isEqualTo("+PONG\n-ERR SYNC and PSYNC are invalid with pending output");
         assertThat(node.info("connected_slaves")).isEqualTo("0");
@@ -216,7 +216,7 @@ final class ReplicationTest {
     }
 
     @Test
-    void an_unused_backlog_is_freed_after_its_ttl_and_forces_a_full_sync() {
+    void psync_gets_a_full_sync_after_repl_backlog_ttl_has_freed_the_backlog() {
         FakeReplica replica = FakeReplica.online(node, 7002);
         node.advance(25_000);
         String id = node.replicationId();
@@ -286,7 +286,7 @@ final class ReplicationTest {
     }
 
     @Test
-    void after_a_promotion_replicas_that_are_not_ahead_resume_under_a_new_id() {
+    void a_promoted_replica_grants_a_partial_resync_only_to_replicas_that_are_not_ahead_of_it() {
         FakeUpstream upstream = follow();
         FakeReplica replica = FakeReplica.online(node, 7002);
 

@@ -80,7 +80,7 @@ final class SetReplicationTest {
     }
 
     @Test
-    void a_fenced_node_still_reports_its_apply_error() {
+    void the_error_of_a_failed_replicated_command_is_still_reported_after_the_link_closes() {
         fails("could not apply 'hset' of its master");
 
         replication.closeUpstream();

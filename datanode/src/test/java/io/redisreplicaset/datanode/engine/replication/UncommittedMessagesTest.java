@@ -61,7 +61,8 @@ final class UncommittedMessagesTest {
         "HELLO 3;CLIENT TRACKING ON BCAST, SET order v, invalidate",
         "HELLO 3;CLIENT TRACKING ON, FLUSHALL, invalidate"
     })
-    void a_push_waits_for_the_commit_on_the_master_and_on_a_replica(String listens, String writes, String expected) {
+    void subscribers_on_master_and_replica_get_a_message_only_after_its_write_is_committed(
+            String listens, String writes, String expected) {
         Link fast = star();
         ClientUnderTest atMaster = listener(master, listens);
         ClientUnderTest atReplica = listener(second, listens);
@@ -113,7 +114,7 @@ final class UncommittedMessagesTest {
     }
 
     @Test
-    void replies_and_held_messages_stay_in_order() {
+    void replies_do_not_overtake_pubsub_messages_that_await_a_quorum() {
         star();
         ClientUnderTest subscriber = listener(master, "SUBSCRIBE news");
 
@@ -126,7 +127,7 @@ final class UncommittedMessagesTest {
     }
 
     @Test
-    void monitor_shows_commands_while_nothing_is_committed() {
+    void monitor_output_does_not_wait_for_a_quorum() {
         ClientUnderTest monitor = listener(master, "MONITOR");
 
         write("SET k v");
@@ -168,7 +169,7 @@ final class UncommittedMessagesTest {
     }
 
     @Test
-    void no_commit_notice_is_sent_while_no_replica_holds_a_message() {
+    void the_master_does_not_send_its_commit_offset_while_no_replica_has_a_message_waiting() {
         Link link = star();
         write("PUBLISH news hello");
         links.carryAll();
@@ -200,7 +201,7 @@ final class UncommittedMessagesTest {
     }
 
     @Test
-    void an_external_replica_receives_no_commit_notices() {
+    void the_master_does_not_send_its_commit_offset_to_an_external_replica() {
         star();
         FakeReplica redis = FakeReplica.online(master, 7001);
         listener(second, "SUBSCRIBE news");
@@ -224,7 +225,7 @@ final class UncommittedMessagesTest {
     }
 
     @Test
-    void a_held_message_is_sent_when_the_next_master_commits_its_write() {
+    void an_uncommitted_message_is_delivered_once_the_new_master_commits_its_write() {
         Link fast = star();
         ClientUnderTest subscriber = listener(second, "SUBSCRIBE news");
         write("PUBLISH news kept");
@@ -239,7 +240,7 @@ final class UncommittedMessagesTest {
     }
 
     @Test
-    void a_held_message_is_dropped_when_a_failover_undoes_its_write() {
+    void an_uncommitted_message_is_dropped_when_a_failover_loses_its_write() {
         Link fast = star();
         ClientUnderTest subscriber = listener(second, "SUBSCRIBE news");
         write("PUBLISH news undone");
@@ -279,7 +280,7 @@ final class UncommittedMessagesTest {
     }
 
     @Test
-    void a_switchover_carries_held_messages_to_the_next_master() {
+    void after_a_switchover_the_new_master_delivers_the_uncommitted_messages_of_a_subscriber_in_order() {
         byte[] state = carriedWithHeldMessage();
         second.promote(2, third.status("nodeId"));
         second.client().send("PUBLISH news later");
@@ -293,7 +294,7 @@ final class UncommittedMessagesTest {
     }
 
     @Test
-    void a_new_master_rejects_a_handed_off_subscriber_whose_message_it_never_replicated() {
+    void a_switchover_closes_a_subscriber_whose_pending_message_did_not_reach_the_new_master() {
         byte[] state = carriedWithHeldMessage();
         third.promote(2);
         // The new master's offset now passes that of the message, and another epoch begins after it.

@@ -146,7 +146,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void saves_and_exits() throws IOException {
+    void shutdown_with_save_points_saves_the_rdb_and_exits_with_status_0() throws IOException {
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
         assertThat(done).containsExactly("hold", "hold", "exit 0");
         assertThat(disk.loaded()).isEqualTo(node.digest());
@@ -210,7 +210,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void shutdown_now_does_not_wait() {
+    void shutdown_now_does_not_wait_for_replicas() {
         replicas.add(new ShutdownParticipants.Replica("10.0.0.2:6379", -5, 3, "online"));
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, true, false);
         assertThat(done).containsExactly("hold", "exit 0");
@@ -364,7 +364,7 @@ final class ShutdownTest {
 
     @ParameterizedTest
     @CsvSource({"30, 0, 25", "30, 500, 15", "90, 500, 75", "30, 5000, 10", ", 0, 10"})
-    void the_wait_for_a_switchover_leaves_enough_of_the_grace_period_to_save(
+    void a_master_stops_waiting_for_a_switchover_in_time_to_save_within_the_termination_grace_period(
             String graceSeconds, long mib, int waitedSeconds) throws ConfigException {
         grace = TerminationGrace.parse(graceSeconds);
         usedBytes = mib << 20;
@@ -395,7 +395,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void a_configured_timeout_is_not_extended_even_if_it_equals_the_default() {
+    void an_explicit_shutdown_timeout_limits_the_switchover_wait_even_if_it_equals_the_default() {
         node.settings.set(Directives.SHUTDOWN_TIMEOUT_SECONDS, 10L);
         terminateMaster();
 
@@ -403,7 +403,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void after_an_extended_switchover_wait_the_node_saves_without_further_waiting() {
+    void after_the_switchover_wait_times_out_shutdown_does_not_wait_for_replicas_or_proxied_clients() {
         replicas.add(new ShutdownParticipants.Replica("10.0.0.2:6379", -5, 3, "online"));
         proxiedClients = 1;
         terminateMaster();
@@ -416,13 +416,13 @@ final class ShutdownTest {
     }
 
     @Test
-    void an_invalid_grace_period_error_names_the_variable_and_value() {
+    void the_error_for_an_invalid_grace_period_names_the_variable_and_its_value() {
         assertThatThrownBy(() -> TerminationGrace.parse("30s"))
                 .hasMessageContainingAll(TerminationGrace.VARIABLE, "'30s'");
     }
 
     @Test
-    void a_master_without_a_successor_still_exits() {
+    void a_master_exits_even_if_no_replica_takes_over() {
         member.isMember = true;
         member.isMaster = true;
         replicas.add(new ShutdownParticipants.Replica("10.0.0.2:6379", -5, 3, "online"));
@@ -512,7 +512,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void a_shutdown_during_a_script_saves_after_it_and_can_be_aborted_until_then() {
+    void a_shutdown_requested_during_a_script_is_deferred_and_can_be_aborted_until_it_starts() {
         member.isMember = true;
         shutdown.shutdownAfterScript();
         assertThat(shutdown.abortShutdown()).isTrue();
@@ -550,7 +550,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void a_signal_aborted_before_the_next_tick_does_nothing() {
+    void shutdown_abort_right_after_sigterm_keeps_the_node_running() {
         shutdown.signalled("SIGTERM");
         assertThat(shutdown.abortShutdown()).isTrue();
         shutdown.tick(0);

@@ -75,7 +75,7 @@ final class BroadcastTest {
     }
 
     @Test
-    void a_message_leaves_its_shard_only_once_it_is_committed() {
+    void a_pubsub_message_is_sent_to_other_shards_only_once_it_is_committed() {
         stream.announceableOffset = 0;
         publisher.sendPipeline("PUBLISH news a", "PUBLISH news b");
         advance(0);
@@ -100,7 +100,7 @@ final class BroadcastTest {
     }
 
     @Test
-    void a_replica_publishes_through_its_master() {
+    void a_replica_forwards_publish_to_its_master() {
         stream.isMaster = false;
         assertThat(publisher.send("PUBLISH news a")).isEqualTo(":1");
         advance(0);
@@ -113,7 +113,7 @@ final class BroadcastTest {
     }
 
     @Test
-    void a_master_delivers_all_messages_but_relays_to_other_shards_only_those_from_its_replicas() {
+    void a_master_relays_messages_from_its_replicas_to_other_shards_but_not_messages_from_other_shards() {
         assertThat(publisher.send("REPLICASET PUBLISH 1 SHARD news a ALL news b"))
                 .isEqualTo("+OK");
         advance(0);
@@ -154,7 +154,7 @@ final class BroadcastTest {
     }
 
     @Test
-    void a_slow_shard_delays_publishers_and_loses_nothing() {
+    void a_slow_shard_delays_publishers_and_loses_no_messages() {
         congest();
         peersAnswer = true;
         advance(0);
@@ -188,7 +188,7 @@ final class BroadcastTest {
     }
 
     @Test
-    void a_forwarded_publish_is_acknowledged_only_once_the_queue_has_drained() {
+    void a_large_forwarded_publish_is_acknowledged_only_once_it_can_be_replicated() {
         stream.mayAppend = false;
         assertThat(publisher.send("REPLICASET PUBLISH 1 SHARD large " + LARGE.repeat(3)))
                 .isEmpty();

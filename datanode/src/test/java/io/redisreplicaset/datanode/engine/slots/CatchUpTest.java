@@ -20,24 +20,24 @@ final class CatchUpTest {
     }
 
     @Test
-    void catch_up_completes_only_after_a_fast_round_trip_to_the_target() {
+    void a_slot_migration_counts_as_caught_up_only_after_a_fast_round_trip_to_the_target() {
         assertThat(isCompleteAfterProbe(SLOW_NANOS, 100)).isFalse();
         assertThat(isCompleteAfterProbe(CatchUp.FAST_PROBE_NANOS, 100)).isTrue();
     }
 
     @Test
-    void catch_up_completes_after_one_round_trip_if_there_were_no_writes() {
+    void a_slot_migration_without_writes_counts_as_caught_up_after_one_round_trip() {
         assertThat(isCompleteAfterProbe(SLOW_NANOS, 0)).isTrue();
     }
 
     @Test
-    void catch_up_ends_early_when_pending_changes_would_throttle_writes() {
+    void a_slot_migration_ends_its_catch_up_phase_early_if_too_many_changes_are_pending() {
         long changeBytes = SlotExport.CAUGHT_UP_BYTES + 1;
         assertThat(isCompleteAfterProbe(SLOW_NANOS, changeBytes)).isTrue();
     }
 
     @Test
-    void catch_up_with_a_slow_target_ends_after_the_maximum_number_of_round_trips() {
+    void a_slot_migration_to_a_slow_target_ends_its_catch_up_phase_at_the_round_trip_limit() {
         for (int probe = 1; probe < CatchUp.MAX_PROBES; probe++) {
             assertThat(isCompleteAfterProbe(SLOW_NANOS, 100)).isFalse();
         }

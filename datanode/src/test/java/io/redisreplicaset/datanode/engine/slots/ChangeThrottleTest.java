@@ -26,7 +26,7 @@ final class ChangeThrottleTest {
     }
 
     @Test
-    void writes_are_delayed_briefly_and_only_while_a_large_migration_backlog_makes_progress() {
+    void writes_are_delayed_briefly_while_a_slot_migration_lags_but_not_once_it_has_stalled() {
         assertThat(throttle.update(true, 1, LIMIT / 4, 0)).isFalse();
         assertThat(throttle.update(true, 1, LIMIT / 2, 1)).isTrue();
         assertThat(throttle.update(true, 1, LIMIT / 2, ChangeThrottle.MAX_DELAY_NANOS))

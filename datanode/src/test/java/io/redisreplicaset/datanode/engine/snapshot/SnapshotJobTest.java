@@ -165,7 +165,7 @@ final class SnapshotJobTest {
     }
 
     @Test
-    void writes_one_block_per_step() {
+    void each_step_of_a_snapshot_job_writes_a_bounded_amount_of_data() {
         fill();
         RecordingTarget target = new RecordingTarget();
         SnapshotJob snapshotJob = begin(node, target);

@@ -43,7 +43,7 @@ final class SnapshotLoadTest {
     }
 
     @Test
-    void a_master_skips_expired_keys_and_reports_them() {
+    void a_master_skips_and_counts_expired_keys_while_loading_an_rdb() {
         SnapshotLoad load = load(IN_PLACE, snapshot);
         assertThat(load.state()).isEqualTo(State.LOADED);
         assertThat(load.keysLoaded()).isEqualTo(2);
@@ -105,7 +105,7 @@ final class SnapshotLoadTest {
     }
 
     @Test
-    void waits_between_keys_if_configured() {
+    void loading_waits_for_key_load_delay_between_keys() {
         node.settings.set(Directives.KEY_LOAD_DELAY_MICROS, 1_000_000L);
         SnapshotLoad load = begin(ASIDE);
         for (int i = 0; i < 10 && load.state() == State.LOADING; i++) {
@@ -133,7 +133,7 @@ final class SnapshotLoadTest {
     }
 
     @Test
-    void reports_its_progress() {
+    void load_progress_rises_from_0_to_100_percent() {
         for (int i = 0; i < 20_000; i++) {
             master.set(0, "key" + i, "value");
         }
@@ -192,7 +192,7 @@ final class SnapshotLoadTest {
     }
 
     @Test
-    void does_not_trust_the_declared_key_count() {
+    void a_huge_declared_key_count_in_the_rdb_does_not_break_loading() {
         // The RESIZEDB hint of this RDB file declares 2^62 keys.
         byte[] hugeKeyCount = HexBytes.of("5245444953 30303130 FE00 FB 814000000000000000 00 FF 0000000000000000");
         assertThat(load(new Mode(true, true, false, hugeKeyCount.length), hugeKeyCount)
@@ -202,7 +202,7 @@ final class SnapshotLoadTest {
     }
 
     @Test
-    void keeps_no_table_capacity_for_skipped_keys() {
+    void expired_keys_skipped_while_loading_do_not_leave_an_oversized_hash_table() {
         for (int i = 0; i < 20_000; i++) {
             master.set(i % 2 * 4, "over" + i, "x");
             expire(master, i % 2 * 4, "over" + i, master.clock.unixMillis() - 1);

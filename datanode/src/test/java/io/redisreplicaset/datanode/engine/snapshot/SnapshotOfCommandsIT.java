@@ -52,7 +52,7 @@ final class SnapshotOfCommandsIT {
     @ParameterizedTest
     @EnabledOnOs(OS.LINUX)
     @ValueSource(longs = {Memory.DEFAULT_CAPACITY, Memory.MAX_CAPACITY})
-    void snapshots_work_at_high_addresses_where_references_are_negative(long capacity) {
+    void snapshots_are_correct_for_data_in_the_upper_half_of_the_address_space(long capacity) {
         try (Memory memory = Memory.reserve(capacity)) {
             memory.allocate(capacity / 2 - memory.takenBytes());
             assertThat(memory.allocate(16)).isNegative();

@@ -51,7 +51,7 @@ final class SnapshotReloadTest {
     }
 
     @Test
-    void pending_writes_of_a_transaction_are_propagated_before_the_snapshot() {
+    void debug_reload_inside_multi_first_propagates_the_earlier_writes() {
         node.core.writePath().stream().enableBacklog();
         node.core.writePath().propagation().gather(0, SnapshotFixture.bytes("INCR"), SnapshotFixture.bytes("a"));
 

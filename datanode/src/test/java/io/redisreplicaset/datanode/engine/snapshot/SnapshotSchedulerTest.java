@@ -137,7 +137,8 @@ final class SnapshotSchedulerTest {
 
     @ParameterizedTest
     @CsvSource({"5, true", "3, false"})
-    void the_snapshot_thread_yields_until_a_quarter_of_the_copy_on_write_budget_is_used(int part, boolean givesWay) {
+    void the_snapshot_thread_yields_the_cpu_only_below_a_quarter_of_the_copy_on_write_budget(
+            int part, boolean givesWay) {
         long budget = 30_000_000;
         SnapshotScheduler scheduler = new SnapshotScheduler(
                 node.core.env(),

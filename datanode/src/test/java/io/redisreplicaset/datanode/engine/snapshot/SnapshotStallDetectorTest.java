@@ -25,7 +25,7 @@ final class SnapshotStallDetectorTest {
     }
 
     @Test
-    void ignores_a_pause_of_the_whole_process() {
+    void a_freeze_of_the_whole_process_is_not_reported_as_a_snapshot_stall() {
         assertThat(detector.isStalled(7, SECOND)).isFalse();
         assertThat(detector.isStalled(7, 60 * SECOND)).isFalse();
         assertThat(detector.isStalled(7, 61 * SECOND)).isFalse();

@@ -201,7 +201,7 @@ final class SnapshotUnderLoadTest {
     }
 
     @Test
-    void a_large_rpush_waits_until_all_copies_of_its_elements_fit() {
+    void an_rpush_too_large_for_the_spare_memory_waits_for_the_snapshot_and_then_succeeds() {
         fillAndBegin("SET key", VALUE);
 
         assertThat(writer.send("RPUSH list" + (" " + VALUE).repeat(20))).isEmpty();
@@ -211,7 +211,7 @@ final class SnapshotUnderLoadTest {
     }
 
     @Test
-    void the_next_save_is_postponed_for_as_long_as_writes_have_waited() {
+    void after_a_snapshot_delayed_writes_the_next_save_is_postponed_by_the_same_duration() {
         fillAndBegin("SET key", VALUE);
         writer.send("RPUSH list" + (" " + VALUE).repeat(20));
         saveBlock();
@@ -227,7 +227,7 @@ final class SnapshotUnderLoadTest {
     }
 
     @Test
-    void a_hung_disk_does_not_hold_the_replication_stream_behind_a_large_value() {
+    void a_snapshot_on_a_hung_disk_delays_a_large_replicated_value_for_at_most_one_second() {
         fillAndBegin("SET key", VALUE);
         UpstreamThrottle upstream =
                 new UpstreamThrottle(node.core.memoryLimits().writeThrottle(), memory);

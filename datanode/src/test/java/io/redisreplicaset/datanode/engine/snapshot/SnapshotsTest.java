@@ -75,7 +75,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void a_scheduled_save_begins_when_the_running_one_is_over() {
+    void a_scheduled_bgsave_starts_when_the_running_save_ends() {
         disk.snapshots.saveInBackground(false, false);
         assertThat(disk.snapshots.saveInBackground(true, false)).isEqualTo("Background saving scheduled");
         disk.runIterations(10);
@@ -109,7 +109,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void automatic_saves_are_suspended_while_the_data_exists_only_on_disk() {
+    void background_saves_do_not_overwrite_the_rdb_after_a_full_sync_discarded_the_data_in_memory() {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(1, 1)));
         disk.snapshots.saveInBackground(true, true);
         node.core.dataset().state().standaloneDataDiscarded();
@@ -160,7 +160,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void an_internally_requested_save_is_not_satisfied_by_one_that_started_earlier() throws IOException {
+    void an_internal_save_request_during_bgsave_causes_a_second_save() throws IOException {
         disk.snapshots.saveInBackground(false, false);
         write("c", "3");
         BooleanSupplier isSaved = requestWithSavePoints();
@@ -273,7 +273,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void a_flush_cancels_a_snapshot_that_is_written_for_another_purpose_instead_of_waiting() throws IOException {
+    void flushall_cancels_an_unrelated_running_snapshot_so_that_its_own_save_can_start() throws IOException {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
         List<String> outcomes = new ArrayList<>();
         SnapshotScheduler.Listener other = new SnapshotScheduler.Listener() {
@@ -333,8 +333,8 @@ final class SnapshotsTest {
 
     @ParameterizedTest
     @CsvSource({"1, true", "2, true", "1, false"})
-    void bgsave_right_after_flushall_starts_and_saves_the_data_as_of_that_command(
-            int flushes, boolean isInLaterIteration) throws IOException {
+    void bgsave_right_after_flushall_starts_at_once_and_excludes_later_writes(int flushes, boolean isInLaterIteration)
+            throws IOException {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
         node.core.dataset().keyspace().clear();
         for (int i = 0; i < flushes; i++) {
@@ -443,7 +443,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void info_has_redis_fields_in_redis_order() {
+    void info_lists_the_rdb_fields_in_the_same_order_as_redis() {
         assertThat(disk.info().stream().map(line -> line.substring(0, line.indexOf(':'))))
                 .containsExactly(
                         "loading",
@@ -467,7 +467,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void a_background_save_lets_defragmentation_free_its_memory_first() {
+    void bgsave_is_postponed_until_a_running_defragmentation_finishes() {
         Keyspace keyspace = fragmentMemory();
 
         assertThat(disk.snapshots.saveInBackground(false, false)).isEqualTo("Background saving scheduled");
@@ -543,7 +543,7 @@ final class SnapshotsTest {
     }
 
     @Test
-    void only_an_expedited_bgsave_starts_right_after_a_snapshot_that_delayed_writes() {
+    void bgsave_is_postponed_after_a_snapshot_that_delayed_writes_unless_it_is_marked_urgent() {
         disk.snapshots.saveInBackground(false, false);
         node.core.memoryLimits().use().budget(new MemoryBudget(1, true, 1, 1, 1, 1, 1));
         assertThat(node.core.memoryLimits().writeThrottle().waitsForSnapshot()).isTrue();

@@ -33,7 +33,7 @@ final class ImporterTest {
     // ------------------------------------------------------------------ REPLICASET commands
 
     @Test
-    void replacing_existing_data_needs_confirmation_and_waits_for_the_full_sync_to_complete() {
+    void an_import_replaces_existing_data_only_after_confirmation_and_a_complete_full_sync() {
         node.ask("SET own 1");
 
         assertThat(source.sourceCommand("BEGIN")).startsWith("-HOLDSDATA ");
@@ -68,7 +68,7 @@ final class ImporterTest {
     }
 
     @Test
-    void both_source_connections_authenticate_and_replication_announces_port_zero() {
+    void the_importer_authenticates_both_source_connections_and_announces_listening_port_0() {
         source.sourceCommand("BEGIN");
 
         source.link(ImportUnderTest.ACCESS + "\nuser copier\npassword secret");
@@ -84,7 +84,7 @@ final class ImporterTest {
     }
 
     @Test
-    void repeated_commands_are_no_ops_and_new_settings_reconnect_with_a_partial_resync() {
+    void a_repeated_source_link_command_reconnects_only_if_its_settings_changed() {
         source.follow();
         List<FakeUpstream> first = node.upstreams.attempts();
 
@@ -99,7 +99,7 @@ final class ImporterTest {
     }
 
     @Test
-    void unlinking_the_source_keeps_the_data_and_stays_read_only() {
+    void after_source_unlink_the_node_keeps_the_imported_data_and_stays_read_only() {
         source.follow();
 
         source.sourceCommand("UNLINK");
@@ -111,7 +111,7 @@ final class ImporterTest {
     }
 
     @Test
-    void after_a_new_promotion_the_import_waits_for_link_and_resumes_at_the_same_offset() {
+    void after_a_promotion_the_source_link_command_resumes_the_import_at_the_same_offset() {
         source.follow();
         source.write("SET n 1");
 
@@ -126,7 +126,7 @@ final class ImporterTest {
     }
 
     @Test
-    void replicaset_yield_stops_writes_only_if_another_replica_set_is_importing() {
+    void replicaset_yield_makes_the_master_read_only_if_and_only_if_another_set_is_importing_from_it() {
         assertThat(node.ask("REPLICASET YIELD")).isEqualTo("-ERR No other set follows this one");
         FakeReplica.online(node, 0);
 
@@ -174,7 +174,7 @@ final class ImporterTest {
     }
 
     @Test
-    void an_epoch_marker_from_the_source_is_acked_but_replaced_with_a_local_one() {
+    void an_epoch_marker_from_the_source_is_acked_but_not_relayed_to_replicas() {
         source.follow();
         FakeReplica replica = FakeReplica.online(node, 7002);
 
@@ -186,7 +186,7 @@ final class ImporterTest {
     }
 
     @Test
-    void markers_sent_while_the_source_is_idle_do_not_change_the_source_offset() {
+    void progress_markers_sent_to_replicas_do_not_change_the_offset_acked_to_an_idle_source() {
         source.follow();
         FakeReplica replica = FakeReplica.online(node, 7002);
 
@@ -225,7 +225,7 @@ final class ImporterTest {
     }
 
     @Test
-    void a_command_that_fails_here_reaches_no_replica_and_forces_a_full_sync() {
+    void an_imported_command_that_fails_is_not_replicated_and_forces_a_full_sync_from_the_source() {
         source.follow();
         FakeReplica replica = FakeReplica.online(node, 7002);
 
@@ -316,7 +316,7 @@ final class ImporterTest {
     }
 
     @Test
-    void a_silent_control_connection_is_replaced_while_the_stream_flows() {
+    void an_unresponsive_control_connection_to_the_source_is_reopened_without_interrupting_replication() {
         source.follow();
 
         node.advance(6000);

@@ -65,7 +65,7 @@ final class SourceSessionTest {
     }
 
     @Test
-    void cutover_pauses_and_fences_the_source_then_enables_writes_and_unpauses_it() {
+    void cutover_enables_local_writes_only_after_writes_on_the_source_are_blocked() {
         reachFencing();
         assertIsClosed();
 
@@ -134,7 +134,7 @@ final class SourceSessionTest {
     }
 
     @Test
-    void a_repeated_command_does_not_restart_the_cut_over() {
+    void a_repeated_cutover_command_does_not_restart_a_running_cutover() {
         reachHolding();
 
         source.sourceCommand("CUTOVER safe");

@@ -93,7 +93,8 @@ final class SharedSnapshotFileTest {
     }
 
     @Test
-    void a_replication_only_file_is_unlinked_but_readable_by_late_replicas() throws IOException {
+    void an_rdb_written_only_for_replication_is_unlinked_but_stays_readable_for_replicas_that_join_later()
+            throws IOException {
         SnapshotTail first = file.tail(() -> {});
         file.begin();
         write("new ");
@@ -107,7 +108,7 @@ final class SharedSnapshotFileTest {
     }
 
     @Test
-    void discarding_keeps_the_old_rdb_file() throws IOException {
+    void a_discarded_snapshot_leaves_the_old_rdb_file_in_place() throws IOException {
         file.saveAs("dump.rdb");
         file.begin();
         write("new");
@@ -225,7 +226,7 @@ final class SharedSnapshotFileTest {
     }
 
     @Test
-    void the_memory_fallback_has_a_size_limit() throws IOException {
+    void a_snapshot_buffered_in_memory_on_a_full_disk_has_a_size_limit() throws IOException {
         Files.createSymbolicLink(directory.resolve(FIRST), Path.of("/dev/full"));
         file.tail(() -> {});
         file.begin();

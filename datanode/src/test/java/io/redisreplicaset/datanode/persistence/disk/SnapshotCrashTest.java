@@ -112,7 +112,7 @@ final class SnapshotCrashTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void after_any_disk_failure_the_rdb_file_is_complete_and_at_least_the_last_reported_save(boolean isReceived)
+    void a_disk_failure_at_any_step_leaves_a_complete_rdb_no_older_than_the_last_successful_save(boolean isReceived)
             throws IOException {
         Scenario undisturbed = new Scenario(0).execute(isReceived);
         assertThat(undisturbed.reported).isEqualTo(VERSIONS.size() - 1);

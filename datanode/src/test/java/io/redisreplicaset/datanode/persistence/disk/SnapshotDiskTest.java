@@ -77,7 +77,7 @@ final class SnapshotDiskTest {
     }
 
     @Test
-    void a_failure_in_the_background_is_reported_once_and_removes_what_was_written() throws IOException {
+    void a_failed_background_write_is_reported_once_and_its_temp_file_is_removed() throws IOException {
         Files.writeString(file(), "old");
         Files.createSymbolicLink(directory.resolve("temp-" + PROCESS_ID + "-1.rdb"), Path.of("/dev/full"));
         BackgroundSnapshotFile file = disk.createInBackground(directory.toString(), "dump.rdb", listener);
@@ -95,7 +95,7 @@ final class SnapshotDiskTest {
     }
 
     @Test
-    void a_discarded_background_file_reports_nothing_more() {
+    void a_discarded_snapshot_file_sends_no_further_events_to_its_listener() {
         BackgroundSnapshotFile file = disk.createInBackground(directory.toString(), "dump.rdb", listener);
         file.add(block("new"));
         file.commit();

@@ -26,7 +26,7 @@ final class YieldBudgetTest {
     }
 
     @Test
-    void a_snapshot_job_always_yields_while_yields_are_short() {
+    void a_snapshot_job_yields_the_cpu_at_every_chance_while_the_cpu_is_uncontended() {
         assertThat(runJob(100_000)).isEqualTo(STRIDES);
     }
 

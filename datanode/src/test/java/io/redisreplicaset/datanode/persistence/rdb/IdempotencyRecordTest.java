@@ -21,7 +21,7 @@ final class IdempotencyRecordTest {
                 HEADER + ONE + ZERO + "0000000270",
                 HEADER + ONE + ZERO + "ffffffff70"
             })
-    void a_record_with_an_impossible_limit_or_length_is_refused(String hex) {
+    void an_xadd_idmp_record_with_an_invalid_limit_or_length_is_rejected(String hex) {
         assertThat(IdempotencyRecord.decode(HexFormat.of().parseHex(hex))).isNull();
     }
 }

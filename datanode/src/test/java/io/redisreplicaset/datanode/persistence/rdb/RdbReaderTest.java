@@ -191,7 +191,7 @@ final class RdbReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"redis-8.6.rdb", "redis-8.8.rdb"})
-    void reads_the_streams_of_redis_8_and_drops_nothing(String name) throws RdbFormatException {
+    void reads_redis_8_streams_without_skipping_any_of_their_data(String name) throws RdbFormatException {
         assertThat(ReadSnapshot.inPieces(ReadSnapshot.file(name), 1).events)
                 .contains("stream plain", "stream jobs", "stream once")
                 .noneMatch(event -> event.startsWith("skipped"));
@@ -219,7 +219,7 @@ final class RdbReaderTest {
     }
 
     @Test
-    void reads_valkey_9() throws RdbFormatException {
+    void reads_an_rdb_file_with_the_valkey_9_header() throws RdbFormatException {
         assertThat(ReadSnapshot.of(bytes("56414C4B4559303830 FE00 00 01 6B 01 76 FF 0000000000000000"))
                         .valueOf("k"))
                 .isEqualTo("v");

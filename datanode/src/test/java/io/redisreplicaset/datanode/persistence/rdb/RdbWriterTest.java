@@ -118,7 +118,7 @@ final class RdbWriterTest {
     }
 
     @Test
-    void a_large_value_modified_during_the_save_is_written_unmodified() throws RdbFormatException {
+    void a_large_value_modified_during_the_save_is_written_with_its_original_content() throws RdbFormatException {
         byte[] original = new byte[1_000_000];
         new Random(5).nextBytes(original);
         StoredKey key = stored("k", original);

@@ -136,7 +136,7 @@ final class BacklogTest {
     }
 
     @Test
-    void writes_during_a_full_sync_stay_in_memory_only_once_the_disk_backlog_is_full() {
+    void unread_replication_data_accumulates_in_memory_only_after_the_disk_backlog_is_full() {
         BacklogReader reader = readerAt(1);
         writeFor(15);
         assertThat(stream.allocatedBytes()).isLessThan(2 * MIB);
@@ -149,7 +149,7 @@ final class BacklogTest {
     }
 
     @Test
-    void readers_at_random_speeds_get_every_byte_from_a_disk_that_pauses() {
+    void readers_at_random_speeds_get_every_byte_even_if_the_disk_hangs_intermittently() {
         SplittableRandom random = new SplittableRandom(1);
         List<BacklogReader> three = List.of(readerAt(1), readerAt(1), readerAt(1));
         for (int round = 0; round < 60; round++) {
@@ -215,7 +215,7 @@ final class BacklogTest {
     }
 
     @Test
-    void low_disk_space_deletes_unneeded_segments_first_and_needed_ones_last() throws IOException {
+    void on_low_disk_space_segments_that_no_replica_needs_are_deleted_first() throws IOException {
         limits = new BacklogLimits(16 * MIB, false, DiskSpace.MARGIN_BYTES + 26 * MIB, 10 * MIB, 0, 8 * MIB);
         writeFor(20);
         BacklogReader reader = readerAt(stream.offset() - 10 * MIB);
@@ -247,7 +247,7 @@ final class BacklogTest {
     }
 
     @Test
-    void the_backlog_frees_reserved_disk_space_for_a_blocking_save() {
+    void the_disk_backlog_shrinks_to_make_room_for_a_foreground_save() {
         limits = new BacklogLimits(16 * MIB, false, DiskSpace.MARGIN_BYTES + 26 * MIB, 10 * MIB, 10 * MIB, 8 * MIB);
         writeFor(20);
         assertThat(backlog.diskBytes()).isEqualTo(16 * MIB);

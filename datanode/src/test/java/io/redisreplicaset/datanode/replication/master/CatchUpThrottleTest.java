@@ -70,7 +70,7 @@ final class CatchUpThrottleTest {
     }
 
     @Test
-    void a_replica_that_reconnects_far_behind_limits_writes_to_part_of_the_free_backlog() {
+    void a_replica_that_reconnects_far_behind_throttles_writes_before_the_backlog_is_full() {
         CatchUpThrottle throttle = new CatchUpThrottle(0);
         throttle.update(new CatchUpThrottle.Position(0, 0, 100 * MB, 0, 0, true), 0);
         assertThat(throttle.hasCaughtUp()).isTrue();
@@ -83,7 +83,7 @@ final class CatchUpThrottleTest {
     }
 
     @Test
-    void a_replica_only_as_fast_as_the_writers_catches_up_without_filling_the_backlog() {
+    void throttling_bounds_the_lag_of_a_replica_that_is_no_faster_than_the_writers() {
         assertThat(sync(16_000 * MB, 10_000, 10_000, 300, 0).maxLagBytes()).isLessThan(SNAPSHOT_BYTES + MB);
     }
 

@@ -9,13 +9,13 @@ final class CommitFeedTest {
     private final CommitFeed feed = new CommitFeed();
 
     @Test
-    void the_first_commit_notice_is_capped_at_the_replica_offset() {
+    void the_first_commit_offset_sent_to_a_replica_does_not_exceed_the_offset_of_that_replica() {
         assertThat(feed.next(100, 500, 400)).hasValue(100);
         assertThat(feed.next(500, 500, 500)).isEmpty();
     }
 
     @Test
-    void an_async_master_sends_no_commit_notices() {
+    void a_master_with_async_durability_sends_no_commit_offsets_to_replicas() {
         feed.await(200);
 
         assertThat(feed.next(100, 500, CommitNotice.UNTRACKED)).isEmpty();
@@ -23,7 +23,7 @@ final class CommitFeedTest {
     }
 
     @Test
-    void a_lagging_replica_gets_commit_notices_at_command_boundaries() {
+    void a_lagging_replica_is_sent_commit_offsets_only_between_commands() {
         assertThat(feed.next(0, 500, 0)).hasValue(0);
         feed.await(300);
 
@@ -34,7 +34,7 @@ final class CommitFeedTest {
     }
 
     @Test
-    void a_chained_replica_is_notified_when_commit_tracking_stops_or_starts() {
+    void a_sub_replica_is_notified_when_its_upstream_stops_or_starts_reporting_commit_offsets() {
         assertThat(feed.next(100, 100, 100)).hasValue(100);
 
         assertThat(feed.next(100, 100, CommitNotice.UNTRACKED)).hasValue(CommitNotice.UNTRACKED);

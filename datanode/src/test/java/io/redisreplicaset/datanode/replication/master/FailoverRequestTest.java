@@ -37,7 +37,7 @@ final class FailoverRequestTest {
     }
 
     @Test
-    void force_applies_only_at_the_timeout_even_if_the_target_disconnected() {
+    void failover_force_picks_its_target_at_the_timeout_even_if_the_target_has_disconnected() {
         assertThat(to(BEHIND, true).next(REPLICAS, 99)).isEqualTo(new Step.Wait());
         assertThat(to(BEHIND, true).next(List.of(), 100)).isEqualTo(new Step.Force(BEHIND));
     }

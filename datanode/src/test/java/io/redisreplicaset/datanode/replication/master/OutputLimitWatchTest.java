@@ -34,7 +34,7 @@ final class OutputLimitWatchTest {
     }
 
     @Test
-    void zero_is_no_limit() {
+    void an_output_buffer_limit_of_zero_means_unlimited() {
         Limits none = new Limits(0, 0, 0, 10);
         assertThat(watch.isExceeded(Long.MAX_VALUE, none, 0)).isFalse();
         assertThat(watch.isExceeded(Long.MAX_VALUE, none, Long.MAX_VALUE)).isFalse();

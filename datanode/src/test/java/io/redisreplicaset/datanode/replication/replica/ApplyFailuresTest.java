@@ -22,7 +22,7 @@ final class ApplyFailuresTest {
     }
 
     @Test
-    void a_failure_is_reported_until_the_stream_has_flowed_for_ten_minutes() {
+    void a_replication_error_is_reported_until_replication_has_worked_for_ten_minutes() {
         failures.failed("could not apply 'hset'");
         failures.tick(false, 3600 * SECOND);
         failures.tick(true, 4199 * SECOND);
@@ -34,7 +34,7 @@ final class ApplyFailuresTest {
     }
 
     @Test
-    void a_disconnect_restarts_the_ten_minute_recovery_period() {
+    void a_disconnect_restarts_the_ten_minute_timer_that_clears_a_replication_error() {
         failures.failed("could not apply 'hset'");
         failures.tick(true, 500 * SECOND);
         failures.tick(false, 501 * SECOND);
@@ -43,7 +43,7 @@ final class ApplyFailuresTest {
     }
 
     @Test
-    void the_last_failure_is_cleared_only_when_the_upstream_changes() {
+    void a_replication_error_is_cleared_by_following_a_new_master_but_not_the_same_master() {
         failures.follows("10.0.0.1:6379");
         failures.failed("could not");
         failures.follows("10.0.0.1:6379");

@@ -22,7 +22,7 @@ final class HalfOpenLinkTest {
     }
 
     @Test
-    void a_silent_link_is_reopened_once_well_before_repl_timeout() {
+    void a_replication_link_that_receives_no_data_is_reopened_once_without_waiting_for_repl_timeout() {
         assertThat(tick(BACK_AT + RESUME_NANOS - 1)).isEmpty();
         assertThat(tick(BACK_AT + RESUME_NANOS)).contains(new LinkAction.Close());
         assertThat(tick(BACK_AT + 2 * RESUME_NANOS)).contains(new LinkAction.Open("10.0.0.1", 6379));

@@ -9,7 +9,7 @@ final class InterruptedSyncTest {
     private static final long SECOND = 1_000_000_000L;
 
     @Test
-    void the_time_spent_in_a_full_sync_does_not_count_as_unreachable() {
+    void the_master_does_not_count_as_unreachable_during_a_full_sync_that_later_fails() {
         UpstreamLink link = LinkTrace.after(
                 "follow 10.0.0.1:6379",
                 "opened",
@@ -25,7 +25,7 @@ final class InterruptedSyncTest {
     }
 
     @Test
-    void time_in_a_failed_handshake_counts_as_unreachable() {
+    void the_master_counts_as_unreachable_during_a_handshake_that_later_fails() {
         UpstreamLink link = LinkTrace.after("follow 10.0.0.1:6379", "opened", "+9000 closed");
 
         assertThat(link.unreachableNanos(10 * SECOND)).isEqualTo(10 * SECOND);

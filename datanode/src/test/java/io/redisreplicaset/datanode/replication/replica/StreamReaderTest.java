@@ -145,7 +145,7 @@ final class StreamReaderTest {
     }
 
     @Test
-    void reports_the_offset_mid_batch_when_requested() {
+    void the_applied_offset_is_reported_before_and_after_a_command_that_needs_an_exact_offset() {
         node.reportsAt = "MARKER";
         take(requests("SET", "MARKER", "DEL"));
         assertThat(node.appliedUpTo)

@@ -18,7 +18,7 @@ final class LuaTableTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 8, 9, 100})
-    void a_presized_list_with_a_gap_has_the_same_length_as_one_that_grew(int count) {
+    void the_length_of_a_table_with_a_nil_hole_does_not_depend_on_preallocation(int count) {
         for (int gap = 1; gap <= count + 1; gap++) {
             assertThat(lengthWithGap(LuaTable.forList(meter, count), count, gap))
                     .isEqualTo(lengthWithGap(new LuaTable(meter), count, gap));

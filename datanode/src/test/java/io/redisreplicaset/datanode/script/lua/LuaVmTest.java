@@ -35,7 +35,7 @@ final class LuaVmTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"f()", "f(...)", "type(f)"})
-    void calls_and_loop_iterations_each_count_as_one_step_towards_the_kill_check(String call) {
+    void function_calls_and_loop_iterations_both_count_towards_the_next_script_kill_check(String call) {
         run("local function f() end for i=1,4096 do " + call + " end");
 
         assertThat(watch.polls).isEqualTo(2);
@@ -49,7 +49,7 @@ final class LuaVmTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"==", "~=", "<", "<=", ">", ">="})
-    void a_comparison_as_a_condition_agrees_with_its_value(String operator) {
+    void a_comparison_gives_the_same_result_in_an_if_condition_as_in_an_expression(String operator) {
         assertAgree("(function() if a" + operator + "b then return true end return false end)()", "a" + operator + "b");
     }
 
@@ -66,7 +66,7 @@ final class LuaVmTest {
     }
 
     @Test
-    void one_to_any_power_is_one_as_in_c() {
+    void raising_1_to_the_power_of_nan_or_infinity_returns_1() {
         assertThat(
                         run(
                                 "local one,nan,inf=1,0/0,1/0 return one^nan, one^inf, (-one)^inf, math.pow(-one,-inf), (-one)^3"))

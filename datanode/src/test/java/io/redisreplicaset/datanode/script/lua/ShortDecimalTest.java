@@ -17,7 +17,7 @@ final class ShortDecimalTest {
     }
 
     @Test
-    void parses_and_formats_exactly() {
+    void random_decimals_of_up_to_15_digits_parse_and_format_without_loss() {
         Random random = new Random(1);
         for (int i = 0; i < 20_000; i++) {
             long unscaled = (random.nextLong() % 1_000_000_000_000_000L) >> random.nextInt(50);
@@ -44,7 +44,7 @@ final class ShortDecimalTest {
 
     @ParameterizedTest
     @CsvSource({"1000, 3", "1.25, 2", "0.1, 17", "0.30000000000000004, 14"})
-    void does_not_format_what_needs_rounding_or_an_exponent(double number, int precision) {
+    void format_returns_null_for_a_number_that_needs_rounding_or_an_exponent(double number, int precision) {
         assertThat(ShortDecimal.format(number, precision)).isNull();
     }
 }

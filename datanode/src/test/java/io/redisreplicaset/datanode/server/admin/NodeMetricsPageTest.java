@@ -17,7 +17,7 @@ final class NodeMetricsPageTest {
     private static final Pattern NAME_AND_TYPE = Pattern.compile("(?m)^\\| `rrs_node_\\w+` \\| \\w+ \\|");
 
     @Test
-    void every_metric_has_a_row_with_its_type() throws IOException {
+    void every_metric_is_documented_with_its_type() throws IOException {
         List<String> expected = EXPORTED.matcher(
                         new NodeMetrics(NodeView::starting, () -> new Activity(0, "", 0, "")).scrape())
                 .results()

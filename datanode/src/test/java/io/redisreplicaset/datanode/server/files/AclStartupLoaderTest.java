@@ -68,7 +68,8 @@ final class AclStartupLoaderTest {
     }
 
     @Test
-    void accepts_rules_of_other_versions_and_keeps_their_denials() throws ConfigException, IOException {
+    void acl_rules_from_other_redis_versions_load_and_their_denied_commands_are_preserved()
+            throws ConfigException, IOException {
         Files.writeString(directory.resolve("users.acl"), "# staff\nuser ann on alldbs +@all -VADD -@array +stralgo\n");
 
         assertThat(started(List.of(), "aclfile users.acl").client().send("ACL LIST"))
@@ -76,7 +77,7 @@ final class AclStartupLoaderTest {
     }
 
     @Test
-    void reports_every_database_restriction_and_misspelled_command() {
+    void startup_fails_and_lists_every_per_database_acl_rule_and_misspelled_command() {
         assertThatThrownBy(() -> started(List.of("user a db=0,1", "user b (resetdbs +get)", "user c -flushal")))
                 .hasMessageContainingAll("3 errors", "cannot be limited to some databases", "-flushal");
     }

@@ -84,7 +84,8 @@ final class MetaFileMigrationTest {
 
     @ParameterizedTest
     @ValueSource(ints = {20, NodeMetaSlots.FILE_BYTES / 2 + 20})
-    void the_promised_epoch_survives_corruption_of_either_migrated_slot(int position) throws IOException {
+    void the_promised_epoch_survives_corruption_of_either_metadata_copy_after_migration(int position)
+            throws IOException {
         open(volume());
         byte[] bytes = Files.readAllBytes(file);
         bytes[position] ^= 1;
@@ -94,7 +95,7 @@ final class MetaFileMigrationTest {
     }
 
     @Test
-    void a_power_cut_at_any_step_loses_nothing() throws IOException {
+    void a_power_failure_at_any_migration_step_loses_no_metadata() throws IOException {
         FaultyVolume volume = volume();
         Set<Map<Path, String>> outcomes = new HashSet<>();
         volume.refuses = _ -> {
@@ -114,7 +115,7 @@ final class MetaFileMigrationTest {
     }
 
     @Test
-    void a_disk_error_at_any_step_names_the_file_and_loses_nothing() throws IOException {
+    void a_disk_error_at_any_migration_step_is_reported_with_the_file_name_and_loses_no_metadata() throws IOException {
         AtomicInteger steps = new AtomicInteger();
         FaultyVolume counting = volume();
         counting.refuses = _ -> steps.incrementAndGet() < 0;

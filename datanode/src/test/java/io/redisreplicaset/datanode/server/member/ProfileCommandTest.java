@@ -36,7 +36,7 @@ final class ProfileCommandTest {
     }
 
     @Test
-    void a_settings_profile_may_exceed_the_usual_argument_length_limit() throws ConfigException {
+    void settings_pushed_by_the_operator_may_exceed_the_usual_argument_length_limit() throws ConfigException {
         EngineUnderTest node = new EngineUnderTest();
         ProfileFiles files = new ProfileFiles(node.core.env().settings());
         node.dependencies.replicaset = new ProfileCommand(
@@ -59,7 +59,8 @@ final class ProfileCommandTest {
     }
 
     @Test
-    void a_settings_profile_resets_runtime_changes_except_unchanged_keyspace_events() throws ConfigException {
+    void an_operator_update_keeps_a_runtime_notify_keyspace_events_value_until_the_configured_value_changes()
+            throws ConfigException {
         EngineUnderTest node = new EngineUnderTest();
         ProfileFiles files = new ProfileFiles(node.core.env().settings());
         node.dependencies.replicaset = new ProfileCommand(

@@ -35,7 +35,7 @@ final class ProfileFilesTest {
     }
 
     @Test
-    void startup_uses_the_profile_with_the_higher_serial() throws IOException, ConfigException {
+    void startup_uses_the_operator_settings_file_with_the_higher_serial_number() throws IOException, ConfigException {
         assertThat(hzAtStart("serial 1\nconfig hz 21\nend\n", "serial 2\nconfig hz 22\nend\n"))
                 .isEqualTo(22);
         assertThat(hzAtStart("serial 3\nconfig hz 23\nend\n", "serial 2\nconfig hz 22\nend\n"))
@@ -43,7 +43,7 @@ final class ProfileFilesTest {
     }
 
     @Test
-    void a_truncated_saved_profile_is_ignored() throws IOException, ConfigException {
+    void a_truncated_operator_settings_file_is_ignored() throws IOException, ConfigException {
         assertThat(hzAtStart("serial 1\nconfig hz 21\nend\n", "serial 2\nconfig hz 2"))
                 .isEqualTo(21);
     }

@@ -35,7 +35,7 @@ final class GcTriggerTest {
     }
 
     @Test
-    void a_small_heap_is_never_collected() {
+    void no_gc_is_forced_while_the_heap_is_small() {
         pass(20, 1);
         pass(1000, 0);
 
@@ -43,7 +43,7 @@ final class GcTriggerTest {
     }
 
     @Test
-    void garbage_is_bounded_while_large_values_keep_coming() {
+    void forced_gcs_keep_the_heap_bounded_under_continuous_large_allocations() {
         pass(100, 30);
 
         assertThat(takenMib).isLessThan(300);
@@ -51,7 +51,7 @@ final class GcTriggerTest {
     }
 
     @Test
-    void an_idle_heap_is_collected_until_it_has_shrunk() {
+    void gcs_are_forced_on_an_idle_node_until_the_heap_has_shrunk() {
         pass(1, 200);
         pass(9, 0);
         assertThat(collections).isZero();

@@ -20,7 +20,7 @@ final class LogRedactionTest {
     }
 
     @Test
-    void only_key_client_and_user_names_are_redacted_from_a_line() {
+    void redaction_removes_only_key_names_client_names_and_user_names_from_a_log_line() {
         assertThat(LogRedaction.apply("key 'a\nb' of database 0")).isEqualTo("key '*redacted*' of database 0");
         assertThat(LogRedaction.apply("id=3 name=me db=0 user=me"))
                 .isEqualTo("id=3 name=*redacted* db=0 user=*redacted*");

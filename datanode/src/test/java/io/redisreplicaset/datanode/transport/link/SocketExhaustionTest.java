@@ -50,7 +50,7 @@ final class SocketExhaustionTest {
     }
 
     @Test
-    void a_heartbeat_link_reports_the_failure_on_the_main_thread() {
+    void a_heartbeat_connection_reports_running_out_of_sockets_on_the_main_thread() {
         var link = new PeerLink(
                 new PeerAddress("kv-1", HOST, 1),
                 loop,
@@ -66,7 +66,7 @@ final class SocketExhaustionTest {
     }
 
     @Test
-    void a_shard_link_changes_its_state_only_on_the_main_thread() {
+    void a_connection_to_another_shard_reports_running_out_of_sockets_on_the_main_thread() {
         ShardLink link = ShardChannel.connector(loop, password).open(HOST, 1);
 
         awaitGlobalThread();
@@ -77,7 +77,7 @@ final class SocketExhaustionTest {
     }
 
     @Test
-    void a_replication_link_reports_the_failure_on_the_main_thread_and_can_be_abandoned() {
+    void a_replication_connection_reports_running_out_of_sockets_on_the_main_thread() {
         UpstreamConnection link = new UpstreamConnector(loop, settings).connect(HOST, 1, recorder);
 
         loop.eventLoop().runNow();

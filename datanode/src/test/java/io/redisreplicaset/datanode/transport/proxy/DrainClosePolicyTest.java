@@ -23,7 +23,7 @@ final class DrainClosePolicyTest {
     }
 
     @Test
-    void during_shutdown_forwarding_stops_before_a_ping() {
+    void during_shutdown_the_proxy_stops_forwarding_when_the_next_request_is_a_ping() {
         clock.at(1, true, false);
 
         assertThat(clock.stopsBefore(ping.slice(0, 4))).isFalse();

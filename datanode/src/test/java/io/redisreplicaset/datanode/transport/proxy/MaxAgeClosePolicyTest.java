@@ -12,7 +12,7 @@ final class MaxAgeClosePolicyTest {
     private final MaxAgeClosePolicy policy = new MaxAgeClosePolicy(0);
 
     @Test
-    void an_idle_connection_stops_forwarding_at_the_idle_close_age() {
+    void an_idle_proxied_connection_starts_draining_at_the_age_limit_for_idle_connections() {
         policy.onRequest();
         policy.onReply();
         assertThat(policy.at(IDLE_CLOSE_AGE_NANOS - 1, false, false)).isEqualTo(Stage.FORWARDING);
@@ -23,7 +23,7 @@ final class MaxAgeClosePolicyTest {
     }
 
     @Test
-    void a_connection_with_a_request_in_flight_outlives_the_idle_close_age() {
+    void a_proxied_connection_with_a_request_in_flight_stays_open_past_the_idle_age_limit() {
         policy.onRequest();
 
         assertThat(policy.at(IDLE_CLOSE_AGE_NANOS, false, false)).isEqualTo(Stage.FORWARDING);
@@ -31,7 +31,7 @@ final class MaxAgeClosePolicyTest {
     }
 
     @Test
-    void a_busy_connection_stops_forwarding_at_the_drain_age() {
+    void a_busy_proxied_connection_starts_draining_at_the_age_limit_for_busy_connections() {
         policy.onRequest();
 
         assertThat(policy.at(DRAIN_AGE_NANOS - 1, false, false)).isEqualTo(Stage.FORWARDING);
@@ -39,7 +39,7 @@ final class MaxAgeClosePolicyTest {
     }
 
     @Test
-    void a_new_request_does_not_resume_forwarding() {
+    void a_draining_connection_keeps_draining_when_a_new_request_arrives() {
         assertThat(policy.at(IDLE_CLOSE_AGE_NANOS, false, false)).isEqualTo(Stage.DRAINING);
 
         policy.onRequest();

@@ -20,7 +20,7 @@ final class ProxyConnectQueueTest {
     }
 
     @Test
-    void progress_extends_the_timeout_up_to_the_max_wait() {
+    void the_timeout_of_a_queued_client_is_extended_up_to_a_limit_while_the_queue_advances() {
         assertThat(queue.hasTimedOut(1, NO_MASTER_TIMEOUT_NANOS)).isFalse();
         assertThat(queue.hasTimedOut(0, NO_MASTER_TIMEOUT_NANOS)).isTrue();
 

@@ -15,7 +15,7 @@ final class ReadSwitchTest {
     }
 
     @Test
-    void reading_resumes_when_the_stop_reason_is_cleared() {
+    void reading_from_a_socket_resumes_when_the_reason_for_suspending_it_is_cleared() {
         switchReading(false, StopReason.HELD_REPLIES);
         assertThat(channel.config().isAutoRead()).isFalse();
 
@@ -25,7 +25,7 @@ final class ReadSwitchTest {
     }
 
     @Test
-    void reading_stays_off_while_another_reason_remains() {
+    void reading_from_a_socket_stays_suspended_until_every_reason_is_cleared() {
         switchReading(false, StopReason.HELD_REPLIES);
         switchReading(false, StopReason.SENT_AHEAD);
 

@@ -46,7 +46,7 @@ final class SocketOptionsTest {
     }
 
     @Test
-    void the_nio_transport_gets_the_same_options() throws IOException {
+    void tcp_keepalive_is_also_applied_with_the_nio_transport() throws IOException {
         Settings settings = new SettingsBuilder().settings();
         settings.set(Directives.TCP_KEEPALIVE_SECONDS, 60L);
         try (SocketChannel socket = SocketChannel.open()) {

@@ -48,7 +48,7 @@ final class HandshakeQueueTest {
     }
 
     @Test
-    void a_full_queue_evicts_silent_connections_before_those_that_sent_a_hello() {
+    void a_full_queue_evicts_silent_connections_before_those_that_sent_a_tls_client_hello() {
         greeting("a");
         greeting("b");
         List.of("c", "d", "e", "f").forEach(this::silent);
@@ -71,7 +71,7 @@ final class HandshakeQueueTest {
     }
 
     @Test
-    void stalled_handshakes_stay_until_their_slot_is_needed() {
+    void a_stalled_tls_handshake_is_closed_only_when_another_connection_needs_its_place() {
         queue.hasStalled(greeting("a"));
         queue.hasStalled(greeting("b"));
         assertThat(events).containsExactly("a shakes", "b shakes");

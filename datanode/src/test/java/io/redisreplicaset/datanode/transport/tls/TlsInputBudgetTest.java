@@ -13,7 +13,7 @@ final class TlsInputBudgetTest {
     }
 
     @Test
-    void an_exhausted_budget_admits_only_small_input_until_a_release() {
+    void a_full_tls_buffer_budget_admits_only_small_input_until_a_buffer_is_released() {
         TlsInputBudget budget = new TlsInputBudget(20_000);
         ByteBuf kept = budget.join(budget.join(EMPTY_BUFFER, bytes(9000)), bytes(10_000));
 

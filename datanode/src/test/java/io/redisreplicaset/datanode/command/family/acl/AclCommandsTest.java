@@ -47,7 +47,7 @@ final class AclCommandsTest {
     }
 
     @Test
-    void a_removed_user_loses_its_connections() {
+    void deleting_a_user_disconnects_its_clients() {
         makeAnn("+@all");
 
         assertThat(admin.send("ACL DELUSER ann nobody")).isEqualTo(":1");
@@ -124,7 +124,7 @@ final class AclCommandsTest {
 
     @ParameterizedTest
     @CsvSource({"user ann on &a, false", "user ann on &b, true", "user bob on &a, true"})
-    void loading_the_file_disconnects_only_clients_that_lose_their_user_or_a_channel(String file, boolean isClosed) {
+    void acl_load_disconnects_only_clients_that_lose_their_user_or_a_subscribed_channel(String file, boolean isClosed) {
         makeAnn("+@all &a");
         ann.send("SUBSCRIBE a");
         node.core.clientState().access().useFile(new FileInMemory(file));
@@ -136,7 +136,7 @@ final class AclCommandsTest {
     }
 
     @Test
-    void a_repeated_denial_keeps_its_id_and_creation_time_and_counts_in_info() {
+    void a_repeated_denial_updates_its_acl_log_entry_and_the_info_counters() {
         makeAnn("+set");
         long created = node.clock.unixMillis();
         ann.send("SET a 1");
@@ -173,7 +173,7 @@ final class AclCommandsTest {
     }
 
     @Test
-    void config_lines_include_the_default_user_only_if_it_differs_from_requirepass() {
+    void config_rewrite_includes_the_default_user_only_if_more_than_requirepass_was_changed() {
         admin.send("CONFIG SET requirepass secret");
         admin.send("ACL SETUSER bob +get");
         assertThat(node.core.clientState().access().linesForConfig())
@@ -187,7 +187,7 @@ final class AclCommandsTest {
     }
 
     @Test
-    void the_log_records_user_object_and_context_of_each_denial() {
+    void acl_log_records_the_user_object_and_context_of_each_denial() {
         makeAnn("+multi +eval +set ~a");
         ann.send("GET a");
         ann.send("GET a");
@@ -250,7 +250,7 @@ final class AclCommandsTest {
                 "XREADGROUP COUNT 1 GROUP g streams STREAMS secret >",
                 "XREADGROUP COUNT 1 GROUP streams store STREAMS secret >"
             })
-    void no_option_order_bypasses_key_permissions(String request) {
+    void a_forbidden_key_gets_noperm_whatever_the_order_of_the_command_options(String request) {
         admin.send("ACL SETUSER ann on nopass +@all ~app:* ~store ~STORE ~STREAMS");
         admin.send("SET secret 1");
         ann.send("AUTH ann any");

@@ -86,7 +86,7 @@ final class DebugCommandsTest {
     }
 
     @Test
-    void htstats_gives_the_number_of_keys_at_which_the_table_grows() {
+    void debug_htstats_reports_the_table_size_and_the_key_count() {
         client.send("DEBUG POPULATE 800");
         assertThat(client.send("DEBUG HTSTATS 0")).contains("table size: 800", "number of elements: 800");
 

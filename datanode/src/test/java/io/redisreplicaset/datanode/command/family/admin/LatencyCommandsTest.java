@@ -87,7 +87,7 @@ final class LatencyCommandsTest {
     }
 
     @Test
-    void reports_command_latencies() {
+    void latency_histogram_and_info_latencystats_report_per_command_latencies() {
         client.send("GET a");
         client.send("GET a");
         client.send("CLIENT ID");

@@ -43,7 +43,7 @@ final class MemoryCommandsTest {
     }
 
     @Test
-    void only_a_string_that_has_grown_has_spare_capacity() {
+    void append_preallocates_spare_capacity_but_creating_a_string_does_not() {
         client.send("SETRANGE a 100000 x");
         assertThat(node.control.memory().dataset()).isBetween(100_000L, 110_000L);
 
@@ -62,7 +62,7 @@ final class MemoryCommandsTest {
     }
 
     @Test
-    void memory_doctor_reports_too_little_data_and_later_a_high_peak() {
+    void memory_doctor_reports_a_nearly_empty_node_and_a_peak_far_above_current_usage() {
         assertThat(client.send("MEMORY DOCTOR")).contains("too little data");
 
         client.send("DEBUG POPULATE 200 big 100000");
@@ -91,7 +91,7 @@ final class MemoryCommandsTest {
     }
 
     @Test
-    void stats_list_an_emptied_database_until_it_is_flushed() {
+    void memory_stats_lists_a_database_whose_keys_were_deleted_until_flushall() {
         client.sendPipeline("SET a 1", "DEL a");
         assertThat(client.send("MEMORY STATS")).contains("db.0");
 

@@ -69,7 +69,7 @@ final class BitFieldTest {
     }
 
     @Test
-    void a_negative_value_overflows_an_unsigned_field_upwards() {
+    void a_negative_value_in_an_unsigned_field_is_treated_as_overflow_above_the_maximum() {
         BitField field = new BitField(false, 8);
         assertThat(field.sum(-1, 0, Overflow.WRAP)).isEqualTo(255);
         assertThat(field.sum(-1, 0, Overflow.SAT)).isEqualTo(255);

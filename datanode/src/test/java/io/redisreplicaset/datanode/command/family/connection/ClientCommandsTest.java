@@ -70,7 +70,7 @@ final class ClientCommandsTest {
     }
 
     @Test
-    void shows_an_unauthenticated_client() {
+    void client_list_shows_an_unauthenticated_client_as_the_default_user() {
         client.send("CONFIG SET requirepass secret");
         ClientUnderTest stranger = node.client();
 
@@ -101,7 +101,7 @@ final class ClientCommandsTest {
     }
 
     @Test
-    void kills_by_id_address_and_user() {
+    void client_kill_selects_clients_by_id_address_or_user() {
         assertThat(client.send("CLIENT KILL ID 2")).isEqualTo(":1");
         assertThat(other.connection.isClosed).isTrue();
 
@@ -127,7 +127,7 @@ final class ClientCommandsTest {
     }
 
     @Test
-    void kills_the_caller_by_address_after_the_reply() {
+    void a_client_that_kills_its_own_address_gets_the_reply_before_it_is_closed() {
         assertThat(client.sendPipeline("CLIENT KILL 10.0.0.1:40001", "PING")).isEqualTo("+OK");
 
         assertThat(client.connection.closesAfterFlush).isTrue();
@@ -164,7 +164,7 @@ final class ClientCommandsTest {
                 "IDLE 5",
                 "MAXAGE 5 SKIPME yes USER default"
             })
-    void list_and_kill_take_the_same_filters(String filters) {
+    void client_list_and_client_kill_accept_the_same_filters(String filters) {
         other.sendPipeline(
                 "CLIENT SETNAME me",
                 "CLIENT SETINFO lib-name x",
@@ -187,12 +187,12 @@ final class ClientCommandsTest {
     }
 
     @Test
-    void the_number_of_filters_is_limited() {
+    void too_many_client_filters_are_rejected() {
         assertThat(client.send("CLIENT LIST" + " DB 0".repeat(1025))).startsWith("-ERR at most 1024 filters");
     }
 
     @Test
-    void client_pause_blocks_until_an_active_pause_all_ends() {
+    void a_second_client_pause_command_waits_until_client_pause_all_has_expired() {
         client.send("CLIENT PAUSE 200 ALL");
 
         assertThat(client.send("CLIENT PAUSE 20 WRITE")).isEmpty();

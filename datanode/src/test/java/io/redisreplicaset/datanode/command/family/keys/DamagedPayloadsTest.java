@@ -151,7 +151,7 @@ final class DamagedPayloadsTest {
     }
 
     @Test
-    void a_stream_with_xsetid_below_a_deleted_entry_can_be_dumped_and_restored() {
+    void a_stream_whose_last_id_is_below_its_max_deleted_id_can_be_dumped_and_restored() {
         client.sendPipeline("XADD k 1-1 a x", "XADD k 9-1 a x", "XDEL k 9-1", "XSETID k 1-1");
         assertThat(client.send("XADD k 2-1 a x")).isEqualTo("\"2-1\"");
 

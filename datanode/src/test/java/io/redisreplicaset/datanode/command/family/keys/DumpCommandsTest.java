@@ -111,7 +111,7 @@ final class DumpCommandsTest {
     /// The payloads have a duplicate member, no elements, a member without a score, truncated data, or an unknown type.
     @ParameterizedTest
     @ValueSource(strings = {"020201610161", "0200", "0400", "050101", "0301016100", "0c00", "6300", "00c3"})
-    void an_invalid_payload_changes_nothing(String valueInHex) {
+    void restore_of_an_invalid_payload_keeps_the_old_value_and_leaks_no_memory(String valueInHex) {
         client.send("SET k old");
         long before = node.core.dataset().keyspace().memory().usedBytes();
         byte[] payload = PayloadFooter.appendTo(HexFormat.of().parseHex(valueInHex));
@@ -126,7 +126,7 @@ final class DumpCommandsTest {
 
     /// RESTORE is propagated with an absolute expiry time, as in redis-server 7.0.15.
     @Test
-    void propagates_an_absolute_expiry_time() {
+    void restore_with_a_ttl_is_propagated_with_absttl() {
         client.send("SET k v");
         byte[] payload = dump("k");
         String shown = new String(payload, StandardCharsets.ISO_8859_1);

@@ -69,7 +69,7 @@ final class LargeCopyTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_copy_that_runs_out_of_memory_leaks_and_loses_nothing(Type type) {
+    void a_copy_that_runs_out_of_memory_changes_neither_key_and_leaks_no_memory(Type type) {
         fill(type);
         client.send("SET copy old");
         String contents = contents(type, "source");

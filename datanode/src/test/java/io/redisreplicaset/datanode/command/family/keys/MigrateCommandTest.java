@@ -98,7 +98,7 @@ final class MigrateCommandTest {
                 "XAUTOCLAIM k g d 0 0",
                 "XSETID k 9-9"
             })
-    void stream_changes_that_watch_ignores_still_fail_the_migration(String change) {
+    void migrate_fails_if_the_stream_metadata_changes_during_the_transfer(String change) {
         for (int way = 0; way < 3; way++) {
             client.sendPipeline(
                     "DEL k",
@@ -180,7 +180,8 @@ final class MigrateCommandTest {
         "WRITING, -IOERR error or timeout writing to target instance",
         "READING, -IOERR error or timeout reading to target instance"
     })
-    void reports_which_phase_failed(KeyMigration.Failure failure, String error) {
+    void a_failed_transfer_keeps_the_key_and_returns_an_error_that_names_the_failed_step(
+            KeyMigration.Failure failure, String error) {
         client.send("SET k v");
         client.send("MIGRATE host 6379 k 0 0");
 
@@ -239,7 +240,7 @@ final class MigrateCommandTest {
     }
 
     @Test
-    void a_finished_migrate_frees_its_memory_and_allows_another() {
+    void a_finished_migrate_frees_its_memory_and_the_client_can_migrate_again() {
         client.send("MSET a 1 b 2");
         long taken = node.core.clientState().clients().queryBufferBudget().takenBytes();
         client.send("MIGRATE host 6379 a 0 0");
@@ -286,7 +287,7 @@ final class MigrateCommandTest {
     }
 
     @Test
-    void the_request_is_logged_once_with_passwords_redacted() {
+    void migrate_appears_once_in_monitor_and_slowlog_with_its_credentials_redacted() {
         client.send("CONFIG SET slowlog-log-slower-than 0");
         other.send("MONITOR");
         client.send("SET k v");

@@ -17,7 +17,7 @@ final class SortedSetRangesTest {
                 "ZRANGESTORE z z (70 [20 BYLEX REV LIMIT 1 9",
                 "ZRANGESTORE z z [99 + BYLEX LIMIT 200 1"
             })
-    void a_replica_with_a_listpack_gets_the_same_result_as_a_master_with_a_tree(String request) {
+    void range_writes_give_the_same_data_when_master_and_replica_use_different_zset_encodings(String request) {
         EngineUnderTest master = new EngineUnderTest("zset-max-listpack-entries 0");
         ClientUnderTest client = master.client();
         for (int score = 0; score < 100; score++) {
