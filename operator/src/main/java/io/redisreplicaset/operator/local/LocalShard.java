@@ -75,15 +75,17 @@ final class LocalShard implements AutoCloseable {
                 workload.latestView().map(view -> new RuntimeShard.Monitor(view, workload.runtime())));
     }
 
-    /// Applies `change` to a copy of the shard's resource. If that differs, it becomes the next generation.
+    /// Applies `change` to a copy of the shard's resource. As in Kubernetes, only a new spec is a new generation.
     synchronized void edit(Consumer<RedisReplicaSet> change) {
         RedisReplicaSet current = workload.runtime().resource();
         RedisReplicaSet next = new RedisReplicaSet();
         next.setMetadata(new ObjectMetaBuilder(current.getMetadata()).build());
         next.setSpec(current.getSpec());
         change.accept(next);
-        if (!next.getSpec().equals(current.getSpec()) || !next.getMetadata().equals(current.getMetadata())) {
+        if (!next.getSpec().equals(current.getSpec())) {
             next.getMetadata().setGeneration(current.getMetadata().getGeneration() + 1);
+        }
+        if (!next.getMetadata().equals(current.getMetadata())) {
             workload.apply(next);
         }
     }

@@ -26,6 +26,7 @@ final class LocalSource {
     private final SourceSync sourceSync;
     private final Set<String> usedUp = new HashSet<>();
     private long generation;
+    private Map<String, String> lastAnnotations = Map.of();
 
     LocalSource(SetRuntime runtime, InstantSource clock) {
         sourceSync = new SourceSync(runtime, clock);
@@ -52,12 +53,13 @@ final class LocalSource {
     /// @param before the current `status.source`
     /// @param wakeup called to request another reconcile immediately
     SourceSync.Result reconcile(RedisReplicaSet set, ClusterView view, @Nullable SourceStatus before, Runnable wakeup) {
-        if (generation != set.getMetadata().getGeneration()) {
-            generation = set.getMetadata().getGeneration();
-            usedUp.clear();
-        }
         Map<String, String> annotations =
                 new HashMap<>(Objects.requireNonNullElse(set.getMetadata().getAnnotations(), Map.of()));
+        if (generation != set.getMetadata().getGeneration() || !annotations.equals(lastAnnotations)) {
+            generation = set.getMetadata().getGeneration();
+            lastAnnotations = new HashMap<>(annotations);
+            usedUp.clear();
+        }
         annotations.keySet().removeAll(usedUp);
         DesiredSource desired = DesiredSource.of(set.getSpec().source(), annotations, LocalSource::access);
         SourceSync.Result result = sourceSync.reconcile(view, desired, before, generation);
