@@ -7,7 +7,7 @@ import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
 /// Tests short requests whose results or propagated commands would exhaust the heap of the master or its replicas.
-final class ManyEffectsTest {
+final class HugeEffectsHeapLimitTest {
     private static final int HEAP_BYTES = 1 << 20;
     private static final String LONG = "x".repeat(1000);
 

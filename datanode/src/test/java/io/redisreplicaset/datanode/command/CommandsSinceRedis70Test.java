@@ -7,7 +7,7 @@ import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import org.junit.jupiter.api.Test;
 
 /// Tests the additions since Redis 7.0 that a transcript cannot show: they depend on time, or differ from Redis.
-final class LaterCommandsTest {
+final class CommandsSinceRedis70Test {
     private final EngineUnderTest node = new EngineUnderTest();
     private final ClientUnderTest client = node.client();
 
