@@ -49,7 +49,7 @@ record ShardedStatusReport(
                 Labels.mastersSelectorText(set.resource().getMetadata().getName()),
                 state.term(),
                 state.text(),
-                set.servedSlots(),
+                servedSlots(),
                 set.view().slotsToMove(),
                 set.shards().stream().map(this::shard).toList(),
                 set.reports().flatMap(report -> migration(report).stream()).toList(),
@@ -148,8 +148,13 @@ record ShardedStatusReport(
         return shards.mergedWith(own).map(each -> each.succeeding(stored)).toList();
     }
 
+    /// Paused shards keep serving but are not observed, so the last count stands.
+    private int servedSlots() {
+        return set.isPaused() ? set.resource().getStatus().servedSlots() : set.servedSlots();
+    }
+
     private SetCondition masterAvailable(Instant now) {
-        int served = set.servedSlots();
+        int served = servedSlots();
         boolean servesAll = served == SlotRanges.SLOT_COUNT;
         String reason = servesAll ? "AllSlotsServed" : "SlotsNotServed";
         String message = served + " of " + SlotRanges.SLOT_COUNT + " slots are served";

@@ -287,10 +287,12 @@ final class ShardedSetIT {
     }
 
     private static void pausesAndHibernatesAllShards(OperatedShardedSet orders) {
+        await().until(() -> orders.status().servedSlots() == 16_384);
         orders.merge("spec: {template: {paused: true}}");
         await().untilAsserted(() -> assertThat(orders.status().shards())
                 .extracting(ShardStatus::phase)
                 .containsExactly(Phase.PAUSED, Phase.PAUSED));
+        assertThat(orders.status().servedSlots()).isEqualTo(16_384);
         orders.merge("spec: {template: {paused: false, hibernated: true}}");
         orders.awaitPhase(Phase.HIBERNATED, "2 of 2");
     }
