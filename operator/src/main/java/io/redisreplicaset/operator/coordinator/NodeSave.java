@@ -40,8 +40,9 @@ public final class NodeSave {
     /// it must be repeated.
     void run() throws IOException, InterruptedException {
         while (true) {
-            String before = lastSaveLine(info());
-            if (tryStartSave() && !lastSaveLine(awaitSaveFinished()).equals(before)) {
+            String before = info();
+            boolean isIdle = before.contains("rdb_current_bgsave_time_sec:-1");
+            if (isIdle && tryStartSave() && !lastSaveLine(awaitSaveFinished()).equals(lastSaveLine(before))) {
                 return;
             }
             pause();
@@ -88,7 +89,8 @@ public final class NodeSave {
 
     private void pause() throws IOException, InterruptedException {
         if (clock.instant().isAfter(deadline)) {
-            throw new IOException("BGSAVE did not finish within " + LONGEST_SAVE.toMinutes() + " minutes");
+            throw new IOException(
+                    "BGSAVE did not finish within " + LONGEST_SAVE.toMinutes() + " minutes; see the data node's log");
         }
         Thread.sleep(POLL);
     }

@@ -84,6 +84,10 @@ final class SnapshotStatus {
         lastChangedBytes = changedBytes;
     }
 
+    void cancelRetry() {
+        lastEndedEarly = false;
+    }
+
     boolean lastEndedEarly() {
         return lastEndedEarly;
     }

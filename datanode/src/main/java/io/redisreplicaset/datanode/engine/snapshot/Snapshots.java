@@ -169,7 +169,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
 
     @Override
     public String cancelSave() {
-        if (saving == null && !isScheduled) {
+        if (saving == null && !isScheduled && !status.lastEndedEarly()) {
             throw new ErrorReply("ERR Background saving is currently not in progress or scheduled");
         }
         if (fileHasFlushedKeys) {
@@ -177,6 +177,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
         }
         if (saving == null) {
             isScheduled = false;
+            status.cancelRetry();
             return "Scheduled background saving cancelled";
         }
         cancelBackground("a client sent BGSAVE CANCEL");

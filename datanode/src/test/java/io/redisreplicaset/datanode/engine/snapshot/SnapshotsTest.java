@@ -554,4 +554,17 @@ final class SnapshotsTest {
 
         assertThat(disk.snapshots.saveUrgently(false, false)).isEqualTo("Background saving started");
     }
+
+    @Test
+    void bgsave_cancel_cancels_the_retry_of_a_save_that_ran_out_of_memory() {
+        disk.snapshots.saveInBackground(false, false);
+        node.core.dataset().keyspace().memory().prepare(1L << 40);
+        disk.runIterations(2);
+
+        assertThat(disk.snapshots.cancelSave()).isEqualTo("Scheduled background saving cancelled");
+
+        node.clock.advanceMillis(6000);
+        disk.tick();
+        assertThat(disk.info()).contains("rdb_bgsave_in_progress:0", "rdb_saves:1");
+    }
 }
