@@ -31,6 +31,7 @@ public final class MainEventLoop {
     private final ManualIoEventLoop loop;
     private final TransportKind kind;
     private final TlsPolicy encryption;
+    private final HostResolver resolver;
     private final MainThreadQueue inbox;
     private final byte[] scratch = new byte[READ_BYTES];
     private final ReplyBatch replies = new ReplyBatch();
@@ -47,7 +48,12 @@ public final class MainEventLoop {
 
     /// Must be called on the thread that will run the loop.
     public MainEventLoop(TransportKind kind, Clock clock, TlsPolicy encryption) {
+        this(kind, clock, encryption, HostResolver.SYSTEM);
+    }
+
+    MainEventLoop(TransportKind kind, Clock clock, TlsPolicy encryption, HostResolver resolver) {
         HostResolver.keepAnswersForOneSecond();
+        this.resolver = resolver;
         this.kind = kind;
         this.encryption = encryption;
         this.clock = clock;
@@ -64,6 +70,10 @@ public final class MainEventLoop {
 
     public TlsPolicy encryption() {
         return encryption;
+    }
+
+    public HostResolver resolver() {
+        return resolver;
     }
 
     public PrewarmedConnections spareUpstream() {

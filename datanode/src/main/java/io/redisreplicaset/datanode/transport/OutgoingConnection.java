@@ -16,7 +16,6 @@ import io.redisreplicaset.datanode.resp.RespLimits;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.transport.socket.ChannelActions;
-import io.redisreplicaset.datanode.transport.socket.HostResolver;
 import io.redisreplicaset.datanode.transport.tls.TlsInboundThrottle;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -66,9 +65,9 @@ public abstract class OutgoingConnection extends ChannelInboundHandlerAdapter {
     /// The last callback, whether or not the connection [#wasOpened].
     protected abstract void onClosed(String why);
 
-    /// Starts connecting. The timeout covers TCP only; the TLS handshake has its own.
+    /// Starts connecting. The timeout covers TCP only; the DNS lookup and the TLS handshake have their own.
     public final void connect(String host, int port, Duration timeout) {
-        HostResolver.resolve(host, port, mainLoop.tasks(), target -> dial(target, timeout), this::close);
+        mainLoop.resolver().resolve(host, port, mainLoop.tasks(), target -> dial(target, timeout), this::close);
     }
 
     private void dial(InetSocketAddress target, Duration timeout) {

@@ -13,7 +13,6 @@ import io.redisreplicaset.datanode.sentinel.SentinelMachine;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
 import io.redisreplicaset.datanode.transport.OutgoingConnection;
 import io.redisreplicaset.datanode.transport.SharedReadBuffer;
-import io.redisreplicaset.datanode.transport.socket.HostResolver;
 import io.redisreplicaset.datanode.transport.socket.SocketOptions;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -48,12 +47,13 @@ public final class SentinelLinks {
     }
 
     public void resolve(String host) {
-        HostResolver.resolve(
-                host,
-                0,
-                mainLoop.tasks(),
-                found -> machine.get().resolved(host, Optional.of(NetUtil.toAddressString(found.getAddress()))),
-                _ -> machine.get().resolved(host, Optional.empty()));
+        mainLoop.resolver()
+                .resolve(
+                        host,
+                        0,
+                        mainLoop.tasks(),
+                        found -> machine.get().resolved(host, Optional.of(NetUtil.toAddressString(found.getAddress()))),
+                        _ -> machine.get().resolved(host, Optional.empty()));
     }
 
     public void connect(long connection, Address to) {
