@@ -224,7 +224,7 @@ public final class EngineWiring {
         return roleChange;
     }
 
-    private Scripts scripts() {
+    public Scripts scripts() {
         return scripts;
     }
 

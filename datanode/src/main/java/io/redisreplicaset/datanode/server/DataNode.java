@@ -380,6 +380,7 @@ final class DataNode {
         boolean isMaster = settings.get(Directives.REPLICA_OF).isNone() && membership.isEmpty();
         if (sentinel.isEmpty()) {
             byte[] _ = ScriptRehearsal.run();
+            engine.scripts().start();
             loading.begin(isMaster, new AfterLoad(replication.restoring()));
         } else {
             systemd.ready(settings, log);

@@ -90,6 +90,12 @@ public final class Scripts implements ScriptControl, InfoSource {
         return present;
     }
 
+    /// Creates the Lua engine ahead of the first script, so that INFO reports its memory from the start.
+    public void start() {
+        ScriptEngine _ = engine();
+        memoryLimits.pressure().scriptIsOver();
+    }
+
     @Override
     public ScriptCache cache() {
         return cache;
