@@ -25,16 +25,6 @@ public final class KeyspaceReader {
         return databases;
     }
 
-    /// Whether any hash has field TTLs.
-    public boolean hasFieldTtls() {
-        for (int number = 0; number < databases; number++) {
-            if (Databases.expiringHashes(data, number) > 0) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /// Returns an iterator over all keys of a database.
     public DatabaseReader database(int number) {
         return new DatabaseReader(data, Databases.iterator(data, number), Databases.expiring(data, number));

@@ -15,17 +15,4 @@ public record PeerStatus(
         String role,
         long epoch,
         long busyMillis,
-        long stalledMillis) {
-
-    /// Creates a status with `busyMillis` and `stalledMillis` set to 0.
-    public PeerStatus(
-            PeerAddress address,
-            String nodeId,
-            boolean connected,
-            long heardMillis,
-            long promisedEpoch,
-            String role,
-            long epoch) {
-        this(address, nodeId, connected, heardMillis, promisedEpoch, role, epoch, 0, 0);
-    }
-}
+        long stalledMillis) {}

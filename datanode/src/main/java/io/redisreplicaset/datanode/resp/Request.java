@@ -188,11 +188,6 @@ public final class Request {
         return argument == null ? null : argument.bytes();
     }
 
-    /// The part of [#argumentBytes] that is off the heap.
-    public long offHeapBytes() {
-        return hasOffHeap ? offHeap.stream().mapToLong(OffHeapArgument::length).sum() : 0;
-    }
-
     /// Whether an argument was discarded for lack of memory. Such a request can only be refused.
     public boolean isTruncated() {
         return hasOffHeap && offHeap.getLast().content() == null;

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /// An immutable set of hash slots, written as `0-99,512`, or `-` if it is empty.
@@ -58,13 +57,6 @@ public record SlotSet(List<Range> ranges) {
 
     public static SlotSet of(int first, int last) {
         return new SlotSet(List.of(new Range(first, last)));
-    }
-
-    public static SlotSet matching(IntPredicate isIncluded) {
-        return new SlotSet(ALL.stream()
-                .filter(isIncluded)
-                .mapToObj(slot -> new Range(slot, slot))
-                .toList());
     }
 
     public static SlotSet parse(String text) {

@@ -130,11 +130,6 @@ public final class Databases {
         return indexSize(data, database, EXPIRING);
     }
 
-    /// Returns the number of hashes with field TTLs in a database. `data` can be live memory or a snapshot.
-    public static int expiringHashes(DataReader data, int database) {
-        return indexSize(data, database, EXPIRING_HASHES);
-    }
-
     private static int indexSize(DataReader data, int database, int kind) {
         long entry = entry(data.at(data.getInt(Memory.ROOTS)), database);
         return SamplingIndex.size(data, data.getInt(entry + kind));

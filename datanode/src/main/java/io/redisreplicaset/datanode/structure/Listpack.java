@@ -105,10 +105,6 @@ public final class Listpack extends ListpackReader {
         memory.copyIn(element.bytes, 0, start + HEADER, element.length);
     }
 
-    public int insertAfter(int at, byte[] value, int offset, int length) {
-        return insertBefore(next(at), value, offset, length);
-    }
-
     public int append(byte[] value) {
         return insertBefore(0, value, 0, value.length);
     }

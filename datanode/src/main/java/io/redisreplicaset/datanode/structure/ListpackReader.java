@@ -2,7 +2,6 @@ package io.redisreplicaset.datanode.structure;
 
 import io.redisreplicaset.datanode.memory.DataReader;
 import io.redisreplicaset.datanode.text.DecimalText;
-import java.util.Arrays;
 
 /// Reads a [Listpack] in live or snapshot data.
 ///
@@ -45,12 +44,6 @@ public class ListpackReader {
     /// The listpack's start address in [#data].
     public long start() {
         return start;
-    }
-
-    public byte[] toListpack() {
-        byte[] bytes = new byte[length()];
-        data.copyOut(start, bytes, 0, bytes.length);
-        return bytes;
     }
 
     int headerCount() {
@@ -268,14 +261,5 @@ public class ListpackReader {
             }
         }
         return 0;
-    }
-
-    @Override
-    public String toString() {
-        StringBuilder text = new StringBuilder("[");
-        for (int at = first(); at != 0; at = next(at)) {
-            text.append(Arrays.toString(bytes(at)));
-        }
-        return text.append(']').toString();
     }
 }

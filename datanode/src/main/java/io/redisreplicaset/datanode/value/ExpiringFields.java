@@ -297,10 +297,6 @@ final class ExpiringFields {
 
     // ---- Finding, setting and removing fields
 
-    long size() {
-        return isListpack() ? listpack().size() / STRIDE : table().size();
-    }
-
     private static int find(Listpack listpack, byte[] field, int offset, int length) {
         return listpack.find(field, offset, length, listpack.first(), STRIDE - 1);
     }

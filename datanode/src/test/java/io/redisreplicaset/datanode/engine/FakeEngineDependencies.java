@@ -143,11 +143,6 @@ public final class FakeEngineDependencies {
         public boolean relaysSource() {
             return relaysSource;
         }
-
-        @Override
-        public boolean holdsReplies() {
-            return false;
-        }
     };
 
     final EventLoopTask part = new EventLoopTask() {

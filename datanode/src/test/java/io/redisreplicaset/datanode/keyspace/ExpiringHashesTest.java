@@ -128,7 +128,9 @@ final class ExpiringHashesTest {
                             .collect(Collectors.toCollection(TreeSet::new)));
             assertThat(sample.size()).as("seed %d", seed).isEqualTo(found.size());
         }
-        assertThat(keyspace.reader().hasFieldTtls()).isEqualTo(keyspace.hasFieldTtls());
+        assertThat(keyspace.hasFieldTtls())
+                .isEqualTo(keyspace.databases().stream()
+                        .anyMatch(each -> each.expiringHashes().size() > 0));
     }
 
     @Test

@@ -17,7 +17,7 @@ final class SentinelEmulationTest {
     private List<String> voters = List.of("a", "b", "c");
 
     private static PeerStatus peer(String host, String role, long epoch, boolean connected) {
-        return new PeerStatus(new PeerAddress(host, host, 6379), host, connected, 0, epoch, role, epoch);
+        return new PeerStatus(new PeerAddress(host, host, 6379), host, connected, 0, epoch, role, epoch, 0, 0);
     }
 
     private List<String> observe(Role role, long epoch, long promised, boolean isCutOff, PeerStatus... peers) {

@@ -77,10 +77,10 @@ final class ListpackTest {
         for (String value : List.of("a", "1", "-1", "1000", "-40000", "5000000000", "x".repeat(70))) {
             listpack.append(ascii(value));
         }
-        assertThat(HexFormat.of().formatHex(listpack.toListpack()))
+        assertThat(HexFormat.of().formatHex(encoded(listpack)))
                 .isEqualTo("6a000000" + "0700" + "816102" + "0101" + "dfff02" + "c3e802" + "f2c063ff04"
                         + "f400f2052a0100000009" + "e046" + "78".repeat(70) + "48" + "ff");
-        assertThat(read(Listpack.of(memory, listpack.toListpack()))).isEqualTo(read(listpack));
+        assertThat(read(Listpack.of(memory, encoded(listpack)))).isEqualTo(read(listpack));
     }
 
     @ParameterizedTest
@@ -257,5 +257,11 @@ final class ListpackTest {
         assertThat(listpack.size()).isEqualTo(131_072);
         listpack.remove(listpack.first(), 131_000);
         assertThat(listpack.size()).isEqualTo(72);
+    }
+
+    private static byte[] encoded(Listpack listpack) {
+        byte[] bytes = new byte[listpack.length()];
+        listpack.data().copyOut(listpack.start(), bytes, 0, bytes.length);
+        return bytes;
     }
 }

@@ -2,7 +2,6 @@ package io.redisreplicaset.datanode.engine.clients;
 
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -52,10 +51,6 @@ final class AckWaits {
                 queues.remove(wait.count.demand());
             }
         }
-    }
-
-    Collection<Client> all() {
-        return waits.keySet();
     }
 
     /// The clients that have enough acknowledgements or have timed out, in arrival order.

@@ -290,11 +290,6 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
     }
 
     @Override
-    public boolean holdsReplies() {
-        return config.holdsReplies();
-    }
-
-    @Override
     public Optional<ScriptMember> scriptMember() {
         return Optional.of(busy);
     }

@@ -21,9 +21,6 @@ public interface DataGate {
     /// Decides whether a read runs, waits or is rejected while this node is not accepting writes.
     WriteVerdict readVerdict(long nowNanos);
 
-    /// Whether replies are held until a quorum has the writes that they depend on.
-    boolean holdsReplies();
-
     /// Whether this node's set copies the replication stream of an external server, and may add nothing to it.
     default boolean relaysSource() {
         return false;
@@ -49,11 +46,6 @@ public interface DataGate {
         @Override
         public WriteVerdict readVerdict(long nowNanos) {
             return new WriteVerdict.Execute();
-        }
-
-        @Override
-        public boolean holdsReplies() {
-            return false;
         }
     };
 }

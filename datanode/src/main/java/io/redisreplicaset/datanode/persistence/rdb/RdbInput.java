@@ -113,11 +113,6 @@ final class RdbInput {
         return windowOffset + at;
     }
 
-    /// Returns a copy of the unread input.
-    byte[] unread() {
-        return Arrays.copyOfRange(window, at, end);
-    }
-
     /// The checksum of all bytes read so far.
     long checksum() {
         sum();

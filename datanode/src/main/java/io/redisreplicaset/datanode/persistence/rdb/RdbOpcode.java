@@ -29,7 +29,6 @@ final class RdbOpcode {
     static final int LENGTH_6_BITS = 0;
 
     static final int LENGTH_14_BITS = 1;
-    static final int LENGTH_WIDE = 2;
     static final int LENGTH_ENCODED = 3;
 
     /// The prefix byte that announces a 32-bit length in an RDB.

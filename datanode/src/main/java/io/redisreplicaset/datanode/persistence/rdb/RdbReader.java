@@ -20,7 +20,7 @@ public final class RdbReader {
         RECORD,
         /// The parser needs more input.
         NEEDS_INPUT,
-        /// The snapshot is complete. Any [#unread] bytes are not part of it.
+        /// The snapshot is complete. Any further input is left unread.
         OVER
     }
 
@@ -117,11 +117,6 @@ public final class RdbReader {
             progress = advance();
         }
         return progress;
-    }
-
-    /// Returns the input that follows the snapshot, once the snapshot is complete.
-    public byte[] unread() {
-        return in.unread();
     }
 
     /// The number of bytes parsed so far.

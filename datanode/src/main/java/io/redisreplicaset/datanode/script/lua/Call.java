@@ -115,10 +115,6 @@ public final class Call {
         return number.value();
     }
 
-    public double number(int index, double otherwise) {
-        return isAbsent(index) ? otherwise : number(index);
-    }
-
     public long integer(int index) {
         return LuaNumber.asLong(number(index));
     }

@@ -40,11 +40,6 @@ public final class LuaBuffer {
         return this;
     }
 
-    /// Discards the bytes after `newLength`.
-    public void truncate(int newLength) {
-        length = newLength;
-    }
-
     private void ensure(int more) {
         if (more > bytes.length - length) {
             grow((long) length + more);

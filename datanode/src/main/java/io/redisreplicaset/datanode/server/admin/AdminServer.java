@@ -50,10 +50,6 @@ final class AdminServer {
         return new AdminServer(server);
     }
 
-    int port() {
-        return server.getAddress().getPort();
-    }
-
     void stop() {
         server.stop(0);
     }

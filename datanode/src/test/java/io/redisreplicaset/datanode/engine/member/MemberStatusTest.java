@@ -104,5 +104,6 @@ final class MemberStatusTest {
             false,
             false,
             false,
-            List.of(new PeerStatus(new PeerAddress("cache-0", "10.0.0.1", 6379), "disk-0", true, 12, 4, "master", 3)));
+            List.of(new PeerStatus(
+                    new PeerAddress("cache-0", "10.0.0.1", 6379), "disk-0", true, 12, 4, "master", 3, 0, 0)));
 }

@@ -104,7 +104,6 @@ final class RdbReaderTest {
         byte[] more = Arrays.copyOf(file, file.length + 40);
         RdbReader reader = new RdbReader(new ReadSnapshot(), true);
         assertThat(reader.readAll(more, 0, more.length)).isEqualTo(Progress.OVER);
-        assertThat(reader.unread()).hasSize(40);
         assertThat(reader.offset()).isEqualTo(file.length);
     }
 
