@@ -298,7 +298,6 @@ final class ArchitectureTest {
                         "ScratchNode",
                         "Membership",
                         "EngineWiring",
-                        "EngineServerContext",
                         "ConfigChanges",
                         "Replication",
                         "ReplicaSetMember");

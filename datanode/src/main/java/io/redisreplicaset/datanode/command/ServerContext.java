@@ -12,66 +12,67 @@ import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /// Gives commands access to the server's state and services. Use it only on the main thread.
-public interface ServerContext {
-    Keyspace keyspace();
-
-    Settings settings();
-
-    CommandTable commands();
-
-    PubSub pubSub();
-
-    ClusterState cluster();
-
+///
+/// The components behind a supplier are created later than this record.
+///
+/// @param offHeapBuffers allocates buffers for large replies. They count towards the node's memory budget
+public record ServerContext(
+        Keyspace keyspace,
+        Settings settings,
+        CommandTable commands,
+        ClusterState cluster,
+        PubSub pubSub,
+        WatchTable watches,
+        Invalidations invalidations,
+        KeyspaceEvents events,
+        ClientRegistry clients,
+        AccessControl access,
+        NodeStats stats,
+        CommandLogs commandLogs,
+        LatencyMonitor latency,
+        RuntimeChanges runtimeChanges,
+        FunctionControl functions,
+        RuntimeStateControl runtimeState,
+        ReplicationControl replication,
+        SnapshotControl snapshots,
+        ConfigControl config,
+        MembershipControl membership,
+        MigrationControl migration,
+        Optional<SidePort> sidePort,
+        SharedBytes.Source offHeapBuffers,
+        LongSupplier heapBudget,
+        Supplier<AppendOnlyControl> appendOnlySupplier,
+        Supplier<ScriptControl> scriptsSupplier,
+        Supplier<NodeControl> controlSupplier) {
     /// The commands available to this client. The data port and the Sentinel port each have their own.
-    CommandTable commandsOf(Client client);
+    public CommandTable commandsOf(Client client) {
+        return client.isOnSidePort() ? sidePort.orElseThrow().commands() : commands;
+    }
 
     /// The Pub/Sub channels available to this client. The data port and the Sentinel port each have their own.
-    PubSub pubSubOf(Client client);
-
-    WatchTable watches();
-
-    Invalidations invalidations();
-
-    KeyspaceEvents events();
-
-    ClientRegistry clients();
-
-    NodeStats stats();
-
-    CommandLogs commandLogs();
-
-    LatencyMonitor latency();
-
-    ScriptControl scripts();
-
-    FunctionControl functions();
-
-    RuntimeStateControl runtimeState();
-
-    RuntimeChanges runtimeChanges();
-
-    AccessControl access();
-
-    ReplicationControl replication();
-
-    SnapshotControl snapshots();
-
-    AppendOnlyControl appendOnly();
-
-    ConfigControl config();
-
-    MembershipControl membership();
-
-    MigrationControl migration();
-
-    NodeControl control();
+    public PubSub pubSubOf(Client client) {
+        return client.isOnSidePort() ? sidePort.orElseThrow().pubSub() : pubSub;
+    }
 
     /// How many more bytes of Java heap the current request may use; see [HeapBudget].
-    long heapBudgetBytes();
+    public long heapBudgetBytes() {
+        return heapBudget.getAsLong();
+    }
 
-    /// The allocator of off-heap buffers for large replies. They count towards the node's memory budget.
-    SharedBytes.Source offHeapBuffers();
+    public AppendOnlyControl appendOnly() {
+        return appendOnlySupplier.get();
+    }
+
+    public ScriptControl scripts() {
+        return scriptsSupplier.get();
+    }
+
+    public NodeControl control() {
+        return controlSupplier.get();
+    }
 }

@@ -108,7 +108,7 @@ public final class EngineWiring {
                 new Eviction(env, diagnostics, dataset, writePath, limits, deletions, deletionsSuspended, ports, pause);
 
         // The request path.
-        ServerContext node = new EngineServerContext(core, commands, ports, this::control, this::scripts);
+        ServerContext node = newContext(core, commands, ports);
         Admission admission = new Admission(
                 ports.state(),
                 dataset.loadProgress(),
@@ -198,6 +198,37 @@ public final class EngineWiring {
                 expiry,
                 info,
                 cron);
+    }
+
+    private ServerContext newContext(EngineCore core, CommandTable commands, EnginePorts ports) {
+        return new ServerContext(
+                core.dataset().keyspace(),
+                core.env().settings(),
+                commands,
+                core.cluster(),
+                core.clientState().pubSub(),
+                core.clientState().watches(),
+                core.clientState().invalidations(),
+                core.clientState().events(),
+                core.clientState().clients(),
+                core.clientState().access(),
+                core.diagnostics().stats(),
+                core.diagnostics().commandLogs(),
+                core.diagnostics().latency(),
+                core.diagnostics().runtimeChanges(),
+                core.dataset().functions(),
+                core.dataset().runtimeState(),
+                ports.replication(),
+                ports.snapshots(),
+                ports.config(),
+                ports.membership(),
+                ports.migration(),
+                ports.sidePort(),
+                core.memoryLimits().pressure()::allocateForClient,
+                core.memoryLimits().propagationBudget()::remainingBytes,
+                core.writePath().aofBuffer()::file,
+                this::scripts,
+                this::control);
     }
 
     private void yieldFromScript() {

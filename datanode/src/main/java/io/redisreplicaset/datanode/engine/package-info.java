@@ -43,7 +43,6 @@
 /// | [StreamApplier] | the entry point for replicated commands |
 /// | [Scheduler] | the entry point for the event loop: the work between requests |
 /// | `Cron`, `Iteration` | periodic work; the state of the current iteration |
-/// | `EngineServerContext` | gives commands access to the server's components |
 /// | `EngineControl` | engine operations for commands: CLIENT PAUSE, INFO, DEBUG, SHUTDOWN |
 /// | [EngineCore], [EngineWiring] | create the shared state; create and connect the components |
 /// | [ConfigChanges] | applies settings at startup and on CONFIG SET; CONFIG REWRITE |
