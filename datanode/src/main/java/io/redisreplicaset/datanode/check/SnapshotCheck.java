@@ -2,13 +2,12 @@ package io.redisreplicaset.datanode.check;
 
 import io.redisreplicaset.datanode.persistence.rdb.RdbFormatException;
 import io.redisreplicaset.datanode.persistence.rdb.RdbReader;
-import io.redisreplicaset.datanode.persistence.rdb.RdbString;
 import io.redisreplicaset.datanode.persistence.rdb.RdbVisitor;
 import java.io.IOException;
 import java.io.InputStream;
 
 /// Reads an RDB with the server's own parser, and stores no keys.
-final class SnapshotCheck implements RdbVisitor {
+final class SnapshotCheck implements RdbVisitor.SkippingKeys {
     private static final int CHUNK_BYTES = 64 * 1024;
     private static final int DEFAULT_DATABASES = 16;
 
@@ -60,25 +59,7 @@ final class SnapshotCheck implements RdbVisitor {
     }
 
     @Override
-    public void string(int database, RdbString key, RdbString value, long expireAtMillis) {
+    public void onKey() {
         keys++;
-    }
-
-    @Override
-    public Parts longString(int database, RdbString key, int length, long expireAtMillis) {
-        keys++;
-        return Parts.DISCARD;
-    }
-
-    @Override
-    public Elements elements(int database, RdbString key, Kind kind, long expireAtMillis) {
-        keys++;
-        return Elements.DISCARD;
-    }
-
-    @Override
-    public Stream stream(int database, RdbString key, long expireAtMillis) {
-        keys++;
-        return Stream.DISCARD;
     }
 }

@@ -8,7 +8,7 @@
 ///
 /// | supporting class | responsibility |
 /// |---|---|
-/// | [ListpackBatch], [ListpackValidator] | a batch of elements to insert; validation of untrusted listpacks |
+/// | [ListpackBatch] | a batch of elements to insert |
 /// | [KeyLayout], [KeyHash] | locates the key in a record; hashes keys |
 /// | [ListpackReader], [TableIterator], [TreeIterator] | iteration over live or snapshot data |
 /// | [TreeCursor], [SeekPredicate] | a tree position that survives changes; a search predicate |
@@ -16,7 +16,6 @@
 /// | [TreeEnd] | fast access to the first or last entry of a tree |
 /// | [SamplingIndex] | an array of references for sampling keys with a TTL |
 /// | [Databases] | tables by number: SELECT, SWAPDB, FLUSHDB |
-/// | `ArrayReader` | reads a listpack that is still on the heap |
 /// | `Buckets`, `NodeLayout`, `ListpackEntry` | memory layout of tables, trees and listpacks |
 /// | `BucketChain` | lookup, insertion and removal in one bucket chain |
 /// | `TreePath`, `Extents` | a root-to-leaf path and its updates; arrays that grow without moving |

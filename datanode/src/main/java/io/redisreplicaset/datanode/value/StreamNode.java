@@ -14,12 +14,12 @@ import io.redisreplicaset.datanode.structure.ListpackReader;
 public final class StreamNode {
     static final int RECORD_SIZE = 20;
     static final int PACKED = 16;
-    static final int DELETED = 1;
-    static final int HAS_FIRST_FIELDS = 2;
+    public static final int DELETED = 1;
+    public static final int HAS_FIRST_FIELDS = 2;
 
     /// The number of listpack elements in a stream entry's header: the flags, the id's milliseconds and the id's
     /// sequence.
-    static final int HEAD = 3;
+    public static final int HEAD = 3;
 
     private final StreamId base;
     private final ListpackReader reader;
@@ -36,11 +36,6 @@ public final class StreamNode {
         int numberAt = skip(reader.first(), 2);
         this.fields = reader.number(numberAt);
         this.fieldsAt = reader.next(numberAt);
-    }
-
-    /// Whether an untrusted listpack is a valid stream node with this base id.
-    public static boolean isValid(StreamId base, byte[] listpack) {
-        return StreamNodeValidator.isValid(base, listpack);
     }
 
     /// The base id, to which this stream node's entry ids are relative.

@@ -32,7 +32,7 @@ public final class StreamRestorer {
         return stream;
     }
 
-    /// Appends a stream node, which must have passed [StreamNode#isValid].
+    /// Appends a stream node, which the caller must have validated.
     public boolean node(StreamId base, byte[] listpack) {
         if (hasNode && !base.isAfter(last)) {
             return false;

@@ -18,7 +18,7 @@
 /// | [IdempotencyTable], [IdempotencyReader] | a stream's idempotent IDs; their read-only view |
 /// | [IdempotentId], [IdempotencyHeader] | one such ID; the limits and counters |
 /// | [StreamRestorer] | restores a stream from an RDB |
-/// | `StreamNodeTree`, `StreamNodeValidator`, `GroupCompaction` | stream nodes; validation; group defragmentation |
+/// | `StreamNodeTree`, `GroupCompaction` | stream nodes; group defragmentation |
 /// | `OptionalTree`, `RecordIterator`, `NamedRecordLayout` | lazily allocated trees; their iterator; named records |
 /// | `ExpiringFields`, `RandomFieldSampler` | hashes with field TTLs; random sampling of unexpired fields |
 /// | `Intset`, `PackedScore` | the intset encoding; a score in a listpack |

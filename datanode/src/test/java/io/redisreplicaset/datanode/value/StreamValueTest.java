@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.memory.SnapshotView;
+import io.redisreplicaset.datanode.persistence.rdb.StreamNodeValidator;
 import io.redisreplicaset.datanode.structure.KeyHash;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -332,13 +333,13 @@ final class StreamValueTest {
         }
         StreamNode streamNode = stream.reader().nodes().next();
         byte[] sound = streamNode.storedListpack().bytes();
-        assertThat(StreamNode.isValid(streamNode.base(), sound)).isTrue();
+        assertThat(StreamNodeValidator.isValid(streamNode.base(), sound)).isTrue();
         for (int i = 0; i < 500; i++) {
             byte[] damaged = sound.clone();
             for (int flips = random.nextInt(1, 4); flips > 0; flips--) {
                 damaged[random.nextInt(damaged.length)] = (byte) random.nextInt(256);
             }
-            if (StreamNode.isValid(streamNode.base(), damaged)) {
+            if (StreamNodeValidator.isValid(streamNode.base(), damaged)) {
                 StreamRestorer filler = new StreamRestorer(parts);
                 assertThat(filler.node(streamNode.base(), damaged)).isTrue();
                 List<String> read = read(filler.stream().reader().entries());

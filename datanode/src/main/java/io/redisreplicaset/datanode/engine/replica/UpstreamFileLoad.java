@@ -14,7 +14,6 @@ import io.redisreplicaset.datanode.persistence.disk.BackgroundSnapshotReader;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.persistence.rdb.RdbFormatException;
 import io.redisreplicaset.datanode.persistence.rdb.RdbReader;
-import io.redisreplicaset.datanode.persistence.rdb.RdbString;
 import io.redisreplicaset.datanode.persistence.rdb.RdbVisitor;
 import io.redisreplicaset.datanode.script.FunctionLibraries;
 import java.io.IOException;
@@ -53,7 +52,7 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
 
     /// Validates the RDB, keeping only its metadata, so that an unloadable RDB is detected while the old data still
     /// exists.
-    private final class Checked implements RdbVisitor {
+    private final class Checked implements RdbVisitor.SkippingKeys {
         private final SnapshotAux aux = new SnapshotAux();
         private final FunctionLibraries libraries = functions.blank();
 
@@ -70,24 +69,6 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
         @Override
         public void database(int index) throws RdbFormatException {
             SnapshotLoad.requireDatabase(index, keyspace, checker.offset());
-        }
-
-        @Override
-        public void string(int database, RdbString key, RdbString value, long expireAtMillis) {}
-
-        @Override
-        public Elements elements(int database, RdbString key, Kind kind, long expireAtMillis) {
-            return Elements.DISCARD;
-        }
-
-        @Override
-        public Stream stream(int database, RdbString key, long expireAtMillis) {
-            return Stream.DISCARD;
-        }
-
-        @Override
-        public Parts longString(int database, RdbString key, int length, long expireAtMillis) {
-            return Parts.DISCARD;
         }
     }
 

@@ -4,7 +4,6 @@ import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotAux;
 import io.redisreplicaset.datanode.persistence.rdb.RdbFormatException;
 import io.redisreplicaset.datanode.persistence.rdb.RdbReader;
-import io.redisreplicaset.datanode.persistence.rdb.RdbString;
 import io.redisreplicaset.datanode.persistence.rdb.RdbVisitor;
 import java.io.ByteArrayOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +39,7 @@ final class UpstreamMemberLoad implements UpstreamLoad {
     private String failure = "";
 
     /// Collects the RDB aux fields, which precede the first database.
-    private static final class Head implements RdbVisitor {
+    private static final class Head implements RdbVisitor.SkippingKeys {
         private final SnapshotAux aux = new SnapshotAux();
         private boolean isOver;
 
@@ -60,26 +59,8 @@ final class UpstreamMemberLoad implements UpstreamLoad {
         }
 
         @Override
-        public void string(int database, RdbString key, RdbString value, long expireAtMillis) {
+        public void onKey() {
             isOver = true;
-        }
-
-        @Override
-        public Elements elements(int database, RdbString key, Kind kind, long expireAtMillis) {
-            isOver = true;
-            return Elements.DISCARD;
-        }
-
-        @Override
-        public Stream stream(int database, RdbString key, long expireAtMillis) {
-            isOver = true;
-            return Stream.DISCARD;
-        }
-
-        @Override
-        public Parts longString(int database, RdbString key, int length, long expireAtMillis) {
-            isOver = true;
-            return Parts.DISCARD;
         }
     }
 

@@ -170,4 +170,33 @@ public interface RdbVisitor {
         /// Called after the last chunk.
         void end() throws RdbFormatException;
     }
+
+    /// A visitor that stores no keys.
+    interface SkippingKeys extends RdbVisitor {
+        /// Called at the start of each key.
+        default void onKey() {}
+
+        @Override
+        default void string(int database, RdbString key, RdbString value, long expireAtMillis) {
+            onKey();
+        }
+
+        @Override
+        default Parts longString(int database, RdbString key, int length, long expireAtMillis) {
+            onKey();
+            return Parts.DISCARD;
+        }
+
+        @Override
+        default Elements elements(int database, RdbString key, Kind kind, long expireAtMillis) {
+            onKey();
+            return Elements.DISCARD;
+        }
+
+        @Override
+        default Stream stream(int database, RdbString key, long expireAtMillis) {
+            onKey();
+            return Stream.DISCARD;
+        }
+    }
 }

@@ -3,7 +3,6 @@ package io.redisreplicaset.datanode.persistence.rdb;
 import io.redisreplicaset.datanode.persistence.rdb.RdbInput.Token;
 import io.redisreplicaset.datanode.value.GroupReader;
 import io.redisreplicaset.datanode.value.StreamId;
-import io.redisreplicaset.datanode.value.StreamNode;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -117,7 +116,7 @@ final class StreamDecoder extends ValueDecoder {
             case NODE -> {
                 StreamId base = nodeId(in);
                 byte[] listpack = in.string().copy();
-                if (!StreamNode.isValid(base, listpack)) {
+                if (!StreamNodeValidator.isValid(base, listpack)) {
                     throw new RdbFormatException(in.offset(), "a valid stream node", "a damaged one");
                 }
                 sink.node(base, listpack);

@@ -51,7 +51,7 @@
 /// | [CollectionBuilder], [StreamBuilder] | build a collection or a stream during loading |
 /// | `StringFormat`, `ElementsFormat` | strings; collections in the plain encoding |
 /// | `QuicklistFormat`, `ExpiringHashFormat` | quicklists; hashes with field TTLs |
-/// | `StreamFormat`, `StreamDecoder` | write and read streams |
+/// | `StreamFormat`, `StreamDecoder`, [StreamNodeValidator] | write, read and validate streams |
 /// | `CompactEncodingFormat`, `CompactEncodingReader` | compact encodings: decoder and element iterator |
 /// | `CheckedByteReader` | bounds-checked reads of a compact encoding |
 /// | `ListpackDecoder`, `ZiplistDecoder` | listpacks (since Redis 7.0); ziplists (up to 6.2) |

@@ -1,13 +1,13 @@
-package io.redisreplicaset.datanode.value;
+package io.redisreplicaset.datanode.persistence.rdb;
 
-import io.redisreplicaset.datanode.structure.ListpackReader;
-import io.redisreplicaset.datanode.structure.ListpackValidator;
+import io.redisreplicaset.datanode.value.StreamId;
+import io.redisreplicaset.datanode.value.StreamNode;
 
 /// Validates that an untrusted listpack is a well-formed [StreamNode], so that it can be read without further checks.
-final class StreamNodeValidator {
-    private final ListpackReader reader;
+public final class StreamNodeValidator {
+    private final ListpackDecoder listpack;
+    private final RdbString element = new RdbString();
     private final StreamId base;
-    private int at;
     private boolean isValid = true;
 
     private boolean hasEntry;
@@ -15,25 +15,29 @@ final class StreamNodeValidator {
     /// The id of the last entry so far that is not deleted.
     private StreamId last;
 
-    private StreamNodeValidator(ListpackReader reader, StreamId base) {
-        this.reader = reader;
+    private StreamNodeValidator(ListpackDecoder listpack, StreamId base) {
+        this.listpack = listpack;
         this.base = base;
         this.last = base;
-        this.at = reader.first();
     }
 
-    static boolean isValid(StreamId base, byte[] listpack) {
-        return ListpackValidator.isValid(listpack)
-                && new StreamNodeValidator(ListpackValidator.read(listpack), base).check();
+    public static boolean isValid(StreamId base, byte[] listpack) {
+        RdbString bytes = new RdbString();
+        bytes.of(listpack, 0, listpack.length);
+        try {
+            return new StreamNodeValidator(new ListpackDecoder(new CheckedByteReader(bytes, 0)), base).check();
+        } catch (RdbFormatException _) {
+            return false;
+        }
     }
 
-    private boolean check() {
+    private boolean check() throws RdbFormatException {
         long living = number();
         long deleted = number();
         long fields = number();
         skip(fields);
         isValid &= number() == 0;
-        while (isValid && at != 0) {
+        while (isValid && listpack.next(element)) {
             if (skipEntry(fields)) {
                 deleted--;
             } else {
@@ -43,11 +47,12 @@ final class StreamNodeValidator {
         return isValid && living == 0 && deleted == 0;
     }
 
-    /// Validates the next stream entry and moves past it.
+    /// Validates the stream entry that begins with the current element, and moves past it.
     ///
     /// @return whether the entry is flagged as deleted
-    private boolean skipEntry(long fieldsOfFirst) {
-        long flags = number();
+    private boolean skipEntry(long fieldsOfFirst) throws RdbFormatException {
+        isValid &= element.isNumber();
+        long flags = element.number();
         StreamId id = new StreamId(base.millis() + number(), base.sequence() + number());
         boolean isDeleted = (flags & StreamNode.DELETED) != 0;
         // Each id must be greater than that of the last live entry. Deleted entries are checked too, because trimming
@@ -71,21 +76,15 @@ final class StreamNodeValidator {
 
     /// Reads the next listpack element as an integer. If it is missing or a string, marks the stream node invalid
     /// and returns 0.
-    private long number() {
-        isValid = isValid && at != 0 && reader.isNumber(at);
-        if (!isValid) {
-            return 0;
-        }
-        long number = reader.number(at);
-        at = reader.next(at);
-        return number;
+    private long number() throws RdbFormatException {
+        isValid = isValid && listpack.next(element) && element.isNumber();
+        return isValid ? element.number() : 0;
     }
 
-    private void skip(long elements) {
+    private void skip(long elements) throws RdbFormatException {
         isValid &= elements > 0;
         for (long i = 0; i < elements && isValid; i++) {
-            isValid = at != 0;
-            at = isValid ? reader.next(at) : 0;
+            isValid = listpack.next(element);
         }
     }
 }
