@@ -22,6 +22,7 @@ public record BytesOrPercent(long bytes, int percent) {
 
     record Type() implements ValueType<BytesOrPercent> {
         private static final int ALL = 100;
+        private static final String INVALID = "argument must be a memory or percent value";
 
         @Override
         public BytesOrPercent parse(List<String> words) throws ConfigException {
@@ -29,7 +30,7 @@ public record BytesOrPercent(long bytes, int percent) {
             if (!word.endsWith("%")) {
                 return new BytesOrPercent(bytes(word), 0);
             }
-            int percent = percent(word.substring(0, word.length() - 1));
+            int percent = (int) ValueType.integer(word.substring(0, word.length() - 1), 0, Integer.MAX_VALUE, INVALID);
             if (percent > ALL) {
                 throw new ConfigException("percentage argument must be less or equal to " + ALL);
             }
@@ -40,24 +41,8 @@ public record BytesOrPercent(long bytes, int percent) {
             try {
                 return ValueType.bytes(word);
             } catch (ConfigException noMemory) {
-                throw invalidValue();
+                throw new ConfigException(INVALID);
             }
-        }
-
-        private static int percent(String digits) throws ConfigException {
-            try {
-                int percent = Integer.parseInt(digits);
-                if (percent >= 0) {
-                    return percent;
-                }
-            } catch (NumberFormatException notInteger) {
-                // The percentage is not an integer. The error is thrown below.
-            }
-            throw invalidValue();
-        }
-
-        private static ConfigException invalidValue() {
-            return new ConfigException("argument must be a memory or percent value");
         }
 
         @Override

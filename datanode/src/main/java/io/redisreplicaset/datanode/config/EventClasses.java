@@ -31,9 +31,4 @@ record EventClasses() implements ValueType<String> {
         String shown = letters.toString();
         return shown.startsWith(ALL) ? "A" + shown.substring(ALL.length()) : shown;
     }
-
-    @Override
-    public String render(String value) {
-        return value;
-    }
 }

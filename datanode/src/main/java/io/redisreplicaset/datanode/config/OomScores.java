@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 public record OomScores(int master, int replica, int saving) {
     static final OomScores DEFAULT = new OomScores(0, 200, 800);
 
-    record Type() implements ValueType<OomScores> {
+    record Type() implements ValueType.ManyWords<OomScores> {
         private static final int MAX = 2000;
         private static final int COUNT = 3;
 
@@ -24,16 +24,8 @@ public record OomScores(int master, int replica, int saving) {
         }
 
         private static int score(String word) throws ConfigException {
-            try {
-                int score = Integer.parseInt(word);
-                if (score >= -MAX && score <= MAX) {
-                    return score;
-                }
-            } catch (NumberFormatException notInteger) {
-                // The score is not an integer. The error is thrown below.
-            }
-            throw new ConfigException(
-                    "Invalid oom-score-adj-values, elements must be between -" + MAX + " and " + MAX + ".");
+            String error = "Invalid oom-score-adj-values, elements must be between -" + MAX + " and " + MAX + ".";
+            return (int) ValueType.integer(word, -MAX, MAX, error);
         }
 
         @Override
@@ -41,11 +33,6 @@ public record OomScores(int master, int replica, int saving) {
             return Stream.of(value.master, value.replica, value.saving)
                     .map(String::valueOf)
                     .collect(Collectors.joining(" "));
-        }
-
-        @Override
-        public boolean takesManyWords() {
-            return true;
         }
     }
 }

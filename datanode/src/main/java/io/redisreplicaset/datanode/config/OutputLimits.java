@@ -18,7 +18,7 @@ public record OutputLimits(Limit normal, Limit replica, Limit pubsub) {
 
     /// Parses one or more groups of `<class> <hard> <soft> <soft seconds>`. A client class that is not listed gets
     /// its default limits.
-    record Type() implements ValueType<OutputLimits> {
+    record Type() implements ValueType.ManyWords<OutputLimits> {
         @Override
         public OutputLimits parse(List<String> words) throws ConfigException {
             List<String> parts = new ValueType.Words().parse(words);
@@ -35,11 +35,6 @@ public record OutputLimits(Limit normal, Limit replica, Limit pubsub) {
         @Override
         public String render(OutputLimits value) {
             return "normal " + text(value.normal) + " slave " + text(value.replica) + " pubsub " + text(value.pubsub);
-        }
-
-        @Override
-        public boolean takesManyWords() {
-            return true;
         }
 
         private static Limit limit(List<String> words) throws ConfigException {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// Parses a possibly empty list of percentiles, such as `50 99 99.9`.
-public record Percentiles() implements ValueType<List<Double>> {
+public record Percentiles() implements ValueType.ManyWords<List<Double>> {
     static final List<Double> DEFAULT = List.of(50.0, 99.0, 99.9);
 
     @Override
@@ -36,10 +36,5 @@ public record Percentiles() implements ValueType<List<Double>> {
     /// Formats a percentile without trailing zeros.
     public static String text(double percent) {
         return BigDecimal.valueOf(percent).stripTrailingZeros().toPlainString();
-    }
-
-    @Override
-    public boolean takesManyWords() {
-        return true;
     }
 }

@@ -10,27 +10,21 @@ public record SavePoint(long seconds, long changes) {
             List.of(new SavePoint(3600, 1), new SavePoint(300, 100), new SavePoint(60, 10000));
 
     /// Parses the list of save points. No arguments, or an empty string, means no save points.
-    record ListType() implements ValueType<List<SavePoint>> {
+    record ListType() implements ValueType.ManyWords<List<SavePoint>> {
         private static final int MAX_POINTS = 64;
+        private static final String INVALID = "Invalid save parameters";
 
         @Override
         public List<SavePoint> parse(List<String> words) throws ConfigException {
             List<String> numbers = new ValueType.Words().parse(words);
             if (numbers.size() % 2 != 0 || numbers.size() > 2 * MAX_POINTS) {
-                throw new ConfigException("Invalid save parameters");
+                throw new ConfigException(INVALID);
             }
             List<SavePoint> points = new ArrayList<>();
             for (int i = 0; i < numbers.size(); i += 2) {
-                try {
-                    long seconds = Long.parseLong(numbers.get(i));
-                    long changes = Long.parseLong(numbers.get(i + 1));
-                    if (seconds < 1 || changes < 0) {
-                        throw new ConfigException("Invalid save parameters");
-                    }
-                    points.add(new SavePoint(seconds, changes));
-                } catch (NumberFormatException notInteger) {
-                    throw new ConfigException("Invalid save parameters");
-                }
+                long seconds = ValueType.integer(numbers.get(i), 1, Long.MAX_VALUE, INVALID);
+                long changes = ValueType.integer(numbers.get(i + 1), 0, Long.MAX_VALUE, INVALID);
+                points.add(new SavePoint(seconds, changes));
             }
             return List.copyOf(points);
         }
@@ -42,11 +36,6 @@ public record SavePoint(long seconds, long changes) {
                     value.stream()
                             .map(point -> point.seconds() + " " + point.changes())
                             .toList());
-        }
-
-        @Override
-        public boolean takesManyWords() {
-            return true;
         }
     }
 }

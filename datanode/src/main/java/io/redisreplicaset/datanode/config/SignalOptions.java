@@ -14,7 +14,7 @@ public record SignalOptions(boolean saves, boolean doesNotSave, boolean isImmedi
         return List.of(saves, doesNotSave, isImmediate, isForced);
     }
 
-    record Type() implements ValueType<SignalOptions> {
+    record Type() implements ValueType.ManyWords<SignalOptions> {
         @Override
         public SignalOptions parse(List<String> given) throws ConfigException {
             List<String> words = new ValueType.Words()
@@ -38,11 +38,6 @@ public record SignalOptions(boolean saves, boolean doesNotSave, boolean isImmedi
                     .filter(word -> given.get(WORDS.indexOf(word)))
                     .toList();
             return shown.isEmpty() ? BY_SAVE_POINTS : String.join(" ", shown);
-        }
-
-        @Override
-        public boolean takesManyWords() {
-            return true;
         }
     }
 }

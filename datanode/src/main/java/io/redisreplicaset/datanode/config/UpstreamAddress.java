@@ -12,7 +12,7 @@ public record UpstreamAddress(String host, int port) {
         return host.isEmpty();
     }
 
-    record Type() implements ValueType<UpstreamAddress> {
+    record Type() implements ValueType.ManyWords<UpstreamAddress> {
         @Override
         public UpstreamAddress parse(List<String> given) throws ConfigException {
             List<String> words = new ValueType.Words().parse(given);
@@ -25,25 +25,13 @@ public record UpstreamAddress(String host, int port) {
             if (words.get(0).equalsIgnoreCase("no") && words.get(1).equalsIgnoreCase("one")) {
                 return NONE;
             }
-            try {
-                int port = Integer.parseInt(words.get(1));
-                if (port >= 0 && port <= 65535) {
-                    return new UpstreamAddress(words.get(0), port);
-                }
-            } catch (NumberFormatException notInteger) {
-                // The port is not an integer. The error is thrown below.
-            }
-            throw new ConfigException("Invalid master port");
+            int port = (int) ValueType.integer(words.get(1), 0, 65535, "Invalid master port");
+            return new UpstreamAddress(words.get(0), port);
         }
 
         @Override
         public String render(UpstreamAddress value) {
             return value.isNone() ? "" : value.host + " " + value.port;
-        }
-
-        @Override
-        public boolean takesManyWords() {
-            return true;
         }
     }
 }

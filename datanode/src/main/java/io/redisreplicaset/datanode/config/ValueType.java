@@ -16,11 +16,21 @@ public interface ValueType<T> {
     T parse(List<String> words) throws ConfigException;
 
     /// The value as `CONFIG GET` shows it.
-    String render(T value);
+    default String render(T value) {
+        return value.toString();
+    }
 
     /// Whether the directive accepts more than one argument.
     default boolean takesManyWords() {
         return false;
+    }
+
+    /// A type whose directive accepts more than one argument.
+    interface ManyWords<T> extends ValueType<T> {
+        @Override
+        default boolean takesManyWords() {
+            return true;
+        }
     }
 
     /// `yes` or `no`.
@@ -50,11 +60,6 @@ public interface ValueType<T> {
             }
             return inRange(DecimalText.parse(text, 0, text.length), min, max);
         }
-
-        @Override
-        public String render(Long value) {
-            return Long.toString(value);
-        }
     }
 
     /// A byte count: `64`, `64k` (x 1000) or `64kb` (x 1024), and likewise `m`, `mb`, `g` and `gb`.
@@ -62,11 +67,6 @@ public interface ValueType<T> {
         @Override
         public Long parse(List<String> words) throws ConfigException {
             return inRange(bytes(words.getFirst()), min, max);
-        }
-
-        @Override
-        public String render(Long value) {
-            return Long.toString(value);
         }
     }
 
@@ -106,11 +106,6 @@ public interface ValueType<T> {
             }
             return word;
         }
-
-        @Override
-        public String render(String value) {
-            return value;
-        }
     }
 
     /// A Redis option of which this server supports only one value.
@@ -124,11 +119,6 @@ public interface ValueType<T> {
             }
             return supported;
         }
-
-        @Override
-        public String render(String value) {
-            return value;
-        }
     }
 
     /// A single argument in UTF-8, such as a path or a host name, which Java cannot pass to the OS as raw bytes.
@@ -140,11 +130,6 @@ public interface ValueType<T> {
             }
             return words.getFirst();
         }
-
-        @Override
-        public String render(String value) {
-            return value;
-        }
     }
 
     /// A single argument of any bytes, such as a password, as [LosslessUtf8].
@@ -152,11 +137,6 @@ public interface ValueType<T> {
         @Override
         public String parse(List<String> words) {
             return words.getFirst();
-        }
-
-        @Override
-        public String render(String value) {
-            return value;
         }
     }
 
@@ -170,15 +150,10 @@ public interface ValueType<T> {
             }
             return name;
         }
-
-        @Override
-        public String render(String value) {
-            return value;
-        }
     }
 
     /// A possibly empty list of strings.
-    record Words() implements ValueType<List<String>> {
+    record Words() implements ManyWords<List<String>> {
         @Override
         public List<String> parse(List<String> words) {
             // Split on whitespace, because CONFIG SET passes the whole list as one string. The config file passes
@@ -193,11 +168,6 @@ public interface ValueType<T> {
         public String render(List<String> value) {
             return String.join(" ", value);
         }
-
-        @Override
-        public boolean takesManyWords() {
-            return true;
-        }
     }
 
     private static long inRange(long value, long min, long max) throws ConfigException {
@@ -208,6 +178,17 @@ public interface ValueType<T> {
             throw new ConfigException("argument must be between " + min + " and " + max + " inclusive");
         }
         return value;
+    }
+
+    /// Parses an integer that is part of a value.
+    ///
+    /// @throws ConfigException with `error` as its text, if the word is not an integer from `min` to `max`
+    static long integer(String word, long min, long max, String error) throws ConfigException {
+        try {
+            return inRange(Long.parseLong(word), min, max);
+        } catch (NumberFormatException | ConfigException _) {
+            throw new ConfigException(error);
+        }
     }
 
     /// Parses a memory size, such as `100mb`, into bytes.
