@@ -87,8 +87,7 @@ final class SourceClient implements AutoCloseable {
     /// Sends a command, and returns the first line of the reply.
     private String call(List<String> command) throws IOException {
         RespWriter request = new RespWriter();
-        request.array(command.size());
-        command.forEach(request::bulk);
+        request.texts(command);
         socket.getOutputStream().write(request.buffer(), 0, request.length());
         return nextLine();
     }

@@ -6,7 +6,6 @@ import io.redisreplicaset.datanode.command.client.KeyBytes;
 import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.resp.Request;
-import io.redisreplicaset.datanode.text.FloatText;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -37,11 +36,7 @@ final class BlockingArguments {
 
     /// Parses a timeout argument in seconds and returns nanoseconds; 0 means no timeout.
     static long nanosOfSeconds(Invocation in, int index) {
-        Request request = in.request();
-        double seconds = FloatText.parse(request.buffer(), request.offset(index), request.length(index));
-        if (Double.isNaN(seconds)) {
-            throw new ErrorReply("ERR timeout is not a float or out of range");
-        }
+        double seconds = in.doubleArgument(index, "ERR timeout is not a float or out of range");
         return Math.min(checked(in, (long) Math.ceil(seconds * 1000)), MAX_TIMEOUT_MILLIS) * 1_000_000;
     }
 

@@ -13,6 +13,7 @@ import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.keyspace.StoredString;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.text.FloatText;
 import io.redisreplicaset.datanode.value.CollectionValue;
 import io.redisreplicaset.datanode.value.HashValue;
 import io.redisreplicaset.datanode.value.ListValue;
@@ -233,6 +234,17 @@ public final class Invocation {
             throw new ErrorReply(errorText);
         }
         return request.asLong(index);
+    }
+
+    /// Parses the argument at `index` as a floating-point number.
+    ///
+    /// @throws ErrorReply with `errorText` as its text, if the argument is not one
+    public double doubleArgument(int index, String errorText) {
+        double number = FloatText.parse(request.buffer(), request.offset(index), request.length(index));
+        if (Double.isNaN(number)) {
+            throw new ErrorReply(errorText);
+        }
+        return number;
     }
 
     // ---- Looking up, storing and deleting keys

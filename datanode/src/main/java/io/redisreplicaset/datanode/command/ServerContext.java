@@ -8,9 +8,11 @@ import io.redisreplicaset.datanode.command.notify.Invalidations;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.notify.PubSub;
 import io.redisreplicaset.datanode.command.notify.WatchTable;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
 import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -57,6 +59,14 @@ public record ServerContext(
     /// The Pub/Sub channels available to this client. The data port and the Sentinel port each have their own.
     public PubSub pubSubOf(Client client) {
         return client.isOnSidePort() ? sidePort.orElseThrow().pubSub() : pubSub;
+    }
+
+    /// The database that a request names.
+    public Database database(long index) {
+        if (index < 0 || index >= keyspace.databaseCount()) {
+            throw new ErrorReply("ERR DB index is out of range");
+        }
+        return keyspace.database((int) index);
     }
 
     /// How many more bytes of Java heap the current request may use; see [HeapBudget].

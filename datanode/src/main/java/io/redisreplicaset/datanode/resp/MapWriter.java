@@ -34,8 +34,7 @@ public final class MapWriter {
     }
 
     public void texts(String name, List<String> values) {
-        field(name).array(values.size());
-        values.forEach(reply::bulk);
+        field(name).texts(values);
     }
 
     /// Adds `count` fields that were encoded earlier.

@@ -186,6 +186,12 @@ public final class RespWriter {
         lines.forEach(this::simple);
     }
 
+    /// Writes an array of bulk strings.
+    public void texts(List<String> texts) {
+        array(texts.size());
+        texts.forEach(this::bulk);
+    }
+
     /// Writes an error. The text starts with its code, for example `ERR no such key`. CR and LF become spaces.
     public void error(String text) {
         line('-', Ascii.oneLine(text));
@@ -264,6 +270,14 @@ public final class RespWriter {
     /// Writes a null: `$-1` in RESP2, `_` in RESP3.
     public void nil() {
         raw(protocol == 3 ? Constants.NULL3 : Constants.NULL_BULK2);
+    }
+
+    public void bulkOrNil(byte @Nullable [] bytes) {
+        if (bytes == null) {
+            nil();
+        } else {
+            bulk(bytes);
+        }
     }
 
     /// Writes a null array: `*-1` in RESP2, `_` in RESP3.

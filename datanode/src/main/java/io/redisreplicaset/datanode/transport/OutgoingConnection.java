@@ -135,8 +135,7 @@ public abstract class OutgoingConnection extends ChannelInboundHandlerAdapter {
 
     protected final void write(List<String> command) {
         RespWriter request = new RespWriter(256);
-        request.array(command.size());
-        command.forEach(request::bulk);
+        request.texts(command);
         write(request);
     }
 

@@ -2,8 +2,10 @@ package io.redisreplicaset.datanode.command.client;
 
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The connected clients by id, in connection order.
@@ -78,6 +80,23 @@ public final class ClientRegistry {
 
     public Collection<Client> all() {
         return byId.values();
+    }
+
+    /// Disconnects the matching clients, and returns their number. The `caller` receives its reply first.
+    public int kill(Client caller, Predicate<Client> wanted) {
+        int killed = 0;
+        for (Client client : List.copyOf(all())) {
+            if (!wanted.test(client)) {
+                continue;
+            }
+            killed++;
+            if (client == caller) {
+                client.closeAfterReply();
+            } else {
+                client.kill();
+            }
+        }
+        return killed;
     }
 
     public int size() {

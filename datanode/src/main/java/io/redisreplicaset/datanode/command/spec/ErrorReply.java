@@ -2,6 +2,8 @@ package io.redisreplicaset.datanode.command.spec;
 
 /// An exception whose message is sent to the client as an error reply. It is expected, so it has no stack trace.
 public final class ErrorReply extends RuntimeException {
+    public static final String NOT_A_FLOAT = "ERR value is not a valid float";
+
     private static final long serialVersionUID = 1L;
     private static final int MAX_ECHOED_CHARS = 128;
 
@@ -18,7 +20,7 @@ public final class ErrorReply extends RuntimeException {
     }
 
     public static ErrorReply notAFloat() {
-        return new ErrorReply("ERR value is not a valid float");
+        return new ErrorReply(NOT_A_FLOAT);
     }
 
     public static ErrorReply outOfMemory() {

@@ -106,8 +106,7 @@ final class SourceControlConnection {
             RespWriter writer = new RespWriter(256);
             for (List<String> words :
                     Stream.concat(commands.stream(), INFO.stream()).toList()) {
-                writer.array(words.size());
-                words.forEach(writer::bulk);
+                writer.texts(words);
                 awaited++;
             }
             sinceNanos = clock.nanos();

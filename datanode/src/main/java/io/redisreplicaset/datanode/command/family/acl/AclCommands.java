@@ -172,8 +172,7 @@ public final class AclCommands {
                 }
             }
         }
-        in.reply().array(words.size());
-        words.forEach(in.reply()::bulk);
+        in.reply().texts(words);
     }
 
     private static void newPassword(Invocation in) {

@@ -6,7 +6,6 @@ import io.redisreplicaset.datanode.acl.Users;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
-import java.util.List;
 import java.util.function.Predicate;
 
 /// Disconnects clients that lost their access through an ACL change.
@@ -51,15 +50,6 @@ final class AclDisconnects {
     }
 
     private static void close(Invocation in, Predicate<Client> isLost) {
-        for (Client client : List.copyOf(in.node().clients().all())) {
-            if (!isLost.test(client)) {
-                continue;
-            }
-            if (client == in.client()) {
-                client.closeAfterReply();
-            } else {
-                client.kill();
-            }
-        }
+        int _ = in.node().clients().kill(in.client(), isLost);
     }
 }

@@ -166,20 +166,13 @@ public final class AdminCommands {
         in.node().cluster().requireSingleShard(in.client(), "ERR SWAPDB is not allowed in cluster mode");
         long firstIndex = in.longArgument(1, Integer.MIN_VALUE, Integer.MAX_VALUE, "ERR invalid first DB index");
         long secondIndex = in.longArgument(2, Integer.MIN_VALUE, Integer.MAX_VALUE, "ERR invalid second DB index");
-        Database first = database(in, firstIndex);
-        Database second = database(in, secondIndex);
+        Database first = in.node().database(firstIndex);
+        Database second = in.node().database(secondIndex);
         in.node().watches().replaced(first, second, in.nowMillis());
         in.node().watches().replaced(second, first, in.nowMillis());
         in.node().keyspace().swap(first.index(), second.index());
         in.changed();
         in.reply().ok();
-    }
-
-    private static Database database(Invocation in, long number) {
-        if (number < 0 || number >= in.node().keyspace().databaseCount()) {
-            throw new ErrorReply("ERR DB index is out of range");
-        }
-        return in.node().keyspace().database((int) number);
     }
 
     private static void time(Invocation in) {

@@ -153,8 +153,7 @@ final class CommandCommands {
                     .filter(wanted)
                     .forEach(each -> names.add(each.name()));
         }
-        in.reply().array(names.size());
-        names.forEach(in.reply()::bulk);
+        in.reply().texts(names);
     }
 
     private static Predicate<CommandSpec> wanted(Invocation in) {

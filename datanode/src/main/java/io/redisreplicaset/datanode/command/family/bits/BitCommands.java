@@ -107,10 +107,7 @@ public final class BitCommands {
 
     private static void setBit(Invocation in) {
         long offset = offset(in);
-        if (!in.request().isLong(3) || (in.request().asLong(3) & ~1) != 0) {
-            throw new ErrorReply("ERR bit is not an integer or out of range");
-        }
-        boolean isSet = in.request().asLong(3) == 1;
+        boolean isSet = in.longArgument(3, 0, 1, "ERR bit is not an integer or out of range") == 1;
         StoredKey key = in.lookupWrite(1);
         StoredString before = Invocation.string(key);
         int lengthBefore = before == null ? 0 : before.length();

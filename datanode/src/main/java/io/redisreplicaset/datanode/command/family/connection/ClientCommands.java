@@ -20,7 +20,6 @@ import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.Directives;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.function.Predicate;
 
 /// The CLIENT command: lists, names, kills and pauses clients.
@@ -267,7 +266,7 @@ final class ClientCommands {
             String address = in.text(2);
             Predicate<Client> atAddress =
                     client -> client.connection().remoteAddress().equals(address);
-            int killed = killAll(in, atAddress.and(client -> !isControlLink(client)));
+            int killed = in.node().clients().kill(in.client(), atAddress.and(client -> !isControlLink(client)));
             if (killed == 0) {
                 throw new ErrorReply("ERR No such client");
             }
@@ -278,23 +277,7 @@ final class ClientCommands {
         // localhost. The `rrs local` tool uses this to simulate a network partition.
         boolean mayKillControlLink = in.is(2, "id") && in.client().connection().isLoopback();
         Predicate<Client> wanted = client -> mayKillControlLink || !isControlLink(client);
-        in.reply().integer(killAll(in, wanted.and(ClientFilter.ofKill(in))));
-    }
-
-    private static int killAll(Invocation in, Predicate<Client> wanted) {
-        int killed = 0;
-        for (Client client : List.copyOf(in.node().clients().all())) {
-            if (!wanted.test(client)) {
-                continue;
-            }
-            killed++;
-            if (client == in.client()) {
-                client.closeAfterReply();
-            } else {
-                client.kill();
-            }
-        }
-        return killed;
+        in.reply().integer(in.node().clients().kill(in.client(), wanted.and(ClientFilter.ofKill(in))));
     }
 
     /// Whether this connection is used to monitor this node: it comes from the operator, or carries another data

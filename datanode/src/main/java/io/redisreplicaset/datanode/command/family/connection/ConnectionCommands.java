@@ -107,11 +107,8 @@ public final class ConnectionCommands {
             throw new ErrorReply(
                     "ERR value is out of range, value must between " + Integer.MIN_VALUE + " and " + Integer.MAX_VALUE);
         }
-        if (index < 0 || index >= in.node().keyspace().databaseCount()) {
-            throw new ErrorReply("ERR DB index is out of range");
-        }
+        in.database(in.node().database(index));
         in.client().database((int) index);
-        in.database(in.node().keyspace().database((int) index));
         in.reply().ok();
     }
 

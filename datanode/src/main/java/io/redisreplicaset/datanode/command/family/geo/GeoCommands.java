@@ -76,12 +76,7 @@ public final class GeoCommands {
     // ---- Parsing and formatting coordinates and distances
 
     private static double number(Invocation in, int index) {
-        Request request = in.request();
-        double number = FloatText.parse(request.buffer(), request.offset(index), request.length(index));
-        if (Double.isNaN(number)) {
-            throw ErrorReply.notAFloat();
-        }
-        return number;
+        return in.doubleArgument(index, ErrorReply.NOT_A_FLOAT);
     }
 
     /// Parses a longitude at `index` and the latitude that follows it.

@@ -109,7 +109,7 @@ final class GeoQuery {
     }
 
     private void circle(int index) {
-        width = LengthUnit.length(in, index, "radius");
+        width = in.doubleArgument(index, "ERR need numeric radius");
         if (width < 0) {
             throw new ErrorReply("ERR radius cannot be negative");
         }
@@ -118,8 +118,8 @@ final class GeoQuery {
     }
 
     private void box(int index) {
-        width = LengthUnit.length(in, index, "width");
-        height = LengthUnit.length(in, index + 1, "height");
+        width = in.doubleArgument(index, "ERR need numeric width");
+        height = in.doubleArgument(index + 1, "ERR need numeric height");
         if (width < 0 || height < 0) {
             throw new ErrorReply("ERR height or width cannot be negative");
         }

@@ -3,7 +3,6 @@ package io.redisreplicaset.datanode.command.family.geo;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.text.Ascii;
-import io.redisreplicaset.datanode.text.FloatText;
 
 /// The distance units of the geo commands.
 enum LengthUnit {
@@ -26,17 +25,5 @@ enum LengthUnit {
             case "mi" -> MI;
             default -> throw new ErrorReply("ERR unsupported unit provided. please use M, KM, FT, MI");
         };
-    }
-
-    /// Parses a length argument. The caller rejects negative values.
-    ///
-    /// @param name the argument's name in the error message
-    static double length(Invocation in, int index, String name) {
-        double length = FloatText.parse(
-                in.request().buffer(), in.request().offset(index), in.request().length(index));
-        if (Double.isNaN(length)) {
-            throw new ErrorReply("ERR need numeric " + name);
-        }
-        return length;
     }
 }

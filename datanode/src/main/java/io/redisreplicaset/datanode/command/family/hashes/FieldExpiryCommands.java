@@ -9,7 +9,7 @@ import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.family.hashes.FieldTtls.Names;
-import io.redisreplicaset.datanode.command.family.hashes.FieldTtls.Unit;
+import io.redisreplicaset.datanode.command.family.shared.ExpireConditions;
 import io.redisreplicaset.datanode.command.family.shared.ExpireTime;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
@@ -17,7 +17,6 @@ import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.value.HashValue;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /// Hash field TTLs: HEXPIRE and related commands, added in Redis 7.4.
 ///
@@ -38,14 +37,14 @@ final class FieldExpiryCommands {
                 .complexity("O(N)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
-                .runs(expiring(Unit.EX)));
+                .runs(expiring(ExpireTime.SECONDS)));
         table.add(define(CommandGroup.HASH, "hpexpire", -6, "7.4.0", "Sets the TTL of hash fields in milliseconds.")
                 .arguments(
                         "key milliseconds:integer [condition(NX|XX|GT|LT)] FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
-                .runs(expiring(Unit.PX)));
+                .runs(expiring(ExpireTime.MILLIS)));
         table.add(define(
                         CommandGroup.HASH,
                         "hexpireat",
@@ -59,7 +58,7 @@ final class FieldExpiryCommands {
                 .complexity("O(N)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
-                .runs(expiring(Unit.EXAT)));
+                .runs(expiring(ExpireTime.UNIX_SECONDS)));
         table.add(define(
                         CommandGroup.HASH,
                         "hpexpireat",
@@ -73,7 +72,7 @@ final class FieldExpiryCommands {
                 .complexity("O(N)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
-                .runs(expiring(Unit.PXAT)));
+                .runs(expiring(ExpireTime.UNIX_MILLIS)));
         table.add(define(CommandGroup.HASH, "httl", -5, "7.4.0", "Returns the remaining TTL of hash fields in seconds.")
                 .arguments("key FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
@@ -123,7 +122,7 @@ final class FieldExpiryCommands {
                 .runs(FieldExpiryCommands::persist));
     }
 
-    private static CommandHandler expiring(Unit unit) {
+    private static CommandHandler expiring(ExpireTime unit) {
         return in -> expire(in, unit);
     }
 
@@ -153,54 +152,24 @@ final class FieldExpiryCommands {
         return time == HashValue.NO_FIELD ? NO_FIELD : NO_TTL;
     }
 
-    /// The condition for setting a field's TTL. For GT and LT, a field without a TTL counts as having an infinite one.
-    private enum Condition {
-        NONE,
-        NX,
-        XX,
-        GT,
-        LT;
-
-        private final String word = name().toLowerCase(Locale.ROOT);
-
-        static Condition of(Invocation in, int index) {
-            for (Condition condition : values()) {
-                if (condition != NONE && in.is(index, condition.word)) {
-                    return condition;
-                }
-            }
-            return NONE;
-        }
-
-        boolean allows(long before, long time) {
-            boolean stays = before == HashValue.NO_TTL;
-            return switch (this) {
-                case NONE -> true;
-                case NX -> stays;
-                case XX -> !stays;
-                case GT -> !stays && time > before;
-                case LT -> stays || time < before;
-            };
-        }
-    }
-
     /// Where the condition is, if any: before FIELDS, or after the last field, as Redis 8.8 allows and propagates.
     private static int conditionAt(Invocation in) {
         int last = in.count() - 1;
         boolean hasOneMore = in.request().isLong(4) && in.request().asLong(4) == last - 5;
-        return hasOneMore && Condition.of(in, last) != Condition.NONE ? last : 3;
+        return hasOneMore && ExpireConditions.isOption(in, last) ? last : 3;
     }
 
-    private static void expire(Invocation in, Unit unit) {
+    private static void expire(Invocation in, ExpireTime unit) {
         StoredKey key = in.lookupWrite(1);
         HashValue hash = in.hash(key);
-        long time = unit.parse(in, 2);
+        long time = FieldTtls.parseTime(in, 2, unit);
         int conditionAt = conditionAt(in);
-        Condition condition = Condition.of(in, conditionAt);
+        int options = ExpireConditions.isOption(in, conditionAt) ? 1 : 0;
+        ExpireConditions condition = ExpireConditions.parse(in, conditionAt, conditionAt + options);
         boolean isLast = conditionAt > 3;
         Names names = Names.parse(
                 in,
-                isLast || condition == Condition.NONE ? 3 : 4,
+                isLast ? 3 : 3 + options,
                 isLast ? conditionAt : in.count(),
                 "ERR Parameter `numFields` should be greater than 0");
         boolean isPast = ExpireTime.isPast(in, time);
@@ -210,7 +179,7 @@ final class FieldExpiryCommands {
             long before = hash == null ? HashValue.NO_FIELD : FieldTtls.of(in, hash, i);
             if (hash == null || before == HashValue.NO_FIELD) {
                 in.reply().integer(NO_FIELD);
-            } else if (!condition.allows(before, time)) {
+            } else if (!condition.allow(before != HashValue.NO_TTL, before, time)) {
                 in.reply().integer(NOT_ALLOWED);
             } else {
                 if (isPast) {

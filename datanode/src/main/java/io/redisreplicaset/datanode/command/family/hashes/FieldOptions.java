@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.command.family.hashes;
 
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.family.hashes.FieldTtls.Unit;
+import io.redisreplicaset.datanode.command.family.shared.ExpireTime;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.value.HashValue;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,7 @@ final class FieldOptions {
         if (in.is(at, "fields")) {
             return parseFields(in, at);
         }
-        Unit unit = Unit.of(in, at);
+        ExpireTime unit = ExpireTime.ofOption(in, at);
         if (unit != null || in.is(at, hasValues ? "keepttl" : "persist")) {
             return parseTtl(in, at, unit);
         }
@@ -83,7 +83,7 @@ final class FieldOptions {
         return end;
     }
 
-    private int parseTtl(Invocation in, int at, @Nullable Unit unit) {
+    private int parseTtl(Invocation in, int at, @Nullable ExpireTime unit) {
         if (hasTtlOption) {
             throw new ErrorReply("ERR Only one of EX, PX, EXAT, PXAT or " + (hasValues ? "KEEPTTL" : "PERSIST")
                     + " arguments can be specified");
@@ -95,7 +95,7 @@ final class FieldOptions {
         if (at + 1 == in.count()) {
             throw new ErrorReply("ERR missing expire time");
         }
-        time = unit.parse(in, at + 1);
+        time = FieldTtls.parseTime(in, at + 1, unit);
         return at + 2;
     }
 

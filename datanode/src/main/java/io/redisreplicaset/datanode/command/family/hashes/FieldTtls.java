@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.command.family.hashes;
 
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.family.shared.ExpireTime;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
@@ -10,8 +11,6 @@ import io.redisreplicaset.datanode.text.DecimalText;
 import io.redisreplicaset.datanode.value.HashValue;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /// Shared code that parses and replicates the hash field TTL commands, such as HEXPIRE and HSETEX.
 ///
@@ -37,46 +36,18 @@ final class FieldTtls {
 
     private FieldTtls() {}
 
-    /// The unit of a TTL or expiry argument, named after its option keyword.
-    enum Unit {
-        EX(1000, false),
-        PX(1, false),
-        EXAT(1000, true),
-        PXAT(1, true);
-
-        private final String word = name().toLowerCase(Locale.ROOT);
-        private final long millis;
-        private final boolean isAbsolute;
-
-        Unit(long millis, boolean isAbsolute) {
-            this.millis = millis;
-            this.isAbsolute = isAbsolute;
+    /// Parses a time argument and returns the expiry time in Unix milliseconds.
+    ///
+    /// @throws ErrorReply if it is not an integer, negative or too large
+    static long parseTime(Invocation in, int index, ExpireTime unit) {
+        if (in.longArgument(index) < 0) {
+            throw new ErrorReply("ERR invalid expire time, must be >= 0");
         }
-
-        /// Parses the argument as a unit keyword; null if it is not one.
-        static @Nullable Unit of(Invocation in, int index) {
-            for (Unit unit : values()) {
-                if (in.is(index, unit.word)) {
-                    return unit;
-                }
-            }
-            return null;
+        long time = unit.any(in, index);
+        if (time > LATEST) {
+            throw ErrorReply.invalidExpire(in.spec().name());
         }
-
-        /// Parses a time argument and returns the expiry time in Unix milliseconds.
-        ///
-        /// @throws ErrorReply if it is not an integer, negative or too large
-        long parse(Invocation in, int index) {
-            long given = in.longArgument(index);
-            if (given < 0) {
-                throw new ErrorReply("ERR invalid expire time, must be >= 0");
-            }
-            long start = isAbsolute ? 0 : in.nowMillis();
-            if (given > LATEST / millis || given * millis > LATEST - start) {
-                throw ErrorReply.invalidExpire(in.spec().name());
-            }
-            return Math.max(1, start + given * millis); // at least 1, because an expiry time of 0 means "no TTL"
-        }
+        return Math.max(1, time); // at least 1, because an expiry time of 0 means "no TTL"
     }
 
     /// The argument range of the field names after `FIELDS numfields`.

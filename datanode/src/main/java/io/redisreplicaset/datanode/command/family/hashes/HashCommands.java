@@ -66,7 +66,7 @@ public final class HashCommands {
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .prefetchesElement(2)
-                .runs(in -> replyValue(in, in.hash(in.lookupRead(1)), 2)));
+                .runs(in -> in.reply().bulkOrNil(get(in, in.hash(in.lookupRead(1)), 2))));
         table.add(define(CommandGroup.HASH, "hmget", -3, "2.0.0", "Reads several hash fields.")
                 .arguments("key field...")
                 .complexity("O(N)")
@@ -152,20 +152,11 @@ public final class HashCommands {
         return hash == null ? null : hash.get(request.buffer(), request.offset(index), request.length(index));
     }
 
-    private static void replyValue(Invocation in, @Nullable HashValue hash, int index) {
-        byte[] value = get(in, hash, index);
-        if (value == null) {
-            in.reply().nil();
-        } else {
-            in.reply().bulk(value);
-        }
-    }
-
     private static void getSome(Invocation in) {
         HashValue hash = in.hash(in.lookupRead(1));
         in.reply().array(in.count() - 2);
         for (int i = 2; i < in.count(); i++) {
-            replyValue(in, hash, i);
+            in.reply().bulkOrNil(get(in, hash, i));
         }
     }
 

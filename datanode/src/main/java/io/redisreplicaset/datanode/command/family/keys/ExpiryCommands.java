@@ -8,11 +8,11 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.family.shared.ExpireConditions;
 import io.redisreplicaset.datanode.command.family.shared.ExpireTime;
 import io.redisreplicaset.datanode.command.family.shared.KeyDeletion;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
@@ -124,51 +124,11 @@ final class ExpiryCommands {
         };
     }
 
-    /// The NX, XX, GT and LT options of EXPIRE, which make the new TTL conditional on the current one.
-    private record Conditions(boolean onlyIfNone, boolean onlyIfSome, boolean onlyLater, boolean onlyEarlier) {
-        static Conditions of(Invocation in) {
-            boolean nx = false;
-            boolean xx = false;
-            boolean gt = false;
-            boolean lt = false;
-            for (int i = 3; i < in.count(); i++) {
-                if (in.is(i, "nx")) {
-                    nx = true;
-                } else if (in.is(i, "xx")) {
-                    xx = true;
-                } else if (in.is(i, "gt")) {
-                    gt = true;
-                } else if (in.is(i, "lt")) {
-                    lt = true;
-                } else {
-                    throw new ErrorReply("ERR Unsupported option " + in.text(i));
-                }
-            }
-            if (nx && (xx || gt || lt)) {
-                throw new ErrorReply("ERR NX and XX, GT or LT options at the same time are not compatible");
-            }
-            if (gt && lt) {
-                throw new ErrorReply("ERR GT and LT options at the same time are not compatible");
-            }
-            return new Conditions(nx, xx, gt, lt);
-        }
-
-        /// For GT and LT, a key without a TTL counts as having an infinite one.
-        boolean allow(StoredKey key, long expireAt) {
-            if (!key.hasExpiry()) {
-                return !onlyIfSome && !onlyLater;
-            }
-            return !onlyIfNone
-                    && (!onlyLater || expireAt > key.expireAtMillis())
-                    && (!onlyEarlier || expireAt < key.expireAtMillis());
-        }
-    }
-
     private static void expire(Invocation in, ExpireTime unit) {
-        Conditions conditions = Conditions.of(in);
+        ExpireConditions conditions = ExpireConditions.parse(in, 3, in.count());
         long expireAt = unit.any(in, 2);
         StoredKey key = in.lookupWrite(1);
-        if (key == null || !conditions.allow(key, expireAt)) {
+        if (key == null || !conditions.allow(key.hasExpiry(), key.expireAtMillis(), expireAt)) {
             in.reply().integer(0);
             return;
         }

@@ -191,7 +191,7 @@ public final class KeyCommands {
             if (in.is(i, "replace")) {
                 replaces = true;
             } else if (in.is(i, "db") && i + 1 < in.count()) {
-                target = database(in, ++i);
+                target = in.node().database(in.longArgument(++i));
             } else {
                 throw ErrorReply.syntax();
             }
@@ -217,7 +217,7 @@ public final class KeyCommands {
     }
 
     private static void move(Invocation in) {
-        Database target = database(in, 2);
+        Database target = in.node().database(in.longArgument(2));
         if (target == in.database()) {
             throw new ErrorReply("ERR source and destination objects are the same");
         }
@@ -244,16 +244,5 @@ public final class KeyCommands {
         if (in.node().replication().isReplica() && !in.client().isUpstream()) {
             target.expireLocally(Objects.requireNonNull(target.find(key)));
         }
-    }
-
-    static Database database(Invocation in, int index) {
-        if (!in.request().isLong(index)) {
-            throw ErrorReply.notAnInteger();
-        }
-        long number = in.request().asLong(index);
-        if (number < 0 || number >= in.node().keyspace().databaseCount()) {
-            throw new ErrorReply("ERR DB index is out of range");
-        }
-        return in.node().keyspace().database((int) number);
     }
 }

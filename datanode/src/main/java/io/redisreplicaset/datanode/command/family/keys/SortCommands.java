@@ -99,11 +99,7 @@ final class SortCommands {
             int[] count = {0};
             forEachOutput(in, options, elements, shown -> {
                 count[0]++;
-                if (shown == null) {
-                    in.reply().nil();
-                } else {
-                    in.reply().bulk(shown);
-                }
+                in.reply().bulkOrNil(shown);
             });
             in.reply().insertArrayHeader(mark, count[0]);
         } else {

@@ -9,6 +9,7 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.family.shared.MultiPop;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /// LPOP, RPOP and LMPOP, and their blocking variants.
 final class ListPops {
+    private static final MultiPop MULTI_POP = new MultiPop("left", "right", ListPops::tryPop);
+
     private ListPops() {}
 
     static void register(CommandTable table) {
@@ -64,13 +67,13 @@ final class ListPops {
                 .complexity("O(N+M)")
                 .flags(WRITE, FREES_MEMORY)
                 .countedKeys(1, KeyUse.READS_AND_REMOVES)
-                .runs(in -> popFromFirst(in, 1, false)));
+                .runs(in -> MULTI_POP.run(in, false)));
         table.add(define(CommandGroup.LIST, "blmpop", -5, "7.0.0", "Like LMPOP, but blocks while all lists are empty.")
                 .arguments("timeout:double numkeys:integer key... where(LEFT|RIGHT) [COUNT=count:integer]")
                 .complexity("O(N+M)")
                 .flags(WRITE, BLOCKING, FREES_MEMORY)
                 .countedKeys(2, KeyUse.READS_AND_REMOVES)
-                .runs(in -> popFromFirst(in, 2, true)));
+                .runs(in -> MULTI_POP.run(in, true)));
     }
 
     private static CommandHandler popping(boolean atHead) {
@@ -160,43 +163,19 @@ final class ListPops {
         in.waitForKeys(1, timeoutAt - 1, timeout, true);
     }
 
-    /// Runs LMPOP or BLMPOP: pops from the first non-empty list.
-    ///
-    /// @param countAt the argument index of `numkeys`
-    /// @param waits true for BLMPOP, whose timeout comes first but is parsed last, as in Redis
-    private static void popFromFirst(Invocation in, int countAt, boolean waits) {
-        int keys = (int) in.longArgument(countAt, 1, Integer.MAX_VALUE, "ERR numkeys should be greater than 0");
-        int whereAt = countAt + 1 + Math.min(keys, in.count());
-        if (whereAt >= in.count()) {
-            throw ErrorReply.syntax();
+    private static boolean tryPop(Invocation in, int keyIndex, boolean atHead, long count) {
+        StoredKey key = in.lookupWrite(keyIndex);
+        ListValue list = listFor(in, key);
+        if (key == null || list == null) {
+            return false;
         }
-        boolean atHead = isHead(in, whereAt);
-        long count = 1;
-        for (int i = whereAt + 1; i < in.count(); i += 2) {
-            if (!in.is(i, "count") || i + 1 == in.count() || i > whereAt + 1) {
-                throw ErrorReply.syntax();
-            }
-            count = in.longArgument(i + 1, 1, Long.MAX_VALUE, "ERR count should be greater than 0");
-        }
-        long timeoutNanos = waits ? in.timeoutNanos(1) : 0;
-        for (int i = countAt + 1; i < whereAt; i++) {
-            StoredKey key = in.shouldCheckKey(i) ? in.lookupWrite(i) : null;
-            ListValue list = listFor(in, key);
-            if (key != null && list != null) {
-                byte[] name = in.bytes(i);
-                long taken = Math.min(count, list.size());
-                in.reply().array(2);
-                in.reply().bulk(name);
-                take(in, i, key, list, atHead, count, true);
-                in.propagateInstead(Ascii.bytes(atHead ? "LPOP" : "RPOP"), name, DecimalText.bytes(taken));
-                return;
-            }
-        }
-        if (!waits) {
-            in.reply().nilArray();
-        } else {
-            in.waitForKeys(countAt + 1, whereAt - 1, timeoutNanos, true);
-        }
+        byte[] name = in.bytes(keyIndex);
+        long taken = Math.min(count, list.size());
+        in.reply().array(2);
+        in.reply().bulk(name);
+        take(in, keyIndex, key, list, atHead, count, true);
+        in.propagateInstead(Ascii.bytes(atHead ? "LPOP" : "RPOP"), name, DecimalText.bytes(taken));
+        return true;
     }
 
     /// Parses LEFT (true) or RIGHT (false).

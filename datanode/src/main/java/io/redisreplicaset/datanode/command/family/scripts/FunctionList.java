@@ -74,11 +74,7 @@ final class FunctionList {
         reply.bulk(function.name());
         reply.bulk("description");
         LuaString description = function.description();
-        if (description == null) {
-            reply.nil();
-        } else {
-            reply.bulk(description.bytes());
-        }
+        reply.bulkOrNil(description == null ? null : description.bytes());
         reply.bulk("flags");
         List<ScriptFlag> flags =
                 Arrays.stream(ScriptFlag.values()).filter(function::has).toList();

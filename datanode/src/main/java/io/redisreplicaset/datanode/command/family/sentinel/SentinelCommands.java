@@ -209,8 +209,7 @@ public final class SentinelCommands {
         List<String> names = sentinel.get().masterNames();
         in.reply().array(2);
         in.reply().bulk("sentinel");
-        in.reply().array(names.size());
-        names.forEach(in.reply()::bulk);
+        in.reply().texts(names);
     }
 
     /// SHUTDOWN on a Sentinel. It never saves: an empty RDB file could overwrite that of a server in the same

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.command.family.shared;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.Directives;
+import org.jspecify.annotations.Nullable;
 
 /// Converts the TTL and expiry arguments of SET, GETEX and the EXPIRE family to Unix milliseconds.
 public enum ExpireTime {
@@ -21,6 +22,20 @@ public enum ExpireTime {
     ExpireTime(long unitMillis, boolean isAbsolute) {
         this.unitMillis = unitMillis;
         this.isAbsolute = isAbsolute;
+    }
+
+    /// The unit that the argument names; null if it is another option.
+    public static @Nullable ExpireTime ofOption(Invocation in, int index) {
+        if (in.is(index, "ex")) {
+            return SECONDS;
+        }
+        if (in.is(index, "px")) {
+            return MILLIS;
+        }
+        if (in.is(index, "exat")) {
+            return UNIX_SECONDS;
+        }
+        return in.is(index, "pxat") ? UNIX_MILLIS : null;
     }
 
     /// Parses a time argument that must be positive, and returns the expiry time in Unix milliseconds.

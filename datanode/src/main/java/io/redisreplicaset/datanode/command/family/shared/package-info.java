@@ -4,6 +4,7 @@
 /// |---|---|
 /// | [HelpText] | the HELP subcommand |
 /// | [RandomElements], [ElementRemoval], [ElementScan] | random elements; HDEL, SREM and ZREM; HSCAN, SSCAN and ZSCAN |
+/// | [MultiPop], [ExpireConditions] | LMPOP and ZMPOP; the options NX, XX, GT and LT |
 /// | [DiffOperands] | the sets that SDIFF and ZDIFF subtract |
 /// | [ExpireTime], [ScanOptions] | TTL and expiry arguments; options of the SCAN commands |
 /// | [ResultPropagation] | propagates a stored sorted set instead of its command |

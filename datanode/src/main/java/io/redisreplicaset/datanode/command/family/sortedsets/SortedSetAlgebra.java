@@ -18,7 +18,6 @@ import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.text.Ascii;
-import io.redisreplicaset.datanode.text.FloatText;
 import io.redisreplicaset.datanode.value.CollectionValue;
 import io.redisreplicaset.datanode.value.ElementIterator;
 import io.redisreplicaset.datanode.value.SetValue;
@@ -212,10 +211,7 @@ final class SortedSetAlgebra {
         for (int i = countAt + keys + 1; i < in.count(); i++) {
             if (operation != Operation.DIFF && in.is(i, "weights") && i + keys < in.count()) {
                 for (int key = 0; key < keys; key++) {
-                    weights[key] = FloatText.parse(in.bytes(++i));
-                    if (Double.isNaN(weights[key])) {
-                        throw new ErrorReply("ERR weight value is not a float");
-                    }
+                    weights[key] = in.doubleArgument(++i, "ERR weight value is not a float");
                 }
             } else if (operation != Operation.DIFF && in.is(i, "aggregate") && i + 1 < in.count()) {
                 aggregate = aggregate(in, ++i);

@@ -9,6 +9,7 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.family.shared.MultiPop;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /// ZPOPMIN, ZPOPMAX and ZMPOP, and their blocking variants.
 final class SortedSetPops {
+    private static final MultiPop MULTI_POP = new MultiPop("min", "max", SortedSetPops::tryPop);
+
     private SortedSetPops() {}
 
     static void register(CommandTable table) {
@@ -68,7 +71,7 @@ final class SortedSetPops {
                 .complexity("O(M*log(N))")
                 .flags(WRITE, FREES_MEMORY)
                 .countedKeys(1, KeyUse.READS_AND_REMOVES)
-                .runs(in -> popFromFirst(in, 1, false)));
+                .runs(in -> MULTI_POP.run(in, false)));
         table.add(define(
                         CommandGroup.SORTED_SET,
                         "bzmpop",
@@ -79,7 +82,7 @@ final class SortedSetPops {
                 .complexity("O(M*log(N))")
                 .flags(WRITE, BLOCKING, FREES_MEMORY)
                 .countedKeys(2, KeyUse.READS_AND_REMOVES)
-                .runs(in -> popFromFirst(in, 2, true)));
+                .runs(in -> MULTI_POP.run(in, true)));
     }
 
     private static CommandHandler popping(boolean isLowest) {
@@ -156,43 +159,19 @@ final class SortedSetPops {
         in.waitForKeys(1, timeoutAt - 1, timeout, true);
     }
 
-    /// Runs ZMPOP or BZMPOP: pops from the first non-empty sorted set.
-    ///
-    /// @param countAt the argument index of `numkeys`
-    /// @param waits true for BZMPOP, whose timeout comes first but is parsed last, as in Redis
-    private static void popFromFirst(Invocation in, int countAt, boolean waits) {
-        int keys = (int) in.longArgument(countAt, 1, Integer.MAX_VALUE, "ERR numkeys should be greater than 0");
-        int whichAt = countAt + 1 + Math.min(keys, in.count());
-        if (whichAt >= in.count() || (!in.is(whichAt, "min") && !in.is(whichAt, "max"))) {
-            throw ErrorReply.syntax();
+    private static boolean tryPop(Invocation in, int keyIndex, boolean isLowest, long max) {
+        StoredKey key = in.lookupWrite(keyIndex);
+        SortedSetValue set = setFor(in, key);
+        if (key == null || set == null) {
+            return false;
         }
-        boolean isLowest = in.is(whichAt, "min");
-        long max = 1;
-        for (int i = whichAt + 1; i < in.count(); i += 2) {
-            if (!in.is(i, "count") || i + 1 == in.count() || i > whichAt + 1) {
-                throw ErrorReply.syntax();
-            }
-            max = in.longArgument(i + 1, 1, Long.MAX_VALUE, "ERR count should be greater than 0");
-        }
-        long timeoutNanos = waits ? in.timeoutNanos(1) : 0;
-        for (int i = countAt + 1; i < whichAt; i++) {
-            StoredKey key = in.shouldCheckKey(i) ? in.lookupWrite(i) : null;
-            SortedSetValue set = setFor(in, key);
-            if (key != null && set != null) {
-                byte[] name = in.bytes(i);
-                long count = Math.min(max, set.size());
-                in.reply().array(2);
-                in.reply().bulk(name);
-                in.reply().array((int) count);
-                take(in, i, key, set, isLowest, max, new MemberReply(in.reply(), true, true));
-                in.propagateInstead(Ascii.bytes(isLowest ? "ZPOPMIN" : "ZPOPMAX"), name, DecimalText.bytes(count));
-                return;
-            }
-        }
-        if (!waits) {
-            in.reply().nilArray();
-        } else {
-            in.waitForKeys(countAt + 1, whichAt - 1, timeoutNanos, true);
-        }
+        byte[] name = in.bytes(keyIndex);
+        long count = Math.min(max, set.size());
+        in.reply().array(2);
+        in.reply().bulk(name);
+        in.reply().array((int) count);
+        take(in, keyIndex, key, set, isLowest, max, new MemberReply(in.reply(), true, true));
+        in.propagateInstead(Ascii.bytes(isLowest ? "ZPOPMIN" : "ZPOPMAX"), name, DecimalText.bytes(count));
+        return true;
     }
 }

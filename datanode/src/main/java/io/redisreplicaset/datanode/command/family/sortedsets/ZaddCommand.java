@@ -111,14 +111,9 @@ final class ZaddCommand {
     }
 
     private static void change(Invocation in, Options options) {
-        Request request = in.request();
         double[] scores = new double[(in.count() - options.firstScore) / 2];
         for (int i = 0; i < scores.length; i++) {
-            int at = options.firstScore + 2 * i;
-            scores[i] = FloatText.parse(request.buffer(), request.offset(at), request.length(at));
-            if (Double.isNaN(scores[i])) {
-                throw ErrorReply.notAFloat();
-            }
+            scores[i] = in.doubleArgument(options.firstScore + 2 * i, ErrorReply.NOT_A_FLOAT);
         }
         SortedSetValue present = in.sortedSet(in.lookupWrite(1));
         if (present == null && options.onlyPresent) {

@@ -136,7 +136,7 @@ final class GroupCommands {
         return stream;
     }
 
-    private static ConsumerGroup group(Invocation in, StreamValue stream) {
+    static ConsumerGroup group(Invocation in, StreamValue stream) {
         ConsumerGroup group = stream.group(in.bytes(3));
         if (group == null) {
             throw new ErrorReply(

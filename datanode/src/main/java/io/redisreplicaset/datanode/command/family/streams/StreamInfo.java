@@ -245,11 +245,7 @@ final class StreamInfo {
     }
 
     private static void consumers(Invocation in) {
-        ConsumerGroup group = value(in).group(in.bytes(3));
-        if (group == null) {
-            throw new ErrorReply(
-                    "NOGROUP No such consumer group '" + in.text(3) + "' for key name '" + in.text(2) + "'");
-        }
+        ConsumerGroup group = GroupCommands.group(in, value(in));
         RespWriter reply = in.reply();
         consumerArray(reply, group, consumer -> {
             reply.map(4);

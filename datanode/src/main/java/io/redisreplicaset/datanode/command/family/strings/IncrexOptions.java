@@ -64,7 +64,7 @@ final class IncrexOptions {
     }
 
     private void parseOptionWithValue(Invocation in, int at) {
-        ExpireTime given = SetOptions.unitOf(in, at);
+        ExpireTime given = ExpireTime.ofOption(in, at);
         if (given != null && unit == null && !persists) {
             unit = given;
             timeAt = at + 1;

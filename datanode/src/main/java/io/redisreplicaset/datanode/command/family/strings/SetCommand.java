@@ -119,7 +119,7 @@ final class SetCommand {
         ExpireTime unit = null;
         int timeIndex = 0;
         for (int i = 2; i < in.count(); i++) {
-            ExpireTime given = SetOptions.unitOf(in, i);
+            ExpireTime given = ExpireTime.ofOption(in, i);
             if (in.is(i, "persist") && unit == null) {
                 persists = true;
             } else if (SetOptions.isFirstOrSame(given, unit) && !persists && i + 1 < in.count()) {

@@ -51,7 +51,7 @@ final class SetOptions {
     }
 
     private boolean parseExpiry(Invocation in, int at) {
-        ExpireTime given = unitOf(in, at);
+        ExpireTime given = ExpireTime.ofOption(in, at);
         if (keepsTtl || !isFirstOrSame(given, unit)) {
             return false;
         }
@@ -76,19 +76,6 @@ final class SetOptions {
     /// The same expiry option may be repeated, and the last one wins. Two different ones conflict.
     static boolean isFirstOrSame(@Nullable ExpireTime given, @Nullable ExpireTime before) {
         return given != null && (before == null || before == given);
-    }
-
-    static @Nullable ExpireTime unitOf(Invocation in, int index) {
-        if (in.is(index, "ex")) {
-            return ExpireTime.SECONDS;
-        }
-        if (in.is(index, "px")) {
-            return ExpireTime.MILLIS;
-        }
-        if (in.is(index, "exat")) {
-            return ExpireTime.UNIX_SECONDS;
-        }
-        return in.is(index, "pxat") ? ExpireTime.UNIX_MILLIS : null;
     }
 
     /// The expiry time, [StoredKey#NO_EXPIRY] or [StoredKey#SAME_EXPIRY].
