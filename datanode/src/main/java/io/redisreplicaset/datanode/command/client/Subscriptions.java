@@ -5,6 +5,12 @@ import java.util.Set;
 
 /// One client's Pub/Sub subscriptions, in subscription order.
 public final class Subscriptions {
+    public enum Kind {
+        CHANNEL,
+        PATTERN,
+        SHARD_CHANNEL
+    }
+
     /// A Java `HashSet` holds this many entries before it first grows, so rebuilding a smaller one would save no
     /// memory.
     private static final int FEW = 12;
@@ -24,6 +30,14 @@ public final class Subscriptions {
 
     public Set<KeyBytes> shardChannels() {
         return shardChannels;
+    }
+
+    public Set<KeyBytes> of(Kind kind) {
+        return switch (kind) {
+            case CHANNEL -> channels;
+            case PATTERN -> patterns;
+            case SHARD_CHANNEL -> shardChannels;
+        };
     }
 
     /// Called after an unsubscribe. Rebuilds the subscription sets once more than half of their entries have been

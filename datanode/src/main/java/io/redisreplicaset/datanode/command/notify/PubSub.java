@@ -4,6 +4,7 @@ import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
 import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
 import io.redisreplicaset.datanode.command.client.Subscriptions;
+import io.redisreplicaset.datanode.command.client.Subscriptions.Kind;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.GlobPattern;
@@ -13,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Pub/Sub channels, patterns and their subscribers. Shard channels are a separate namespace; in cluster mode they
 /// are local to a shard. Main thread only.
@@ -32,63 +34,53 @@ public final class PubSub {
         this.budget = budget;
     }
 
-    /// Subscribes the client to a channel, and returns whether the subscription is new.
-    public boolean subscribe(Client client, KeyBytes channel) {
-        return add(channels, client.subscriptions().channels(), channel, client);
+    public void subscribe(Client client, Kind kind, KeyBytes name) {
+        Set<KeyBytes> own = client.subscriptions().of(kind);
+        if (!own.contains(name)) {
+            budget.keep(name);
+            table(kind).computeIfAbsent(name, _ -> new LinkedHashSet<>()).add(client);
+            own.add(name);
+        }
     }
 
-    /// Unsubscribes the client from a channel, and returns whether the client was subscribed.
-    public boolean unsubscribe(Client client, KeyBytes channel) {
-        return remove(channels, client.subscriptions().channels(), channel, client);
-    }
-
-    /// Subscribes the client to a pattern, and returns whether the subscription is new.
-    public boolean subscribePattern(Client client, KeyBytes pattern) {
-        return add(patterns, client.subscriptions().patterns(), pattern, client);
-    }
-
-    /// Unsubscribes the client from a pattern, and returns whether the client was subscribed.
-    public boolean unsubscribePattern(Client client, KeyBytes pattern) {
-        return remove(patterns, client.subscriptions().patterns(), pattern, client);
-    }
-
-    /// Subscribes the client to a shard channel, and returns whether the subscription is new.
-    public boolean subscribeShard(Client client, KeyBytes channel) {
-        return add(shardChannels, client.subscriptions().shardChannels(), channel, client);
-    }
-
-    /// Unsubscribes the client from a shard channel, and returns whether the client was subscribed.
-    public boolean unsubscribeShard(Client client, KeyBytes channel) {
-        return remove(shardChannels, client.subscriptions().shardChannels(), channel, client);
+    public void unsubscribe(Client client, Kind kind, KeyBytes name) {
+        if (client.subscriptions().of(kind).remove(name)) {
+            budget.free(name);
+            client.subscriptions().onUnsubscribe();
+            table(kind).computeIfPresent(name, (_, clients) -> {
+                clients.remove(client);
+                return clients.isEmpty() ? null : clients;
+            });
+        }
     }
 
     /// Removes all of a client's subscriptions, on disconnect or RESET.
     public void unsubscribeAll(Client client) {
-        List.copyOf(client.subscriptions().shardChannels()).forEach(channel -> unsubscribeShard(client, channel));
-        List.copyOf(client.subscriptions().channels()).forEach(channel -> unsubscribe(client, channel));
-        List.copyOf(client.subscriptions().patterns()).forEach(pattern -> unsubscribePattern(client, pattern));
+        for (Kind kind : Kind.values()) {
+            List.copyOf(client.subscriptions().of(kind)).forEach(name -> unsubscribe(client, kind, name));
+        }
     }
 
-    private boolean add(Map<KeyBytes, Set<Client>> all, Collection<KeyBytes> own, KeyBytes name, Client client) {
-        if (own.contains(name)) {
-            return false;
-        }
-        budget.keep(name);
-        all.computeIfAbsent(name, n -> new LinkedHashSet<>()).add(client);
-        return own.add(name);
+    private Map<KeyBytes, Set<Client>> table(Kind kind) {
+        return switch (kind) {
+            case CHANNEL -> channels;
+            case PATTERN -> patterns;
+            case SHARD_CHANNEL -> shardChannels;
+        };
     }
 
-    private boolean remove(Map<KeyBytes, Set<Client>> all, Collection<KeyBytes> own, KeyBytes name, Client client) {
-        if (!own.remove(name)) {
-            return false;
-        }
-        budget.free(name);
-        client.subscriptions().onUnsubscribe();
-        all.computeIfPresent(name, (_, clients) -> {
-            clients.remove(client);
-            return clients.isEmpty() ? null : clients;
-        });
-        return true;
+    /// Encodes the push that confirms a command such as SUBSCRIBE. It counts channels and patterns together, and shard
+    /// channels apart.
+    public static RespWriter confirmation(Client client, String command, Kind kind, @Nullable KeyBytes name) {
+        int ofShards = client.subscriptions().shardChannels().size();
+        RespWriter push = new RespWriter(128);
+        push.protocol(client.protocol());
+        push.push(3);
+        push.bulk(command);
+        push.bulkOrNil(name == null ? null : name.bytes());
+        push.integer(
+                kind == Kind.SHARD_CHANNEL ? ofShards : client.subscriptions().count() - ofShards);
+        return push;
     }
 
     /// Sends a message to all channel and pattern subscribers.
@@ -142,11 +134,7 @@ public final class PubSub {
     }
 
     private int deliver(
-            Collection<Client> clients,
-            byte[] kind,
-            byte @org.jspecify.annotations.Nullable [] pattern,
-            byte[] channel,
-            byte[] message) {
+            Collection<Client> clients, byte[] kind, byte @Nullable [] pattern, byte[] channel, byte[] message) {
         int encodedFor = 0;
         for (Client client : clients) {
             if (client.protocol() != encodedFor) {
@@ -173,31 +161,15 @@ public final class PubSub {
                 .filter(pattern -> GlobPattern.matches(pattern.getKey().bytes(), channel))
                 .mapToInt(pattern -> pattern.getValue().size())
                 .sum();
-        return subscribers(new KeyBytes(channel)) + byPattern;
+        return subscribers(Kind.CHANNEL, new KeyBytes(channel)) + byPattern;
     }
 
-    public int subscribers(KeyBytes channel) {
-        return channels.getOrDefault(channel, Set.of()).size();
+    public int subscribers(Kind kind, KeyBytes name) {
+        return table(kind).getOrDefault(name, Set.of()).size();
     }
 
-    public int shardSubscribers(KeyBytes channel) {
-        return shardChannels.getOrDefault(channel, Set.of()).size();
-    }
-
-    public int channelCount() {
-        return channels.size();
-    }
-
-    public int patternCount() {
-        return patterns.size();
-    }
-
-    /// Channels with a subscriber.
-    public Collection<KeyBytes> allChannels() {
-        return channels.keySet();
-    }
-
-    public Collection<KeyBytes> allShardChannels() {
-        return shardChannels.keySet();
+    /// The channels or patterns that have a subscriber.
+    public Collection<KeyBytes> active(Kind kind) {
+        return table(kind).keySet();
     }
 }

@@ -4,7 +4,9 @@ import io.redisreplicaset.datanode.command.ServerContext;
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
+import io.redisreplicaset.datanode.command.client.Subscriptions.Kind;
 import io.redisreplicaset.datanode.command.cluster.ClusterState;
+import io.redisreplicaset.datanode.command.notify.PubSub;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.slots.HashSlot;
@@ -65,13 +67,8 @@ public final class LostSlotClients {
     }
 
     private void unsubscribe(Client client, KeyBytes channel) {
-        node.pubSub().unsubscribeShard(client, channel);
-        RespWriter push = new RespWriter(128);
-        push.protocol(client.protocol());
-        push.push(3);
-        push.bulk("sunsubscribe");
-        push.bulk(channel.bytes());
-        push.integer(client.subscriptions().shardChannels().size());
+        node.pubSub().unsubscribe(client, Kind.SHARD_CHANNEL, channel);
+        RespWriter push = PubSub.confirmation(client, "sunsubscribe", Kind.SHARD_CHANNEL, channel);
         client.pushes().announce(push.buffer(), 0, push.length());
     }
 }

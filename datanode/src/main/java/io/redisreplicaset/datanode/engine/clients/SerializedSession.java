@@ -7,6 +7,7 @@ import io.redisreplicaset.datanode.command.ServerContext;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.Connection;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
+import io.redisreplicaset.datanode.command.client.Subscriptions.Kind;
 import io.redisreplicaset.datanode.command.client.Transaction;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
@@ -188,9 +189,9 @@ final class SerializedSession {
             case "read-only" -> client.readOnly(number(line, 0, 1) == 1);
             case "last-write" -> client.lastWriteOffset(number(line, 0, Long.MAX_VALUE));
             case "watches" -> watch(number(line, 0, 1) == 1);
-            case "channel" -> node.pubSub().subscribe(client, channel(line, false));
-            case "pattern" -> node.pubSub().subscribePattern(client, channel(line, true));
-            case "shard-channel" -> node.pubSub().subscribeShard(client, channel(line, false));
+            case "channel" -> subscribe(line, Kind.CHANNEL);
+            case "pattern" -> subscribe(line, Kind.PATTERN);
+            case "shard-channel" -> subscribe(line, Kind.SHARD_CHANNEL);
             case "held-replid" -> heldReplicationId = line.text(1);
             case "held-offset" -> heldOffset = number(line, 0, Long.MAX_VALUE);
             case "held" -> held.add(line.bytes(1));
@@ -241,13 +242,13 @@ final class SerializedSession {
         }
     }
 
-    private KeyBytes channel(Request line, boolean isPattern) {
+    private void subscribe(Request line, Kind kind) {
         byte[] name = line.bytes(1);
-        if (!client.user().rules().allowsChannel(name, isPattern)) {
+        if (!client.user().rules().allowsChannel(name, kind == Kind.PATTERN)) {
             throw new ErrorReply(
                     "NOPERM the client's user has no permission for a subscribed channel on the new master");
         }
-        return new KeyBytes(name);
+        node.pubSub().subscribe(client, kind, new KeyBytes(name));
     }
 
     private void beginTransaction(boolean isBroken) {

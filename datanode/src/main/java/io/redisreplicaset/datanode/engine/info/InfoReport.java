@@ -1,6 +1,8 @@
 package io.redisreplicaset.datanode.engine.info;
 
 import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.client.Subscriptions.Kind;
+import io.redisreplicaset.datanode.command.notify.PubSub;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.stats.CommandStats;
 import io.redisreplicaset.datanode.command.stats.EventLoopStats;
@@ -222,6 +224,7 @@ public final class InfoReport {
 
     private void stats(InfoLines lines) {
         NodeStats stats = diagnostics.stats();
+        PubSub pubSub = clientState.pubSub();
         long now = env.clock().nanos();
         lines.add("total_connections_received", stats.connectionsReceived)
                 .add("total_commands_processed", stats.commandsProcessed)
@@ -250,11 +253,9 @@ public final class InfoReport {
                 .add("evicted_scripts", stats.evictedScripts)
                 .add("keyspace_hits", stats.keyspaceHits)
                 .add("keyspace_misses", stats.keyspaceMisses)
-                .add("pubsub_channels", clientState.pubSub().channelCount())
-                .add("pubsub_patterns", clientState.pubSub().patternCount())
-                .add(
-                        "pubsubshard_channels",
-                        clientState.pubSub().allShardChannels().size())
+                .add("pubsub_channels", pubSub.active(Kind.CHANNEL).size())
+                .add("pubsub_patterns", pubSub.active(Kind.PATTERN).size())
+                .add("pubsubshard_channels", pubSub.active(Kind.SHARD_CHANNEL).size())
                 .add("latest_fork_usec", 0)
                 .add("total_forks", diagnostics.stats().snapshotJobs)
                 .add("snapshot_aborts_memory", stats.snapshotsOutOfMemory)

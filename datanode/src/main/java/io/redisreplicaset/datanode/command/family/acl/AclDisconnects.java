@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.acl.Users;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
+import io.redisreplicaset.datanode.command.client.Subscriptions.Kind;
 import java.util.function.Predicate;
 
 /// Disconnects clients that lost their access through an ACL change.
@@ -35,15 +36,11 @@ final class AclDisconnects {
     }
 
     private static boolean maySubscribe(Client client, Rules rules) {
-        return allAllowed(client.subscriptions().patterns(), rules, true)
-                && allAllowed(client.subscriptions().channels(), rules, false)
-                && allAllowed(client.subscriptions().shardChannels(), rules, false);
-    }
-
-    private static boolean allAllowed(Iterable<KeyBytes> names, Rules rules, boolean arePatterns) {
-        for (KeyBytes name : names) {
-            if (!rules.allowsChannel(name.bytes(), arePatterns)) {
-                return false;
+        for (Kind kind : Kind.values()) {
+            for (KeyBytes name : client.subscriptions().of(kind)) {
+                if (!rules.allowsChannel(name.bytes(), kind == Kind.PATTERN)) {
+                    return false;
+                }
             }
         }
         return true;

@@ -13,9 +13,8 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.SUBSCRIBED;
 import io.redisreplicaset.datanode.acl.Channels;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
-import io.redisreplicaset.datanode.command.client.Subscriptions;
+import io.redisreplicaset.datanode.command.client.Subscriptions.Kind;
 import io.redisreplicaset.datanode.command.cluster.Broadcaster;
 import io.redisreplicaset.datanode.command.family.shared.HelpText;
 import io.redisreplicaset.datanode.command.notify.PubSub;
@@ -30,7 +29,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// SUBSCRIBE, PUBLISH and PUBSUB, and their shard channel variants.
@@ -49,23 +47,23 @@ public final class PubSubCommands {
                 .complexity("O(N)")
                 .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
                 .channels(Channels.ALL)
-                .runs(PubSubCommands::subscribe));
+                .runs(in -> subscribe(in, "subscribe", Kind.CHANNEL)));
         table.add(define(CommandGroup.PUBSUB, "unsubscribe", -1, "2.0.0", "Unsubscribes from channels.")
                 .arguments("[channel...]")
                 .complexity("O(N)")
                 .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
-                .runs(PubSubCommands::unsubscribe));
+                .runs(in -> unsubscribe(in, "unsubscribe", Kind.CHANNEL)));
         table.add(define(CommandGroup.PUBSUB, "psubscribe", -2, "2.0.0", "Subscribes to channel patterns.")
                 .arguments("pattern:pattern...")
                 .complexity("O(N)")
                 .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
                 .channels(Channels.PATTERNS)
-                .runs(PubSubCommands::subscribePatterns));
+                .runs(in -> subscribe(in, "psubscribe", Kind.PATTERN)));
         table.add(define(CommandGroup.PUBSUB, "punsubscribe", -1, "2.0.0", "Unsubscribes from channel patterns.")
                 .arguments("[pattern:pattern...]")
                 .complexity("O(N+M)")
                 .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
-                .runs(PubSubCommands::unsubscribePatterns));
+                .runs(in -> unsubscribe(in, "punsubscribe", Kind.PATTERN)));
         table.add(define(CommandGroup.PUBSUB, "publish", 3, "2.0.0", "Sends a message to a channel.")
                 .arguments("channel message")
                 .complexity("O(N+M)")
@@ -78,13 +76,13 @@ public final class PubSubCommands {
                 .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
                 .channels(Channels.ALL)
                 .keys(1, -1, KeyUse.NO_KEY)
-                .runs(PubSubCommands::subscribeShards));
+                .runs(in -> subscribe(in, "ssubscribe", Kind.SHARD_CHANNEL)));
         table.add(define(CommandGroup.PUBSUB, "sunsubscribe", -1, "7.0.0", "Unsubscribes from shard channels.")
                 .arguments("[shardchannel...]")
                 .complexity("O(N)")
                 .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
                 .keys(1, -1, KeyUse.NO_KEY)
-                .runs(PubSubCommands::unsubscribeShards));
+                .runs(in -> unsubscribe(in, "sunsubscribe", Kind.SHARD_CHANNEL)));
         table.add(define(CommandGroup.PUBSUB, "spublish", 3, "7.0.0", "Sends a message to a shard channel.")
                 .arguments("shardchannel message")
                 .complexity("O(N)")
@@ -99,132 +97,71 @@ public final class PubSubCommands {
                                 .help("[<pattern>]")
                                 .complexity("O(N)")
                                 .flags(PUBSUB, LOADING, STALE),
-                        in -> list(in, in.pubSub().allChannels()))
+                        in -> list(in, in.pubSub().active(Kind.CHANNEL)))
                 .sub(
                         named("numpat", 2, "2.8.0", "Counts the patterns that have subscribers.")
                                 .help("")
                                 .complexity("O(1)")
                                 .flags(PUBSUB, LOADING, STALE),
-                        in -> in.reply().integer(in.pubSub().patternCount()))
+                        in -> in.reply()
+                                .integer(in.pubSub().active(Kind.PATTERN).size()))
                 .sub(
                         named("numsub", -2, "2.8.0", "Counts the subscribers of each given channel.")
                                 .arguments("[channel...]")
                                 .help("[<channel> ...]")
                                 .complexity("O(N)")
                                 .flags(PUBSUB, LOADING, STALE),
-                        in -> count(in, in.pubSub()::subscribers))
+                        in -> count(in, Kind.CHANNEL))
                 .sub(
                         named("shardchannels", -2, "7.0.0", "Lists the shard channels that have subscribers.")
                                 .arguments("[pattern:pattern]")
                                 .help("[<pattern>]")
                                 .complexity("O(N)")
                                 .flags(PUBSUB, LOADING, STALE),
-                        in -> list(in, in.pubSub().allShardChannels()))
+                        in -> list(in, in.pubSub().active(Kind.SHARD_CHANNEL)))
                 .sub(
                         named("shardnumsub", -2, "7.0.0", "Counts the subscribers of each given shard channel.")
                                 .arguments("[shardchannel...]")
                                 .help("[<shardchannel> ...]")
                                 .complexity("O(N)")
                                 .flags(PUBSUB, LOADING, STALE),
-                        in -> count(in, in.pubSub()::shardSubscribers))
+                        in -> count(in, Kind.SHARD_CHANNEL))
                 .sub(HelpText.since("6.2.0"), HelpText.OF_SUBCOMMANDS)
                 .container());
     }
 
-    private static void subscribe(Invocation in) {
-        for (int i = 1; i < in.count(); i++) {
-            KeyBytes channel = new KeyBytes(in.bytes(i));
-            in.pubSub().subscribe(in.client(), channel);
-            confirm(in, "subscribe", channel, subscriptionCount(in));
-        }
-    }
-
-    /// The count in a (P)SUBSCRIBE or (P)UNSUBSCRIBE confirmation: the client's channels plus its patterns.
-    private static int subscriptionCount(Invocation in) {
-        Subscriptions all = in.client().subscriptions();
-        return all.channels().size() + all.patterns().size();
-    }
-
-    private static void subscribePatterns(Invocation in) {
-        for (int i = 1; i < in.count(); i++) {
-            KeyBytes pattern = new KeyBytes(in.bytes(i));
-            in.pubSub().subscribePattern(in.client(), pattern);
-            confirm(in, "psubscribe", pattern, subscriptionCount(in));
-        }
-    }
-
-    private static void subscribeShards(Invocation in) {
-        if (in.isInTransaction()) {
+    private static void subscribe(Invocation in, String verb, Kind kind) {
+        if (kind == Kind.SHARD_CHANNEL && in.isInTransaction()) {
             throw new ErrorReply("ERR SSUBSCRIBE isn't allowed for a DENY BLOCKING client");
         }
         for (int i = 1; i < in.count(); i++) {
-            KeyBytes channel = new KeyBytes(in.bytes(i));
-            in.pubSub().subscribeShard(in.client(), channel);
-            confirm(in, "ssubscribe", channel, shardSubscriptionCount(in));
+            KeyBytes name = new KeyBytes(in.bytes(i));
+            in.pubSub().subscribe(in.client(), kind, name);
+            confirm(in, verb, kind, name);
         }
     }
 
-    private static int shardSubscriptionCount(Invocation in) {
-        return in.client().subscriptions().shardChannels().size();
-    }
-
-    @FunctionalInterface
-    private interface Removal {
-        boolean remove(Client client, KeyBytes name);
-    }
-
-    private static void unsubscribe(Invocation in) {
-        PubSub pubSub = in.pubSub();
-        Collection<KeyBytes> all = in.client().subscriptions().channels();
-        unsubscribe(in, "unsubscribe", all, pubSub::unsubscribe, PubSubCommands::subscriptionCount);
-    }
-
-    private static void unsubscribePatterns(Invocation in) {
-        PubSub pubSub = in.pubSub();
-        Collection<KeyBytes> all = in.client().subscriptions().patterns();
-        unsubscribe(in, "punsubscribe", all, pubSub::unsubscribePattern, PubSubCommands::subscriptionCount);
-    }
-
-    private static void unsubscribeShards(Invocation in) {
-        PubSub pubSub = in.pubSub();
-        Collection<KeyBytes> all = in.client().subscriptions().shardChannels();
-        unsubscribe(in, "sunsubscribe", all, pubSub::unsubscribeShard, PubSubCommands::shardSubscriptionCount);
-    }
-
-    /// Ends and confirms the subscriptions that the request names, or those in `all` if none is named.
-    ///
-    /// @param left returns the client's remaining subscription count
-    private static void unsubscribe(
-            Invocation in, String verb, Collection<KeyBytes> all, Removal removal, ToIntFunction<Invocation> left) {
+    /// Ends and confirms the subscriptions that the request names, or all of this kind if none is named.
+    private static void unsubscribe(Invocation in, String verb, Kind kind) {
+        Collection<KeyBytes> all = in.client().subscriptions().of(kind);
         if (in.count() > 1) {
             for (int i = 1; i < in.count(); i++) {
-                KeyBytes name = new KeyBytes(in.bytes(i));
-                removal.remove(in.client(), name);
-                confirm(in, verb, name, left.applyAsInt(in));
+                unsubscribe(in, verb, kind, new KeyBytes(in.bytes(i)));
             }
-            return;
-        }
-        if (all.isEmpty()) {
-            confirm(in, verb, null, left.applyAsInt(in));
-            return;
-        }
-        for (KeyBytes name : List.copyOf(all)) {
-            removal.remove(in.client(), name);
-            confirm(in, verb, name, left.applyAsInt(in));
+        } else if (all.isEmpty()) {
+            confirm(in, verb, kind, null);
+        } else {
+            List.copyOf(all).forEach(name -> unsubscribe(in, verb, kind, name));
         }
     }
 
-    private static void confirm(Invocation in, String verb, @Nullable KeyBytes name, int subscriptions) {
-        RespWriter push = new RespWriter(128);
-        push.protocol(in.client().protocol());
-        push.push(3);
-        push.bulk(verb);
-        if (name == null) {
-            push.nil();
-        } else {
-            push.bulk(name.bytes());
-        }
-        push.integer(subscriptions);
+    private static void unsubscribe(Invocation in, String verb, Kind kind, KeyBytes name) {
+        in.pubSub().unsubscribe(in.client(), kind, name);
+        confirm(in, verb, kind, name);
+    }
+
+    private static void confirm(Invocation in, String verb, Kind kind, @Nullable KeyBytes name) {
+        RespWriter push = PubSub.confirmation(in.client(), verb, kind, name);
         // Sent as a push, so the confirmation arrives even under CLIENT REPLY OFF.
         in.client().pushes().deliver(push.buffer(), 0, push.length());
     }
@@ -269,11 +206,11 @@ public final class PubSubCommands {
         found.forEach(channel -> in.reply().bulk(channel.bytes()));
     }
 
-    private static void count(Invocation in, ToIntFunction<KeyBytes> subscribers) {
+    private static void count(Invocation in, Kind kind) {
         in.reply().array((in.count() - 2) * 2);
         for (int i = 2; i < in.count(); i++) {
             in.reply().bulk(in.bytes(i));
-            in.reply().integer(subscribers.applyAsInt(new KeyBytes(in.bytes(i))));
+            in.reply().integer(in.pubSub().subscribers(kind, new KeyBytes(in.bytes(i))));
         }
     }
 }
