@@ -37,14 +37,14 @@ final class FieldExpiryCommands {
                 .complexity("O(N)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
-                .runs(expiring(ExpireTime.SECONDS)));
+                .runs(in -> expire(in, ExpireTime.SECONDS)));
         table.add(define(CommandGroup.HASH, "hpexpire", -6, "7.4.0", "Sets the TTL of hash fields in milliseconds.")
                 .arguments(
                         "key milliseconds:integer [condition(NX|XX|GT|LT)] FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
-                .runs(expiring(ExpireTime.MILLIS)));
+                .runs(in -> expire(in, ExpireTime.MILLIS)));
         table.add(define(
                         CommandGroup.HASH,
                         "hexpireat",
@@ -58,7 +58,7 @@ final class FieldExpiryCommands {
                 .complexity("O(N)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
-                .runs(expiring(ExpireTime.UNIX_SECONDS)));
+                .runs(in -> expire(in, ExpireTime.UNIX_SECONDS)));
         table.add(define(
                         CommandGroup.HASH,
                         "hpexpireat",
@@ -72,7 +72,7 @@ final class FieldExpiryCommands {
                 .complexity("O(N)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
-                .runs(expiring(ExpireTime.UNIX_MILLIS)));
+                .runs(in -> expire(in, ExpireTime.UNIX_MILLIS)));
         table.add(define(CommandGroup.HASH, "httl", -5, "7.4.0", "Returns the remaining TTL of hash fields in seconds.")
                 .arguments("key FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
@@ -120,10 +120,6 @@ final class FieldExpiryCommands {
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
                 .runs(FieldExpiryCommands::persist));
-    }
-
-    private static CommandHandler expiring(ExpireTime unit) {
-        return in -> expire(in, unit);
     }
 
     @FunctionalInterface

@@ -29,19 +29,19 @@ final class ExpiryCommands {
                 .complexity("O(1)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
-                .runs(expiring(ExpireTime.SECONDS)));
+                .runs(in -> expire(in, ExpireTime.SECONDS)));
         table.add(define(CommandGroup.GENERIC, "pexpire", -3, "2.6.0", "Sets a key's TTL in milliseconds.")
                 .arguments("key milliseconds:integer [condition(NX|XX|GT|LT)@7.0.0]")
                 .complexity("O(1)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
-                .runs(expiring(ExpireTime.MILLIS)));
+                .runs(in -> expire(in, ExpireTime.MILLIS)));
         table.add(define(CommandGroup.GENERIC, "expireat", -3, "1.2.0", "Makes a key expire at a Unix time in seconds.")
                 .arguments("key unix-time-seconds:unix-time [condition(NX|XX|GT|LT)@7.0.0]")
                 .complexity("O(1)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
-                .runs(expiring(ExpireTime.UNIX_SECONDS)));
+                .runs(in -> expire(in, ExpireTime.UNIX_SECONDS)));
         table.add(define(
                         CommandGroup.GENERIC,
                         "pexpireat",
@@ -52,7 +52,7 @@ final class ExpiryCommands {
                 .complexity("O(1)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
-                .runs(expiring(ExpireTime.UNIX_MILLIS)));
+                .runs(in -> expire(in, ExpireTime.UNIX_MILLIS)));
         table.add(define(CommandGroup.GENERIC, "ttl", 2, "1.0.0", "Returns a key's remaining TTL in seconds.")
                 .arguments("key")
                 .complexity("O(1)")
@@ -95,10 +95,6 @@ final class ExpiryCommands {
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
                 .runs(ExpiryCommands::persist));
-    }
-
-    private static CommandHandler expiring(ExpireTime unit) {
-        return in -> expire(in, unit);
     }
 
     @FunctionalInterface

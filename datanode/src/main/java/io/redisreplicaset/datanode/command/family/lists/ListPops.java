@@ -6,7 +6,6 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.family.shared.MultiPop;
@@ -33,13 +32,13 @@ final class ListPops {
                 .complexity("O(N)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.READS_AND_REMOVES)
-                .runs(popping(true)));
+                .runs(in -> pop(in, true)));
         table.add(define(CommandGroup.LIST, "rpop", -2, "1.0.0", "Pops elements from the tail of a list.")
                 .arguments("key [count:integer@6.2.0]")
                 .complexity("O(N)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.READS_AND_REMOVES)
-                .runs(popping(false)));
+                .runs(in -> pop(in, false)));
         table.add(define(
                         CommandGroup.LIST,
                         "blpop",
@@ -50,7 +49,7 @@ final class ListPops {
                 .complexity("O(N)")
                 .flags(WRITE, BLOCKING, FREES_MEMORY)
                 .keys(1, -2, KeyUse.READS_AND_REMOVES)
-                .runs(poppingOrWaiting(true)));
+                .runs(in -> popOrWait(in, true)));
         table.add(define(
                         CommandGroup.LIST,
                         "brpop",
@@ -61,7 +60,7 @@ final class ListPops {
                 .complexity("O(N)")
                 .flags(WRITE, BLOCKING, FREES_MEMORY)
                 .keys(1, -2, KeyUse.READS_AND_REMOVES)
-                .runs(poppingOrWaiting(false)));
+                .runs(in -> popOrWait(in, false)));
         table.add(define(CommandGroup.LIST, "lmpop", -4, "7.0.0", "Pops elements from the first non-empty list.")
                 .arguments("numkeys:integer key... where(LEFT|RIGHT) [COUNT=count:integer]")
                 .complexity("O(N+M)")
@@ -74,14 +73,6 @@ final class ListPops {
                 .flags(WRITE, BLOCKING, FREES_MEMORY)
                 .countedKeys(2, KeyUse.READS_AND_REMOVES)
                 .runs(in -> MULTI_POP.run(in, true)));
-    }
-
-    private static CommandHandler popping(boolean atHead) {
-        return in -> pop(in, atHead);
-    }
-
-    private static CommandHandler poppingOrWaiting(boolean atHead) {
-        return in -> popOrWait(in, atHead);
     }
 
     private static void pop(Invocation in, boolean atHead) {

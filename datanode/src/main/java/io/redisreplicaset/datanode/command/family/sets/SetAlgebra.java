@@ -5,7 +5,6 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
@@ -50,56 +49,48 @@ final class SetAlgebra {
                 .hints("nondeterministic_output_order")
                 .flags(READONLY)
                 .keys(1, -1, KeyUse.READS)
-                .runs(replying(SetAlgebra::intersect)));
+                .runs(in -> reply(in, SetAlgebra::intersect)));
         table.add(define(CommandGroup.SET, "sinterstore", -3, "1.0.0", "Stores the result of SINTER in a key.")
                 .arguments("destination:key key:key1...")
                 .complexity("O(N*M)")
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.OVERWRITES)
                 .keys(2, -1, KeyUse.READS)
-                .runs(storing(SetAlgebra::intersect)));
+                .runs(in -> store(in, SetAlgebra::intersect)));
         table.add(define(CommandGroup.SET, "sunion", -2, "1.0.0", "Returns the members that are in any of the sets.")
                 .arguments("key...")
                 .complexity("O(N)")
                 .hints("nondeterministic_output_order")
                 .flags(READONLY)
                 .keys(1, -1, KeyUse.READS)
-                .runs(replying(SetAlgebra::unite)));
+                .runs(in -> reply(in, SetAlgebra::unite)));
         table.add(define(CommandGroup.SET, "sunionstore", -3, "1.0.0", "Stores the result of SUNION in a key.")
                 .arguments("destination:key key:key1...")
                 .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.OVERWRITES)
                 .keys(2, -1, KeyUse.READS)
-                .runs(storing(SetAlgebra::unite)));
+                .runs(in -> store(in, SetAlgebra::unite)));
         table.add(define(CommandGroup.SET, "sdiff", -2, "1.0.0", "Returns the members that are only in the first set.")
                 .arguments("key...")
                 .complexity("O(N)")
                 .hints("nondeterministic_output_order")
                 .flags(READONLY)
                 .keys(1, -1, KeyUse.READS)
-                .runs(replying(SetAlgebra::subtract)));
+                .runs(in -> reply(in, SetAlgebra::subtract)));
         table.add(define(CommandGroup.SET, "sdiffstore", -3, "1.0.0", "Stores the result of SDIFF in a key.")
                 .arguments("destination:key key:key1...")
                 .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.OVERWRITES)
                 .keys(2, -1, KeyUse.READS)
-                .runs(storing(SetAlgebra::subtract)));
+                .runs(in -> store(in, SetAlgebra::subtract)));
         table.add(define(CommandGroup.SET, "sintercard", -3, "7.0.0", "Counts the members that are in all of the sets.")
                 .arguments("numkeys:integer key... [LIMIT=limit:integer]")
                 .complexity("O(N*M)")
                 .flags(READONLY)
                 .countedKeys(1, KeyUse.READS)
                 .runs(SetAlgebra::countCommon));
-    }
-
-    private static CommandHandler replying(Operation operation) {
-        return in -> reply(in, operation);
-    }
-
-    private static CommandHandler storing(Operation operation) {
-        return in -> store(in, operation, in.spec().name());
     }
 
     private static List<@Nullable SetValue> sets(Invocation in, int from, int to) {
@@ -124,7 +115,7 @@ final class SetAlgebra {
         in.reply().insertSetHeader(mark, count[0]);
     }
 
-    private static void store(Invocation in, Operation operation, String event) {
+    private static void store(Invocation in, Operation operation) {
         List<@Nullable SetValue> sets = sets(in, 2, in.count());
         SetValue result = SetValue.create(in.node().keyspace().values());
         try {
@@ -138,7 +129,7 @@ final class SetAlgebra {
             throw refused;
         }
         long size = result.size();
-        in.store(1, result, KeyspaceEvents.SET, event);
+        in.store(1, result, KeyspaceEvents.SET, in.spec().name());
         in.reply().integer(size);
     }
 

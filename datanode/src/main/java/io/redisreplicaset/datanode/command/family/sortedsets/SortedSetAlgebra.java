@@ -5,7 +5,6 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
@@ -99,7 +98,7 @@ final class SortedSetAlgebra {
                 .complexity("O(M*log(M))")
                 .flags(READONLY)
                 .countedKeys(1, KeyUse.READS)
-                .runs(replying(Operation.UNION)));
+                .runs(in -> reply(in, Operation.UNION)));
         table.add(define(CommandGroup.SORTED_SET, "zunionstore", -4, "2.0.0", "Stores the result of ZUNION in a key.")
                 .arguments("""
                         destination:key numkeys:integer key:key1... [WEIGHTS=weight:integer...]
@@ -109,7 +108,7 @@ final class SortedSetAlgebra {
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.OVERWRITES)
                 .countedKeys(2, KeyUse.READS)
-                .runs(storing(Operation.UNION)));
+                .runs(in -> store(in, Operation.UNION)));
         table.add(define(
                         CommandGroup.SORTED_SET,
                         "zinter",
@@ -123,7 +122,7 @@ final class SortedSetAlgebra {
                 .complexity("O(M*log(M))")
                 .flags(READONLY)
                 .countedKeys(1, KeyUse.READS)
-                .runs(replying(Operation.INTER)));
+                .runs(in -> reply(in, Operation.INTER)));
         table.add(define(CommandGroup.SORTED_SET, "zinterstore", -4, "2.0.0", "Stores the result of ZINTER in a key.")
                 .arguments("""
                         destination:key numkeys:integer key:key1... [WEIGHTS=weight:integer...]
@@ -133,7 +132,7 @@ final class SortedSetAlgebra {
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.OVERWRITES)
                 .countedKeys(2, KeyUse.READS)
-                .runs(storing(Operation.INTER)));
+                .runs(in -> store(in, Operation.INTER)));
         table.add(define(
                         CommandGroup.SORTED_SET,
                         "zdiff",
@@ -144,14 +143,14 @@ final class SortedSetAlgebra {
                 .complexity("O(L + (N-K)log(N))")
                 .flags(READONLY)
                 .countedKeys(1, KeyUse.READS)
-                .runs(replying(Operation.DIFF)));
+                .runs(in -> reply(in, Operation.DIFF)));
         table.add(define(CommandGroup.SORTED_SET, "zdiffstore", -4, "6.2.0", "Stores the result of ZDIFF in a key.")
                 .arguments("destination:key numkeys:integer key:key1...")
                 .complexity("O(L + (N-K)log(N))")
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.OVERWRITES)
                 .countedKeys(2, KeyUse.READS)
-                .runs(storing(Operation.DIFF)));
+                .runs(in -> store(in, Operation.DIFF)));
         table.add(define(
                         CommandGroup.SORTED_SET,
                         "zintercard",
@@ -163,14 +162,6 @@ final class SortedSetAlgebra {
                 .flags(READONLY)
                 .countedKeys(1, KeyUse.READS)
                 .runs(SortedSetAlgebra::countCommon));
-    }
-
-    private static CommandHandler replying(Operation operation) {
-        return in -> reply(in, operation);
-    }
-
-    private static CommandHandler storing(Operation operation) {
-        return in -> store(in, operation);
     }
 
     private static int keys(Invocation in, int countAt) {

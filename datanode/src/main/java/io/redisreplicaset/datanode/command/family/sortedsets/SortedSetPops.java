@@ -6,7 +6,6 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.family.shared.MultiPop;
@@ -32,13 +31,13 @@ final class SortedSetPops {
                 .complexity("O(log(N)*M)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.READS_AND_REMOVES)
-                .runs(popping(true)));
+                .runs(in -> pop(in, true)));
         table.add(define(CommandGroup.SORTED_SET, "zpopmax", -2, "5.0.0", "Pops the members with the highest scores.")
                 .arguments("key [count:integer]")
                 .complexity("O(log(N)*M)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.READS_AND_REMOVES)
-                .runs(popping(false)));
+                .runs(in -> pop(in, false)));
         table.add(define(
                         CommandGroup.SORTED_SET,
                         "bzpopmin",
@@ -49,7 +48,7 @@ final class SortedSetPops {
                 .complexity("O(log(N))")
                 .flags(WRITE, BLOCKING, FAST, FREES_MEMORY)
                 .keys(1, -2, KeyUse.READS_AND_REMOVES)
-                .runs(poppingOrWaiting(true)));
+                .runs(in -> popOrWait(in, true)));
         table.add(define(
                         CommandGroup.SORTED_SET,
                         "bzpopmax",
@@ -60,7 +59,7 @@ final class SortedSetPops {
                 .complexity("O(log(N))")
                 .flags(WRITE, BLOCKING, FAST, FREES_MEMORY)
                 .keys(1, -2, KeyUse.READS_AND_REMOVES)
-                .runs(poppingOrWaiting(false)));
+                .runs(in -> popOrWait(in, false)));
         table.add(define(
                         CommandGroup.SORTED_SET,
                         "zmpop",
@@ -83,14 +82,6 @@ final class SortedSetPops {
                 .flags(WRITE, BLOCKING, FREES_MEMORY)
                 .countedKeys(2, KeyUse.READS_AND_REMOVES)
                 .runs(in -> MULTI_POP.run(in, true)));
-    }
-
-    private static CommandHandler popping(boolean isLowest) {
-        return in -> pop(in, isLowest);
-    }
-
-    private static CommandHandler poppingOrWaiting(boolean isLowest) {
-        return in -> popOrWait(in, isLowest);
     }
 
     private static void pop(Invocation in, boolean isLowest) {
