@@ -26,4 +26,9 @@ public final class Ascii {
     public static String oneLine(String text) {
         return text.replace('\r', ' ').replace('\n', ' ');
     }
+
+    /// C's `isspace`.
+    public static boolean isSpace(int c) {
+        return c == ' ' || (c >= '\t' && c <= '\r');
+    }
 }

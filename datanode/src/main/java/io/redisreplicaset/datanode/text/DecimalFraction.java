@@ -29,7 +29,7 @@ public final class DecimalFraction {
 
     /// Parses a decimal number; returns null if it is malformed or out of range.
     public static @Nullable BigDecimal parse(byte[] bytes, int length) {
-        if (length == 0 || length > MAX_TEXT_BYTES || isBlank(bytes[0]) || isBlank(bytes[length - 1])) {
+        if (length == 0 || length > MAX_TEXT_BYTES || Ascii.isSpace(bytes[0]) || Ascii.isSpace(bytes[length - 1])) {
             return null;
         }
         String text = new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
@@ -109,9 +109,5 @@ public final class DecimalFraction {
                 : number;
         String text = rounded.signum() == 0 ? "0" : rounded.stripTrailingZeros().toPlainString();
         return text.getBytes(StandardCharsets.US_ASCII);
-    }
-
-    private static boolean isBlank(byte b) {
-        return b == ' ' || (b >= '\t' && b <= '\r');
     }
 }

@@ -100,13 +100,20 @@ public final class FloatText {
             return Double.NaN;
         }
         String text = new String(bytes, offset, length, StandardCharsets.ISO_8859_1);
+        double number = parseNumeral(text);
+        return Double.isNaN(number) ? parseInfinity(text) : inRange(number, text);
+    }
+
+    /// Parses a decimal or hexadecimal numeral as C's `strtod` does; returns NaN for anything else.
+    public static double parseNumeral(String text) {
         if (DECIMAL.matcher(text).matches()) {
-            return inRange(Double.parseDouble(text), text);
+            return Double.parseDouble(text);
         }
-        var hexadecimal = HEXADECIMAL.matcher(text);
-        if (hexadecimal.matches()) {
-            return inRange(Double.parseDouble(hexadecimal.group(2) == null ? text + "p0" : text), text);
-        }
+        var hex = HEXADECIMAL.matcher(text);
+        return hex.matches() ? Double.parseDouble(hex.group(2) == null ? text + "p0" : text) : Double.NaN;
+    }
+
+    private static double parseInfinity(String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "inf", "+inf", "infinity", "+infinity" -> Double.POSITIVE_INFINITY;
             case "-inf", "-infinity" -> Double.NEGATIVE_INFINITY;

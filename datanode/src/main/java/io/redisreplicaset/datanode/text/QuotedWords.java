@@ -120,7 +120,7 @@ public final class QuotedWords {
     }
 
     private static boolean isBlank(byte b) {
-        return b == ' ' || (b >= '\t' && b <= '\r') || b == 0;
+        return Ascii.isSpace(b) || b == 0;
     }
 
     private static int hex(byte b) {

@@ -1,10 +1,11 @@
 package io.redisreplicaset.datanode.script.lua;
 
+import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.datanode.text.FloatText;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Formats and parses numbers as C does.
@@ -16,10 +17,6 @@ public final class NumberText {
     private static final double MAX_PLAIN = 1e14;
 
     private static final int MAX_TEXT_BYTES = 4096;
-
-    private static final Pattern DECIMAL = Pattern.compile("[+-]?(\\d++\\.?+\\d*+|\\.\\d++)([eE][+-]?\\d++)?");
-    private static final Pattern HEXADECIMAL =
-            Pattern.compile("([+-]?0[xX](?:[0-9a-fA-F]++\\.?+[0-9a-fA-F]*+|\\.[0-9a-fA-F]++))([pP][+-]?\\d++)?");
 
     private NumberText() {}
 
@@ -139,26 +136,19 @@ public final class NumberText {
         String word = text.beforeNul();
         int from = 0;
         int to = word.length();
-        while (from < to && isBlank(word.charAt(from))) {
+        while (from < to && Ascii.isSpace(word.charAt(from))) {
             from++;
         }
-        while (to > from && isBlank(word.charAt(to - 1))) {
+        while (to > from && Ascii.isSpace(word.charAt(to - 1))) {
             to--;
         }
         return parse(word.substring(from, to));
     }
 
-    static boolean isBlank(int c) {
-        return c == ' ' || (c >= '\t' && c <= '\r');
-    }
-
     private static @Nullable LuaNumber parse(String word) {
-        if (DECIMAL.matcher(word).matches()) {
-            return LuaNumber.of(Double.parseDouble(word));
-        }
-        var hexadecimal = HEXADECIMAL.matcher(word);
-        if (hexadecimal.matches()) {
-            return LuaNumber.of(Double.parseDouble(hexadecimal.group(2) == null ? word + "p0" : word));
+        double number = FloatText.parseNumeral(word);
+        if (!Double.isNaN(number)) {
+            return LuaNumber.of(number);
         }
         return switch (word.toLowerCase(Locale.ROOT)) {
             case "inf", "+inf", "infinity", "+infinity" -> LuaNumber.of(Double.POSITIVE_INFINITY);
