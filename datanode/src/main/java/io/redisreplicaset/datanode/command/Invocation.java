@@ -20,9 +20,12 @@ import io.redisreplicaset.datanode.value.ListValue;
 import io.redisreplicaset.datanode.value.SetValue;
 import io.redisreplicaset.datanode.value.SortedSetValue;
 import io.redisreplicaset.datanode.value.StreamValue;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The execution context of one command: its request, reply, database and recorded changes.
@@ -191,9 +194,22 @@ public final class Invocation {
         return request.bytes(index);
     }
 
+    /// Copies the arguments in `[from, to)` into a new, modifiable list.
+    public List<byte[]> bytes(int from, int to) {
+        List<byte[]> arguments = new ArrayList<>(to - from);
+        for (int i = from; i < to; i++) {
+            arguments.add(bytes(i));
+        }
+        return arguments;
+    }
+
     public String text(int index) {
         requireText(index);
         return request.text(index);
+    }
+
+    public List<String> texts(int from, int to) {
+        return IntStream.range(from, to).mapToObj(this::text).toList();
     }
 
     /// Like [#text], but keeps bytes that are not valid UTF-8, as a password may have.

@@ -7,6 +7,7 @@ import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
+import io.redisreplicaset.datanode.resp.MapWriter;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
 import org.jspecify.annotations.Nullable;
@@ -68,13 +69,11 @@ public final class CutCommand implements EventLoopTask {
     }
 
     private void write(RespWriter reply, CutPause.State state) {
-        reply.map(3);
-        reply.bulk("epoch");
-        reply.integer(state.epoch());
-        reply.bulk("offset");
-        reply.integer(replication.offset());
-        reply.bulk("record");
-        reply.bulk(state.record().toString());
+        MapWriter fields = new MapWriter(reply);
+        fields.integer("epoch", state.epoch());
+        fields.integer("offset", replication.offset());
+        fields.field("record").bulk(state.record().toString());
+        fields.end();
     }
 
     @Override

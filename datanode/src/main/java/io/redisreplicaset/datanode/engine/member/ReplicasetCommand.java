@@ -236,11 +236,8 @@ final class ReplicasetCommand implements MembershipControl {
         require(in, 7, Integer.MAX_VALUE);
         int writeQuorum = (int) in.longArgument(
                 5, 1, Integer.MAX_VALUE, "ERR writeQuorum: expected a positive integer, got '" + in.text(5) + "'");
-        List<String> voters = new ArrayList<>();
         boolean isProven = !in.is(in.count() - 1, "unproven");
-        for (int i = 6; i < in.count() - (isProven ? 0 : 1); i++) {
-            voters.add(in.text(i));
-        }
+        List<String> voters = in.texts(6, in.count() - (isProven ? 0 : 1));
         machine.applyPromotion(commands.promote(in.text(2), epoch(in, 3), in.text(4), writeQuorum, voters), isProven);
         in.node().control().resumeClients();
         machine.writeStatus(in.reply());

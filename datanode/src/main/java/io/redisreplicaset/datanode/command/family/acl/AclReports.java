@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.acl.Rules;
 import io.redisreplicaset.datanode.acl.Selector;
 import io.redisreplicaset.datanode.acl.User;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.resp.MapWriter;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.FloatText;
 import java.util.List;
@@ -68,27 +69,17 @@ final class AclReports {
     }
 
     private static void describe(Invocation in, AclLog.Entry entry) {
-        RespWriter reply = in.reply();
-        reply.map(10);
-        reply.bulk("count");
-        reply.integer(entry.count());
-        reply.bulk("reason");
-        reply.bulk(entry.event().reason());
-        reply.bulk("context");
-        reply.bulk(entry.event().context().word());
-        reply.bulk("object");
-        reply.bulk(RuleText.bytes(entry.event().object()));
-        reply.bulk("username");
-        reply.bulk(RuleText.bytes(entry.event().user()));
-        reply.bulk("age-seconds");
-        reply.decimal(FloatText.text((in.nowMillis() - entry.updatedMillis()) / 1000.0));
-        reply.bulk("client-info");
-        reply.bulk(entry.client());
-        reply.bulk("entry-id");
-        reply.integer(entry.id());
-        reply.bulk("timestamp-created");
-        reply.integer(entry.createdMillis());
-        reply.bulk("timestamp-last-updated");
-        reply.integer(entry.updatedMillis());
+        MapWriter fields = new MapWriter(in.reply());
+        fields.integer("count", entry.count());
+        fields.field("reason").bulk(entry.event().reason());
+        fields.field("context").bulk(entry.event().context().word());
+        fields.field("object").bulk(RuleText.bytes(entry.event().object()));
+        fields.field("username").bulk(RuleText.bytes(entry.event().user()));
+        fields.field("age-seconds").decimal(FloatText.text((in.nowMillis() - entry.updatedMillis()) / 1000.0));
+        fields.field("client-info").bulk(entry.client());
+        fields.integer("entry-id", entry.id());
+        fields.integer("timestamp-created", entry.createdMillis());
+        fields.integer("timestamp-last-updated", entry.updatedMillis());
+        fields.end();
     }
 }

@@ -23,7 +23,6 @@ import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.text.Ascii;
-import java.util.ArrayList;
 import java.util.List;
 
 /// Server administration commands, such as INFO, SAVE, FLUSHALL and SHUTDOWN.
@@ -126,10 +125,8 @@ public final class AdminCommands {
     }
 
     private static void info(Invocation in) {
-        List<String> sections = new ArrayList<>();
-        for (int i = 1; i < in.count(); i++) {
-            sections.add(Ascii.lowerCase(in.text(i)));
-        }
+        List<String> sections =
+                in.texts(1, in.count()).stream().map(Ascii::lowerCase).toList();
         in.reply().verbatim("txt", in.node().control().info(sections));
     }
 

@@ -5,6 +5,7 @@ import io.redisreplicaset.datanode.command.spec.Argument;
 import io.redisreplicaset.datanode.command.spec.CommandDocs;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.resp.MapWriter;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.Collection;
 import java.util.List;
@@ -54,41 +55,33 @@ final class CommandReplies {
     static void document(RespWriter reply, CommandSpec spec) {
         reply.bulk(spec.name());
         CommandDocs manual = spec.docs();
-        int mark = reply.length();
-        int pairs = text(reply, "summary", manual.summary())
-                + text(reply, "since", manual.since())
-                + text(reply, "group", spec.group().word())
-                + text(reply, "complexity", manual.complexity())
-                + flags(reply, "doc_flags", flagsOf(manual))
-                + text(reply, "deprecated_since", manual.deprecatedSince())
-                + text(reply, "replaced_by", manual.replacedBy())
-                + arguments(reply, manual.arguments());
+        MapWriter fields = new MapWriter(reply);
+        text(fields, "summary", manual.summary());
+        text(fields, "since", manual.since());
+        text(fields, "group", spec.group().word());
+        text(fields, "complexity", manual.complexity());
+        flags(fields, "doc_flags", flagsOf(manual));
+        text(fields, "deprecated_since", manual.deprecatedSince());
+        text(fields, "replaced_by", manual.replacedBy());
+        arguments(fields, manual.arguments());
         if (!spec.subcommands().isEmpty()) {
-            reply.bulk("subcommands");
-            reply.map(spec.subcommands().size());
+            fields.field("subcommands").map(spec.subcommands().size());
             spec.subcommands().values().forEach(sub -> document(reply, sub));
-            pairs++;
         }
-        reply.insertMapHeader(mark, pairs);
+        fields.end();
     }
 
-    /// Writes a map entry unless the value is empty, and returns the number of entries written: 1 or 0.
-    private static int text(RespWriter reply, String name, String value) {
-        if (value.isEmpty()) {
-            return 0;
+    /// Writes a field unless its value is empty.
+    private static void text(MapWriter fields, String name, String value) {
+        if (!value.isEmpty()) {
+            fields.text(name, value);
         }
-        reply.bulk(name);
-        reply.bulk(value);
-        return 1;
     }
 
-    private static int flags(RespWriter reply, String name, List<String> flags) {
-        if (flags.isEmpty()) {
-            return 0;
+    private static void flags(MapWriter fields, String name, List<String> flags) {
+        if (!flags.isEmpty()) {
+            flags(fields.field(name), flags);
         }
-        reply.bulk(name);
-        flags(reply, flags);
-        return 1;
     }
 
     private static List<String> flagsOf(CommandDocs manual) {
@@ -98,36 +91,30 @@ final class CommandReplies {
         return manual.isInternal() ? List.of("syscmd") : List.of();
     }
 
-    private static int arguments(RespWriter reply, List<Argument> arguments) {
-        if (arguments.isEmpty()) {
-            return 0;
+    private static void arguments(MapWriter fields, List<Argument> arguments) {
+        if (!arguments.isEmpty()) {
+            RespWriter reply = fields.field("arguments");
+            reply.array(arguments.size());
+            arguments.forEach(argument -> argument(reply, argument));
         }
-        reply.bulk("arguments");
-        reply.array(arguments.size());
-        arguments.forEach(argument -> argument(reply, argument));
-        return 1;
     }
 
     private static void argument(RespWriter reply, Argument argument) {
-        int mark = reply.length();
-        int pairs = text(reply, "name", argument.name())
-                + text(reply, "type", argument.type())
-                + text(reply, "display_text", argument.displayText());
+        MapWriter fields = new MapWriter(reply);
+        text(fields, "name", argument.name());
+        text(fields, "type", argument.type());
+        text(fields, "display_text", argument.displayText());
         if (argument.keySpec() >= 0) {
-            reply.bulk("key_spec_index");
-            reply.integer(argument.keySpec());
-            pairs++;
+            fields.integer("key_spec_index", argument.keySpec());
         }
         // MIGRATE has a pure token that is the empty string.
         if (!argument.token().isEmpty() || argument.type().equals("pure-token")) {
-            reply.bulk("token");
-            reply.bulk(argument.token());
-            pairs++;
+            fields.text("token", argument.token());
         }
-        pairs += text(reply, "since", argument.since())
-                + text(reply, "deprecated_since", argument.deprecatedSince())
-                + flags(reply, "flags", argument.flags())
-                + arguments(reply, argument.parts());
-        reply.insertMapHeader(mark, pairs);
+        text(fields, "since", argument.since());
+        text(fields, "deprecated_since", argument.deprecatedSince());
+        flags(fields, "flags", argument.flags());
+        arguments(fields, argument.parts());
+        fields.end();
     }
 }

@@ -17,6 +17,7 @@ import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.stats.LatencyHistogram;
+import io.redisreplicaset.datanode.resp.MapWriter;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -121,13 +122,7 @@ final class LatencyCommands {
 
     private static void reset(Invocation in) {
         LatencyMonitor monitor = in.node().latency();
-        Collection<String> wanted = new ArrayList<>();
-        if (in.count() == 2) {
-            wanted.addAll(monitor.all().keySet());
-        }
-        for (int i = 2; i < in.count(); i++) {
-            wanted.add(in.text(i));
-        }
+        List<String> wanted = in.count() == 2 ? List.copyOf(monitor.all().keySet()) : in.texts(2, in.count());
         in.reply().integer(wanted.stream().filter(monitor::reset).count());
     }
 
@@ -142,26 +137,23 @@ final class LatencyCommands {
                 wanted.add(named);
             }
         }
-        int mark = in.reply().length();
-        int count = 0;
+        MapWriter commands = new MapWriter(in.reply());
         for (CommandSpec spec : wanted) {
-            count += distribution(in.reply(), spec);
+            distribution(commands, spec);
             for (CommandSpec sub : spec.subcommands().values()) {
-                count += distribution(in.reply(), sub);
+                distribution(commands, sub);
             }
         }
-        in.reply().insertMapHeader(mark, count);
+        commands.end();
     }
 
-    /// Writes one command's entry in LATENCY HISTOGRAM.
-    ///
-    /// @return the number of map entries written: 1, or 0 if the command has no histogram
-    private static int distribution(RespWriter reply, CommandSpec spec) {
+    /// Writes one command's entry in LATENCY HISTOGRAM, if it has a histogram.
+    private static void distribution(MapWriter commands, CommandSpec spec) {
         @Nullable LatencyHistogram latencies = spec.stats().latencies();
         if (latencies == null) {
-            return 0;
+            return;
         }
-        reply.bulk(spec.name());
+        RespWriter reply = commands.field(spec.name());
         reply.map(2);
         reply.bulk("calls");
         reply.integer(latencies.count());
@@ -174,6 +166,5 @@ final class LatencyCommands {
             lines[0]++;
         });
         reply.insertMapHeader(mark, lines[0]);
-        return 1;
     }
 }

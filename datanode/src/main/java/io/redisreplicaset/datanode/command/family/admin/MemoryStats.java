@@ -4,20 +4,19 @@ import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.stats.MemoryUsage;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
+import io.redisreplicaset.datanode.resp.MapWriter;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.FloatText;
 
 /// MEMORY STATS: a breakdown of memory usage, with Redis's field names.
 final class MemoryStats {
-    private final RespWriter reply;
-    private int pairs;
+    private final MapWriter fields;
 
     private MemoryStats(RespWriter reply) {
-        this.reply = reply;
+        this.fields = new MapWriter(reply);
     }
 
     static void reply(Invocation in) {
-        int mark = in.reply().length();
         MemoryStats stats = new MemoryStats(in.reply());
         MemoryUsage memoryUsage = in.node().control().memory();
         stats.parts(
@@ -26,7 +25,7 @@ final class MemoryStats {
                 in.node().functions().libraries().heapBytes());
         stats.data(memoryUsage, in.node().keyspace());
         stats.allocator(memoryUsage);
-        in.reply().insertMapHeader(mark, stats.pairs);
+        stats.fields.end();
     }
 
     private void parts(MemoryUsage memoryUsage, long scriptBytes, long functionBytes) {
@@ -45,15 +44,11 @@ final class MemoryStats {
     private void data(MemoryUsage memoryUsage, Keyspace keyspace) {
         for (Database database : keyspace.databases()) {
             if (database.isUsed()) {
-                pairs++;
-                reply.bulk("db." + database.index());
-                reply.map(3);
-                reply.bulk("overhead.hashtable.main");
-                reply.integer(database.tableBytes());
-                reply.bulk("overhead.hashtable.expires");
-                reply.integer(database.expiryBytes());
-                reply.bulk("overhead.hashtable.slot-to-keys");
-                reply.integer(0);
+                MapWriter tables = new MapWriter(fields.field("db." + database.index()));
+                tables.integer("overhead.hashtable.main", database.tableBytes());
+                tables.integer("overhead.hashtable.expires", database.expiryBytes());
+                tables.integer("overhead.hashtable.slot-to-keys", 0);
+                tables.end();
             }
         }
         long keys = keyspace.size();
@@ -85,14 +80,10 @@ final class MemoryStats {
     }
 
     private void add(String name, long value) {
-        pairs++;
-        reply.bulk(name);
-        reply.integer(value);
+        fields.integer(name, value);
     }
 
     private void add(String name, double value) {
-        pairs++;
-        reply.bulk(name);
-        reply.decimal(FloatText.text(value));
+        fields.field(name).decimal(FloatText.text(value));
     }
 }

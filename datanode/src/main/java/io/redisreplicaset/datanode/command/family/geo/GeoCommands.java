@@ -189,9 +189,7 @@ public final class GeoCommands {
     private static void propagateScores(Invocation in, int first, long[] scores) {
         List<byte[]> words = new ArrayList<>();
         words.add(Ascii.bytes("zadd"));
-        for (int i = 1; i < first; i++) {
-            words.add(in.bytes(i));
-        }
+        words.addAll(in.bytes(1, first));
         for (int i = 0; i < scores.length; i++) {
             words.add(DecimalText.bytes(scores[i]));
             words.add(in.bytes(first + 3 * i + 2));

@@ -231,10 +231,7 @@ final class DumpCommands {
     /// @param reencoded the payload to send in place of the request's, or null
     private static void propagate(Invocation in, long expireAt, boolean addsAbsTtl, byte @Nullable [] reencoded) {
         byte[][] head = {in.bytes(0), in.bytes(1), DecimalText.bytes(expireAt)};
-        List<byte[]> options = new ArrayList<>();
-        for (int i = PAYLOAD + 1; i < in.count(); i++) {
-            options.add(in.bytes(i));
-        }
+        List<byte[]> options = in.bytes(PAYLOAD + 1, in.count());
         if (addsAbsTtl) {
             options.add(Ascii.bytes("ABSTTL"));
         }

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.command.family.scripts;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.ScriptControl;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.resp.MapWriter;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.script.FunctionLibraries;
@@ -54,32 +55,27 @@ final class FunctionList {
     }
 
     private static void write(RespWriter reply, FunctionLibrary library, boolean withCode) {
-        reply.map(withCode ? 4 : 3);
-        reply.bulk("library_name");
-        reply.bulk(library.name());
-        reply.bulk("engine");
-        reply.bulk(ENGINE);
-        reply.bulk("functions");
-        reply.array(library.functions().size());
+        MapWriter fields = new MapWriter(reply);
+        fields.field("library_name").bulk(library.name());
+        fields.field("engine").bulk(ENGINE);
+        fields.field("functions").array(library.functions().size());
         library.functions().forEach(function -> write(reply, function));
         if (withCode) {
-            reply.bulk("library_code");
-            reply.bulk(library.source().bytes());
+            fields.field("library_code").bulk(library.source().bytes());
         }
+        fields.end();
     }
 
     private static void write(RespWriter reply, LibraryFunction function) {
-        reply.map(3);
-        reply.bulk("name");
-        reply.bulk(function.name());
-        reply.bulk("description");
+        MapWriter fields = new MapWriter(reply);
+        fields.field("name").bulk(function.name());
         LuaString description = function.description();
-        reply.bulkOrNil(description == null ? null : description.bytes());
-        reply.bulk("flags");
+        fields.field("description").bulkOrNil(description == null ? null : description.bytes());
         List<ScriptFlag> flags =
                 Arrays.stream(ScriptFlag.values()).filter(function::has).toList();
-        reply.set(flags.size());
+        fields.field("flags").set(flags.size());
         flags.forEach(flag -> reply.simple(flag.wireName()));
+        fields.end();
     }
 
     static void stats(Invocation in) {
@@ -107,16 +103,14 @@ final class FunctionList {
     }
 
     private static void write(RespWriter reply, ScriptControl.Running running) {
-        reply.map(3);
-        reply.bulk("name");
-        reply.bulk(running.code().name());
-        reply.bulk("command");
+        MapWriter fields = new MapWriter(reply);
+        fields.field("name").bulk(running.code().name());
         Request request = running.request();
-        reply.array(request.count());
+        fields.field("command").array(request.count());
         for (int i = 0; i < request.count(); i++) {
             reply.bulk(request.buffer(), request.offset(i), request.length(i));
         }
-        reply.bulk("duration_ms");
-        reply.integer(running.millis());
+        fields.integer("duration_ms", running.millis());
+        fields.end();
     }
 }

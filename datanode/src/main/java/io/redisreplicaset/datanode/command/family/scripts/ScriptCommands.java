@@ -26,8 +26,6 @@ import io.redisreplicaset.datanode.script.ScriptCode;
 import io.redisreplicaset.datanode.script.ScriptEngine;
 import io.redisreplicaset.datanode.script.ScriptFlag;
 import io.redisreplicaset.datanode.script.ScriptSources.Source;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -207,15 +205,7 @@ public final class ScriptCommands {
     /// Runs a script or function with the request's keys and arguments. `numkeys` must already be validated.
     static void run(Invocation in, ScriptCode code) {
         int firstArgument = FIRST_KEY + (int) in.longArgument(KEY_COUNT);
-        in.node().scripts().run(in, code, words(in, FIRST_KEY, firstArgument), words(in, firstArgument, in.count()));
-    }
-
-    private static List<byte[]> words(Invocation in, int from, int to) {
-        List<byte[]> words = new ArrayList<>(to - from);
-        for (int i = from; i < to; i++) {
-            words.add(in.bytes(i));
-        }
-        return words;
+        in.node().scripts().run(in, code, in.bytes(FIRST_KEY, firstArgument), in.bytes(firstArgument, in.count()));
     }
 
     // ---- Handling the SCRIPT subcommands

@@ -226,9 +226,7 @@ final class TrimOptions {
     /// Rewrites XADD without its options, for a trim that is propagated separately.
     byte[][] toPlainAdd(byte[] id) {
         List<byte[]> words = new ArrayList<>(List.of(in.bytes(0), in.bytes(1), id));
-        for (int i = idAt + 1; i < in.count(); i++) {
-            words.add(in.bytes(i));
-        }
+        words.addAll(in.bytes(idAt + 1, in.count()));
         return words.toArray(byte[][]::new);
     }
 
