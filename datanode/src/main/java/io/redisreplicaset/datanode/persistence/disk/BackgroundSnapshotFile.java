@@ -34,8 +34,6 @@ public final class BackgroundSnapshotFile {
     /// Whether the file was committed, failed or discarded, after which the listener is not called. Main thread only.
     private boolean isOver;
 
-    private String refusal = "";
-
     /// Whether the file was never created, because the disk is hung.
     private final boolean isRefused;
 
@@ -52,7 +50,7 @@ public final class BackgroundSnapshotFile {
         this.listener = listener;
         this.isRefused = !disk.mayBeginFile();
         if (isRefused) {
-            notifyListener(() -> refused("the disk is not responding", "the disk is not responding"));
+            notifyListener(() -> refused("the disk is not responding"));
         } else {
             onDisk(() -> file = disk.create(directory, fileName));
         }
@@ -109,16 +107,7 @@ public final class BackgroundSnapshotFile {
         disk.worker().execute(this::remove);
     }
 
-    /// The OS error text, without file names; empty if there was no error.
-    public String refusal() {
-        return refusal;
-    }
-
-    private interface DiskWork {
-        void run() throws IOException;
-    }
-
-    private void onDisk(DiskWork work) {
+    private void onDisk(DiskWorker.Work work) {
         disk.worker().execute(() -> {
             if (!isBroken) {
                 run(work);
@@ -126,19 +115,18 @@ public final class BackgroundSnapshotFile {
         });
     }
 
-    private void run(DiskWork work) {
+    private void run(DiskWorker.Work work) {
         try {
             work.run();
         } catch (IOException failure) {
             isBroken = true;
             remove();
-            notifyListener(() -> refused(String.valueOf(failure.getMessage()), DiskErrorText.of(failure)));
+            notifyListener(() -> refused(String.valueOf(failure.getMessage())));
         }
     }
 
-    private void refused(String what, String reason) {
+    private void refused(String what) {
         isOver = true;
-        refusal = reason;
         listener.failed(what);
     }
 

@@ -119,10 +119,6 @@ public final class BackgroundSnapshotReader implements SnapshotBlocks {
     }
 
     private void closeChannel() {
-        try {
-            channel.close();
-        } catch (IOException readingIsOverAnyway) {
-            // The file was only read, so a failed close loses nothing.
-        }
+        SystemVolume.closeQuietly(channel);
     }
 }

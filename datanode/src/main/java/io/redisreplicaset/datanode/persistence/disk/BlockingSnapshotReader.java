@@ -52,10 +52,6 @@ final class BlockingSnapshotReader implements SnapshotBlocks {
 
     @Override
     public void close() {
-        try {
-            file.close();
-        } catch (IOException readingIsOverAnyway) {
-            // The file was only read, so a failed close loses nothing.
-        }
+        SystemVolume.closeQuietly(file);
     }
 }

@@ -278,13 +278,7 @@ public final class SharedSnapshotFile implements SnapshotTarget {
             if (readers > 0) {
                 return;
             }
-            for (FileChannel open : sources) {
-                try {
-                    open.close();
-                } catch (IOException readingIsOverAnyway) {
-                    // The channel was only read, so a failed close loses nothing.
-                }
-            }
+            sources.forEach(SystemVolume::closeQuietly);
             sources.clear();
         }
     }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.persistence.disk;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -53,6 +54,14 @@ public final class SystemVolume implements Volume {
         DirectorySync.sync(directory);
     }
 
+    static void closeQuietly(Closeable file) {
+        try {
+            file.close();
+        } catch (IOException _) {
+            // Safe to ignore: the file was only read, or all data that must be durable was already fsynced.
+        }
+    }
+
     private record SystemFile(FileChannel channel) implements OpenFile {
         @Override
         public void write(ByteBuffer bytes, long position) throws IOException {
@@ -74,11 +83,7 @@ public final class SystemVolume implements Volume {
 
         @Override
         public void close() {
-            try {
-                channel.close();
-            } catch (IOException alreadyBroken) {
-                // Safe to ignore: all data that must be durable was already fsynced.
-            }
+            closeQuietly(channel);
         }
     }
 }

@@ -112,11 +112,10 @@ final class SnapshotDiskTest {
             file.add(block("new"));
             file.discard();
         }
-        BackgroundSnapshotFile last = disk.createInBackground(directory.toString(), "dump.rdb", listener);
+        BackgroundSnapshotFile _ = disk.createInBackground(directory.toString(), "dump.rdb", listener);
         assertThat(worker.waiting()).isLessThan(200);
         runMainThread();
         assertThat(events).containsExactly("failed: the disk is not responding");
-        assertThat(last.refusal()).isEqualTo("the disk is not responding");
         runDisk();
         disk.createInBackground(directory.toString(), "dump.rdb", listener).commit();
         runDisk();
