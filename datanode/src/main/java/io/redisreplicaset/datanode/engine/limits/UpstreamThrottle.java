@@ -13,11 +13,21 @@ public final class UpstreamThrottle {
     private int argumentBytes;
     private OptionalLong heldSinceNanos = OptionalLong.empty();
     private boolean isExempt;
+    /// Whether the running snapshot, and the previous one, could finish only by a longer delay.
+    private boolean needsLongDelay;
+
+    private boolean previousNeededLongDelay;
 
     public UpstreamThrottle(WriteThrottle throttle, Memory memory) {
         this.throttle = throttle;
         this.memory = memory;
-        throttle.onSnapshotBegan(this::reset);
+        throttle.onSnapshotBegan(this::snapshotBegan);
+    }
+
+    private void snapshotBegan() {
+        previousNeededLongDelay = needsLongDelay;
+        needsLongDelay = false;
+        reset();
     }
 
     private void reset() {
@@ -32,8 +42,8 @@ public final class UpstreamThrottle {
         return argumentBytes > 0;
     }
 
-    /// @param isAwaited whether the master's clients wait for this replica. The first attempt at a snapshot then holds
-    ///     the stream only briefly
+    /// @param isAwaited whether the master's clients wait for this replica. A snapshot then holds the stream only
+    ///     briefly, unless the previous one has shown that this is not enough
     public boolean holds(boolean isAwaited, long nowNanos) {
         if (isExempt) {
             return false;
@@ -44,7 +54,10 @@ public final class UpstreamThrottle {
         }
         long sinceNanos = heldSinceNanos.orElse(nowNanos);
         heldSinceNanos = OptionalLong.of(sinceNanos);
-        isExempt = isAwaited && !memory.isSnapshotRetry() && nowNanos - sinceNanos > MAX_QUORUM_DELAY_NANOS;
+        if (isAwaited && nowNanos - sinceNanos > MAX_QUORUM_DELAY_NANOS) {
+            needsLongDelay = memory.isSnapshotRetry() || previousNeededLongDelay;
+            isExempt = !needsLongDelay;
+        }
         return !isExempt;
     }
 }

@@ -141,7 +141,7 @@ public final class Backlog {
         if (log != null
                 && log.unwrittenBytes() > Math.max(bytes, stream.capacityBytes())
                 && log.unwrittenBytes() > maxLagBytes()) {
-            fail("the disk is slower than the writes", BACKOFF);
+            fail("the disk is slower than the writes, or a replica has kept the disk backlog full", BACKOFF);
         }
     }
 

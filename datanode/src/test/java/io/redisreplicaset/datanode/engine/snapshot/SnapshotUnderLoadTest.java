@@ -237,4 +237,25 @@ final class SnapshotUnderLoadTest {
 
         assertThat(upstream.holds(false, node.clock.nanos())).isFalse();
     }
+
+    @Test
+    void after_one_abort_a_quorum_replica_protects_its_snapshots_while_the_load_lasts() {
+        node.core.env().settings().set(Directives.REPLICASET_DURABILITY, "quorum");
+        fillAndBegin("SET key", VALUE);
+        memory.abortSnapshot();
+        executor.run();
+        passTime(0);
+
+        for (int snapshot = 0; snapshot < 3; snapshot++) {
+            fillAndBegin("SET key", VALUE);
+            assertThat(node.applier.arguments().defers(5 * MIB)).isTrue();
+            for (int millis = 0; millis <= 1400; millis += BLOCK_MILLIS) {
+                assertThat(node.applier.holdReason())
+                        .as("snapshot %d", snapshot)
+                        .contains("a snapshot");
+                saveBlock();
+            }
+            assertFinishes();
+        }
+    }
 }
