@@ -53,6 +53,10 @@ public final class StorageLimitSync {
         return failures < REPORTED_FAILURES ? List.of() : errors;
     }
 
+    public boolean hasUnreportedFailures() {
+        return failures > 0 && failures < REPORTED_FAILURES;
+    }
+
     /// Returns when a failed request is retried, capped at `latest`.
     public Instant nextReconcileAt(Instant latest) {
         return failures > 0 && retryAt.isBefore(latest) ? retryAt : latest;

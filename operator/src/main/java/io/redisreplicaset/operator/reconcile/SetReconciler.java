@@ -186,7 +186,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     private Duration lead(WatchedSet watched, RedisReplicaSet set, Parts here) throws InterruptedException {
         try {
             Duration wait = new ReconcileSteps(watched, set, here).run();
-            watched.parts().status.reconcileSucceeded();
+            watched.parts().status.reconcileSucceeded(StatusSteps.areConclusive(watched.parts()));
             return wait;
         } catch (RuntimeException failed) {
             if (leads.getAsBoolean() && !Thread.currentThread().isInterrupted()) {

@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.reconcile;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
@@ -25,10 +26,14 @@ final class SetStatusWriter {
     final SetStore<RedisReplicaSetSpec, RedisReplicaSetStatus, RedisReplicaSet> store;
     final Obstacles obstacles;
     private final OperatorEnvironment env;
+    private final Runnable wake;
     private volatile Optional<SpecRejection> rejection = Optional.empty();
+    /// A new leader knows no obstacles, so those in the status stay until it has run every step that could find them.
+    private volatile boolean keepsStoredObstacles = true;
 
     SetStatusWriter(RedisReplicaSet set, OperatorEnvironment env, Runnable wake) {
         this.env = env;
+        this.wake = wake;
         this.store = new SetStore<>(env, set, RedisReplicaSet::new, RedisReplicaSetStatus.class);
         this.obstacles = new Obstacles(env.steadyClock(), this::emitFailure, wake);
     }
@@ -68,13 +73,18 @@ final class SetStatusWriter {
 
     private RedisReplicaSetStatus complete(RedisReplicaSetStatus status, RedisReplicaSetStatus stored) {
         Instant now = env.wallClock().instant();
-        return HealthReport.describe(
-                rejection.map(why -> why.describe(status, stored, now)).orElse(status), obstacles.current(), now);
+        RedisReplicaSetStatus next =
+                rejection.map(why -> why.describe(status, stored, now)).orElse(status);
+        return keepsStoredObstacles && HealthReport.hasObstaclesFor(stored, next.observedGeneration())
+                ? HealthReport.keepObstacles(next, stored, now)
+                : HealthReport.describe(next, obstacles.current(), now);
     }
 
     /// Reports a failed reconcile in an Event and in the status, unless the replica set was deleted meanwhile. If
     /// the API server did not answer, no status update is attempted.
     void reconcileFailed(RedisReplicaSet wanted, RuntimeException failure) {
+        // The later steps may never run, so this failure must not wait for them.
+        keepsStoredObstacles = false;
         Obstacles.Source reconcile = obstacles.source(RECONCILING);
         List<Obstacle> why = List.of(Obstacle.of(failure));
         if (failure instanceof KubernetesClientException unanswered && unanswered.getCode() <= 0) {
@@ -100,7 +110,24 @@ final class SetStatusWriter {
                 : status;
     }
 
-    void reconcileSucceeded() {
+    /// @param isConclusive false if a step has put off the work that would find its obstacles
+    void reconcileSucceeded(boolean isConclusive) {
         obstacles.source(RECONCILING).end(List.of());
+        if (keepsStoredObstacles && isConclusive && !obstacles.awaitsFirstResult()) {
+            keepsStoredObstacles = false;
+            stored().getStatus().problem(ConditionType.OBSTRUCTED).ifPresent(_ -> wake.run());
+        }
+    }
+
+    /// Leaves the obstacles to the operator that leads.
+    void standBy() {
+        obstacles.clear();
+        keepsStoredObstacles = true;
+    }
+
+    /// Drops all obstacles, because no operator works on the set.
+    void clearObstacles() {
+        obstacles.clear();
+        keepsStoredObstacles = false;
     }
 }

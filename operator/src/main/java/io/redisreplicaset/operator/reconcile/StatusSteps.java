@@ -47,6 +47,11 @@ final class StatusSteps {
         sourced = parts.source.reconcile(set, parts.status.stored(), view, parts.status.isRejected());
     }
 
+    /// Whether [#advanceChanges] has found all its obstacles. It changes nothing during an election.
+    static boolean areConclusive(SetComponents parts) {
+        return parts.status.stored().getStatus().failover() == null && !parts.storageLimits.hasUnreportedFailures();
+    }
+
     void report(RedisReplicaSet set, ClusterView view, FailoverStep step) {
         RedisReplicaSet before = parts.status.stored();
         parts.reachability.reconcile(set, view, step.phase());

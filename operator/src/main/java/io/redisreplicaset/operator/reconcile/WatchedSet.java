@@ -73,7 +73,7 @@ final class WatchedSet implements AutoCloseable {
     /// Called before each reconcile as a standby. Drops what this operator kept as the leader, such as the replica
     /// set's metrics and cached Secrets.
     void standBy() {
-        parts().obstacles.clear();
+        parts().status.standBy();
         snapshots.cancel();
         parts().secrets.expire();
         parts().tls.expire();
@@ -193,7 +193,7 @@ final class WatchedSet implements AutoCloseable {
 
     /// Stops monitoring the set, and closes all connections to its data nodes.
     void stopMonitoring() {
-        parts().obstacles.clear();
+        parts().status.clearObstacles();
         standby.reset();
         snapshots.cancel();
         SetCoordinator present = coordinator;

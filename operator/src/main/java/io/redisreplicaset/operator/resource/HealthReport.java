@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Adds the obstacles and the [Health] conditions to a replica set's status, just before it is written. Pure and
@@ -39,32 +40,59 @@ public final class HealthReport {
     public static RedisReplicaSetStatus describe(RedisReplicaSetStatus status, List<Obstacle> failures, Instant now) {
         HealthReport report = new HealthReport(status, failures);
         StatusBuilder next = status.toBuilder().phaseReason(report.phaseReason());
-        new Health(report.obstacles, report.needsUser(), report.unfinished())
+        new Health(report.obstacles, needsUser(status), report.unfinished())
                 .conditions(now, status.observedGeneration())
                 .forEach(next::condition);
         return next.build();
     }
 
+    /// Whether the status shows obstacles that were found with this generation of the spec.
+    public static boolean hasObstaclesFor(RedisReplicaSetStatus status, long generation) {
+        return status.holds(ConditionType.OBSTRUCTED) && status.observedGeneration() == generation;
+    }
+
+    /// Like [#describe], with the obstacles that `stored` shows.
+    public static RedisReplicaSetStatus keepObstacles(
+            RedisReplicaSetStatus status, RedisReplicaSetStatus stored, Instant now) {
+        SetCondition obstructed = stored.problem(ConditionType.OBSTRUCTED).orElseThrow();
+        Optional<Finding> refusal = stored.problem(ConditionType.STALLED)
+                .filter(_ -> needsUser(stored).isEmpty())
+                .map(Finding::of);
+        Optional<String> error = Stream.of(
+                        Objects.toString(stored.phaseReason(), "").split(MARKER, 2))
+                .skip(1)
+                .findFirst();
+        StatusBuilder next = status.toBuilder().phaseReason(phaseReason(status, error));
+        new Health(List.of(), needsUser(status).or(() -> refusal), Optional.of(Finding.of(obstructed)))
+                .conditions(now, status.observedGeneration())
+                .forEach(each -> next.condition(each.type() == obstructed.type() ? obstructed : each));
+        return next.build();
+    }
+
     private @Nullable String phaseReason() {
+        String more = obstacles.size() > 1 ? " (and " + (obstacles.size() - 1) + " more)" : "";
+        return phaseReason(status, obstacles.stream().findFirst().map(first -> first.message() + more));
+    }
+
+    private static @Nullable String phaseReason(RedisReplicaSetStatus status, Optional<String> error) {
         String before = status.phaseReason();
         // If the spec is invalid, phaseReason lists the validation errors. Append nothing to them.
         if (status.phase() == Phase.INVALID) {
             return before;
         }
         String own = before == null || before.startsWith(MARKER) ? "" : before.split(SEPARATOR + MARKER, 2)[0];
-        if (obstacles.isEmpty()) {
+        if (error.isEmpty()) {
             return before == null ? null : own;
         }
         String prefix = own.isEmpty() ? "" : own.substring(0, Math.min(own.length(), MAX_PREFIX_CHARS)) + SEPARATOR;
-        String more = obstacles.size() > 1 ? " (and " + (obstacles.size() - 1) + " more)" : "";
-        return prefix + MARKER + obstacles.getFirst().message() + more;
+        return prefix + MARKER + error.get();
     }
 
-    private Optional<Finding> needsUser() {
+    private static Optional<Finding> needsUser(RedisReplicaSetStatus status) {
         return status.problem(ConditionType.ACCEPTED)
-                .or(() -> failing(ConditionType.READY, Reason.UPGRADE_REQUIRED))
+                .or(() -> failing(status, ConditionType.READY, Reason.UPGRADE_REQUIRED))
                 .or(() -> status.problem(ConditionType.DATA_LOSS_RISK))
-                .or(() -> failing(ConditionType.CONFIG_APPLIED, Reason.CONFIG_REJECTED))
+                .or(() -> failing(status, ConditionType.CONFIG_APPLIED, Reason.CONFIG_REJECTED))
                 .filter(_ -> status.phase() != Phase.PAUSED)
                 .map(Finding::of);
     }
@@ -87,7 +115,7 @@ public final class HealthReport {
                 .map(Finding::of);
     }
 
-    private Optional<SetCondition> failing(ConditionType type, Reason reason) {
+    private static Optional<SetCondition> failing(RedisReplicaSetStatus status, ConditionType type, Reason reason) {
         return status.problem(type).filter(found -> found.reason().equals(reason.word()));
     }
 }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.shardcoordinator;
 
+import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisShardedSet;
@@ -163,6 +164,11 @@ public final class ShardedSetCoordinator implements AutoCloseable {
         Instant now = set.view().now();
         Instant next = links.schedulePolls(pollInterval(set, step), now);
         links.send(map, commands);
+        // A new coordinator leaves the stored obstacles until it knows whether its own requests fail.
+        boolean keepsObstacles = statusCurrentAt.equals(Instant.MIN)
+                && save.isEmpty()
+                && set.resource().getStatus().holds(ConditionType.OBSTRUCTED)
+                && links.isAnyFirstChangePending();
 
         List<Obstacle> failures = new ArrayList<>(lifecycle.reconcile(set, step));
         failures.addAll(links.failures());
@@ -171,7 +177,7 @@ public final class ShardedSetCoordinator implements AutoCloseable {
                 ShardedPhase.of(set, step, failures, map.filter(links::allHave).isPresent());
         RedisShardedSetStatus status =
                 new ShardedStatusReport(set, phase, failures, importing).status(save, runtime.conditions());
-        if (!mayDefer(set, step, status) && store(set, status, save) && !set.isPaused()) {
+        if (!keepsObstacles && !mayDefer(set, step, status) && store(set, status, save) && !set.isPaused()) {
             importing.ifPresent(plan -> clusterImport.execute(set, plan));
             if (new LossAnnotation(set.resource()).isSpent(status)) {
                 runtime.removeAnnotation(set.resource(), IntentReader.ALLOW_DATA_LOSS);

@@ -53,6 +53,8 @@ final class SlotLink implements AutoCloseable {
     private boolean needsPoll = true;
     private boolean wasPolled;
     private boolean isInFlight;
+    private boolean hasSentChange;
+    private boolean isFirstChange;
     private boolean hasDeferredWork;
 
     SlotLink(SlotChannel channel, Executor executor, InstantSource clock, Runnable wake) {
@@ -81,6 +83,11 @@ final class SlotLink implements AutoCloseable {
         needsPoll = true;
     }
 
+    /// Whether the first map or command is in flight. A data node that answers polls may still reject it.
+    synchronized boolean awaitsFirstChange() {
+        return isInFlight && isFirstChange;
+    }
+
     /// Starts an exchange if the data node needs the map, the command or a poll. The same command is repeated only
     /// in place of a poll, so one that has no effect cannot cause a busy loop.
     synchronized void send(Optional<ShardMapBuilder.Encoded> map, Optional<List<String>> command) {
@@ -94,6 +101,9 @@ final class SlotLink implements AutoCloseable {
         hasDeferredWork = isInFlight;
         if (!isInFlight) {
             isInFlight = true;
+            boolean isChange = mapText.isPresent() || command.isPresent();
+            isFirstChange = isChange && !hasSentChange;
+            hasSentChange |= isChange;
             needsPoll = false;
             lastCommand = command.orElse(REPORT);
             executor.execute(() -> {

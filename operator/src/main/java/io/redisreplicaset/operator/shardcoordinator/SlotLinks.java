@@ -109,6 +109,10 @@ final class SlotLinks implements AutoCloseable {
         return links.values().stream().allMatch(SlotLink::wasPolled);
     }
 
+    synchronized boolean isAnyFirstChangePending() {
+        return links.values().stream().anyMatch(SlotLink::awaitsFirstChange);
+    }
+
     synchronized boolean allHave(ShardMapBuilder.Encoded map) {
         return links.values().stream().allMatch(link -> link.reply().mapId().equals(map.id()));
     }

@@ -15,8 +15,11 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redisreplicaset.operator.ApiServer;
 import io.redisreplicaset.operator.CommittedFile;
+import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -25,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -144,6 +148,43 @@ final class ObstaclesIT {
             await().atMost(TIMEOUT).until(() -> here.set().reasons().contains("Paused"));
 
             assertThat(here.eventMessages("ReconcileFailed")).isEmpty();
+        }
+    }
+
+    @Test
+    void an_obstacle_stays_in_every_status_that_a_restarted_operator_writes(@TempDir Path disks) throws IOException {
+        try (OperatedNamespace here = OperatedNamespace.open(client, "restarted", disks)) {
+            OperatedSet cache = here.set();
+            cache.create("{replicas: 1}");
+            cache.awaitRunning();
+            cache.patch("{tls: {secretName: missing}}");
+            await().atMost(TIMEOUT).until(() -> condition(cache, "Obstructed").startsWith("TRUE SecretInvalid"));
+            here.operator().close();
+            long epoch = cache.status().epoch();
+            // The election writes the status before the certificates are checked.
+            here.kubelet().kill("cache-0");
+            await().atMost(TIMEOUT)
+                    .ignoreExceptions()
+                    .until(() -> here.call("cache-0", "INFO", "persistence").contains("\nloading:0"));
+
+            List<RedisReplicaSetStatus> written = new CopyOnWriteArrayList<>();
+            var elected = cache.set().informOnCondition(sets -> {
+                RedisReplicaSetStatus status = sets.getFirst().getStatus();
+                written.add(status);
+                return status.masterEpoch() > epoch && status.holds(ConditionType.READY);
+            });
+            try (OperatorProcess _ = OperatedNamespace.startOperator(client, "restarted", as -> as)) {
+                assertThat(elected).succeedsWithin(TIMEOUT);
+                assertThat(written).allSatisfy(status -> {
+                    assertThat(status.problem(ConditionType.OBSTRUCTED).map(SetCondition::reason))
+                            .hasValue("SecretInvalid");
+                    assertThat(status.phaseReason()).containsOnlyOnce("obstructed: spec.tls.secretName");
+                });
+
+                cache.patch("{tls: null}");
+                await().atMost(TIMEOUT)
+                        .until(() -> condition(cache, "Obstructed").startsWith("FALSE"));
+            }
         }
     }
 

@@ -6,8 +6,10 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.NamespaceableResource;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.reconcile.backup.Backups;
 import io.redisreplicaset.operator.reconcile.informer.KubernetesNodeEventSource;
@@ -19,10 +21,11 @@ import java.lang.reflect.Proxy;
 import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// The [FailoverGuard] stores failover records on its own thread, while the reconcile writes other parts of the status.
+/// The status has several writers: the reconcile, the [FailoverGuard] on its own thread, and earlier leaders.
 final class KubernetesSetRuntimeTest {
     private static final InstantSource CLOCK = InstantSource.fixed(Instant.EPOCH);
 
@@ -60,6 +63,47 @@ final class KubernetesSetRuntimeTest {
                         status -> status.toBuilder().phase(Phase.INVALID).build());
 
         assertThat(onServer.getStatus().epoch()).isEqualTo(2);
+    }
+
+    @Test
+    void a_new_leader_keeps_a_stored_obstacle_until_every_step_has_a_result() {
+        SetStatusWriter writer = runtime(CLOCK).parts().status;
+        writer.reconcileFailed(onServer, new IllegalStateException("exceeded quota"));
+        RedisReplicaSetStatus stalled = onServer.getStatus();
+        assertThat(stalled.holds(ConditionType.STALLED)).isTrue();
+        writer.standBy();
+
+        assertThat(nextStatus(writer)).isEqualTo(stalled);
+        writer.reconcileSucceeded(false);
+        assertThat(nextStatus(writer)).isEqualTo(stalled);
+        writer.obstacles.source("updating pods").begin();
+        writer.reconcileSucceeded(true);
+        assertThat(nextStatus(writer)).isEqualTo(stalled);
+
+        writer.obstacles.source("updating pods").end(List.of());
+        writer.reconcileSucceeded(true);
+        assertThat(nextStatus(writer).holds(ConditionType.OBSTRUCTED)).isFalse();
+        assertThat(nextStatus(writer).holds(ConditionType.STALLED)).isFalse();
+    }
+
+    @Test
+    void a_new_leader_drops_the_obstacles_of_an_earlier_spec() {
+        runtime(CLOCK).parts().status.reconcileFailed(onServer, new IllegalStateException("exceeded quota"));
+
+        runtime(CLOCK)
+                .parts()
+                .status
+                .report(
+                        onServer,
+                        Phase.RUNNING,
+                        status -> status.toBuilder().observedGeneration(7).build());
+
+        assertThat(onServer.getStatus().holds(ConditionType.STALLED)).isFalse();
+    }
+
+    private RedisReplicaSetStatus nextStatus(SetStatusWriter writer) {
+        writer.report(onServer, Phase.RUNNING, status -> status);
+        return onServer.getStatus();
     }
 
     private void storeNextEpoch() {

@@ -36,6 +36,7 @@ final class FakeShard extends FakeRuntime {
 
     /// The ordinals of the data nodes that report their status, but fail slot commands.
     final Set<Integer> failing = new HashSet<>();
+    boolean rejectsMaps;
 
     private final FaultlessShards masters;
 
@@ -146,6 +147,9 @@ final class FakeShard extends FakeRuntime {
             @Override
             public Map<String, String> pushMap(String text) throws IOException {
                 connect(ordinal);
+                if (rejectsMaps) {
+                    throw new IOException("MAP was rejected");
+                }
                 maps.put(ordinal, text);
                 return reply(ordinal);
             }

@@ -218,6 +218,22 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
+    void a_rejected_map_stays_in_the_status_when_the_operator_restarts() {
+        FakeShardedSet set = FakeShardedSet.running(1);
+        set.shard(0).rejectsMaps = true;
+        set.shard(0).maps.clear();
+        set.runUntil(Phase.DEGRADED);
+        set.run(A_WHILE);
+        var obstructed = set.status.problem(ConditionType.OBSTRUCTED).orElseThrow();
+
+        set.restartOperator();
+
+        assertThat(set.status.problem(ConditionType.OBSTRUCTED)).hasValue(obstructed);
+        set.shard(0).rejectsMaps = false;
+        set.runUntil(Phase.RUNNING);
+    }
+
+    @Test
     void a_template_change_waits_for_the_running_migration_and_updates_one_shard_at_a_time() {
         FakeShardedSet set = FakeShardedSet.running(2);
         set.masters.stallsCopies = true;

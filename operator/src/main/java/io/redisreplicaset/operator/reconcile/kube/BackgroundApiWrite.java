@@ -50,7 +50,10 @@ public final class BackgroundApiWrite {
     public void run(RedisReplicaSet set, Supplier<List<Obstacle>> work) throws InterruptedException {
         Thread thread;
         synchronized (this) {
-            boolean isRetry = !refusals.isEmpty() && triedFor != null && !ReconcilePredicate.isChange(set, triedFor);
+            boolean isRetry = outcome.hasResult()
+                    && !refusals.isEmpty()
+                    && triedFor != null
+                    && !ReconcilePredicate.isChange(set, triedFor);
             if (isRunning || (isRetry && clock.instant().isBefore(retryAt))) {
                 return;
             }

@@ -37,6 +37,7 @@ public final class Obstacles {
         private final String work;
         private List<Obstacle> failures = List.of();
         private Optional<Instant> slowAt = Optional.empty();
+        private volatile boolean hasResult;
 
         private Source(String work) {
             this.work = work;
@@ -72,9 +73,15 @@ public final class Obstacles {
             synchronized (Obstacles.this) {
                 boolean hasChanged = !latest.equals(obstacles(clock.instant()));
                 failures = latest;
+                hasResult = true;
                 slowAt = Optional.empty();
                 return hasChanged;
             }
+        }
+
+        /// Whether a run has ended since the last [Obstacles#clear].
+        public boolean hasResult() {
+            return hasResult;
         }
 
         /// Returns the operation's last errors, or a "no answer" entry if it hangs. A retry that hangs keeps
@@ -110,10 +117,17 @@ public final class Obstacles {
         return all;
     }
 
+    /// Whether an operation is in its first run and does not hang yet, so that [#current] may lack its failures.
+    public synchronized boolean awaitsFirstResult() {
+        return sources.values().stream()
+                .anyMatch(source -> !source.hasResult && source.slowAt.isPresent() && !source.hangs(clock.instant()));
+    }
+
     /// Forgets all failures, because the operator has stopped working on the set.
     public synchronized void clear() {
         for (Source source : sources.values()) {
             source.failures = List.of();
+            source.hasResult = false;
             source.slowAt = Optional.empty();
         }
     }

@@ -70,7 +70,7 @@ public final class PodDryRunGate {
                 .filter(known ->
                         clock.instant().isBefore(known.at().plus(known.refusal().isEmpty() ? RECHECK : RETRY)))
                 .isPresent();
-        if (!isAnswered) {
+        if (!isAnswered || !outcome.hasResult()) {
             isRunning = true;
             outcome.begin();
             executor.execute(() -> executeDryRun(present, dryRun));
