@@ -10,27 +10,17 @@ import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /// `kubectl rrs backup SET`: creates a `RedisReplicaSetBackup` and waits for it to complete.
 @Command(name = "backup", description = "Takes a backup to the store of spec.backup, and waits for it.")
-final class BackupCommand implements Callable<Integer> {
+final class BackupCommand extends PluginCommand {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /// Timeout for the operator's first status update. After that, the operator's own deadlines bound the wait.
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Mixin
-    private SetOptions choice = new SetOptions();
 
     @Option(
             names = "--name",
@@ -42,29 +32,25 @@ final class BackupCommand implements Callable<Integer> {
     private boolean onlyAsks;
 
     @Override
-    public Integer call() throws PluginException, InterruptedException {
-        try (NamedSet named = choice.open()) {
-            Optional<RedisShardedSet> sharded = named.sharded();
-            BackupSubject set = sharded.isPresent() ? sharded.get() : named.read();
-            if (set.backupPolicy() == null) {
-                throw new PluginException(named.name() + " has no spec.backup.store. Configure one to take backups");
-            }
-            ObjectMeta metadata = new ObjectMetaBuilder()
-                    .withNamespace(named.namespace())
-                    .withName(name)
-                    .withGenerateName(name == null ? named.name() + "-" : null)
-                    .build();
-            RedisReplicaSetBackup backup = named.client()
-                    .resource(RedisReplicaSetBackup.of(metadata, named.name()))
-                    .create();
-            spec.commandLine()
-                    .getOut()
-                    .println("redisreplicasetbackup/" + backup.getMetadata().getName() + " created");
-            if (!onlyAsks) {
-                await(named.client().resource(backup));
-            }
-            return 0;
+    int run(NamedSet named) throws PluginException, InterruptedException {
+        Optional<RedisShardedSet> sharded = named.sharded();
+        BackupSubject set = sharded.isPresent() ? sharded.get() : named.read();
+        if (set.backupPolicy() == null) {
+            throw new PluginException(named.name() + " has no spec.backup.store. Configure one to take backups");
         }
+        ObjectMeta metadata = new ObjectMetaBuilder()
+                .withNamespace(named.namespace())
+                .withName(name)
+                .withGenerateName(name == null ? named.name() + "-" : null)
+                .build();
+        RedisReplicaSetBackup backup = named.client()
+                .resource(RedisReplicaSetBackup.of(metadata, named.name()))
+                .create();
+        print("redisreplicasetbackup/" + backup.getMetadata().getName() + " created");
+        if (!onlyAsks) {
+            await(named.client().resource(backup));
+        }
+        return 0;
     }
 
     private void await(Resource<RedisReplicaSetBackup> backup) throws PluginException, InterruptedException {
@@ -84,7 +70,7 @@ final class BackupCommand implements Callable<Integer> {
             }
             if (phase != null && !status.message().equals(lastMessage)) {
                 lastMessage = status.message();
-                spec.commandLine().getOut().println(phase.word() + ": " + lastMessage);
+                print(phase.word() + ": " + lastMessage);
             }
             if (phase == BackupPhase.COMPLETED) {
                 return;

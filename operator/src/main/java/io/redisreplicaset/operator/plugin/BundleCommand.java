@@ -32,15 +32,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /// `kubectl rrs support-bundle SET`: collects diagnostics into a zip file. It never reads a Secret, so none can end up
 /// in the file.
@@ -48,7 +44,7 @@ import picocli.CommandLine.Spec;
         name = "support-bundle",
         description = "Writes the set's objects, Events, logs and metrics, and the operator's log, to a"
                 + " zip file. Secrets are excluded.")
-final class BundleCommand implements Callable<Integer> {
+final class BundleCommand extends PluginCommand {
     private static final int LOG_LINES = 10_000;
     private static final String OPERATOR_CONTAINER = "operator";
     private static final Map<String, String> OPERATOR =
@@ -60,12 +56,6 @@ final class BundleCommand implements Callable<Integer> {
             EndpointSlice.class,
             PodDisruptionBudget.class,
             NetworkPolicy.class);
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Mixin
-    private SetOptions choice = new SetOptions();
 
     @Option(
             names = {"-o", "--output"},
@@ -80,24 +70,20 @@ final class BundleCommand implements Callable<Integer> {
     private @Nullable String operatorNamespace;
 
     @Override
-    public Integer call() throws PluginException, IOException {
-        try (NamedSet named = choice.open()) {
-            RedisReplicaSet set = named.read();
-            Path file =
-                    output == null ? Path.of(named.name() + "-" + Instant.now().getEpochSecond() + ".zip") : output;
-            int missing;
-            try (Bundle bundle = create(file)) {
-                Set<String> backupObjects = addBackups(bundle, named, set);
-                addObjects(bundle, named, set, backupObjects);
-                addNodes(bundle, named);
-                addOperators(bundle, named.client());
-                missing = bundle.missing();
-            }
-            String lacks =
-                    missing == 0 ? "" : "; " + Bundle.MISSING + " in the archive lists what could not be collected";
-            spec.commandLine().getOut().println("Wrote " + file + lacks);
-            return 0;
+    int run(NamedSet named) throws PluginException, IOException {
+        RedisReplicaSet set = named.read();
+        Path file = output == null ? Path.of(named.name() + "-" + Instant.now().getEpochSecond() + ".zip") : output;
+        int missing;
+        try (Bundle bundle = create(file)) {
+            Set<String> backupObjects = addBackups(bundle, named, set);
+            addObjects(bundle, named, set, backupObjects);
+            addNodes(bundle, named);
+            addOperators(bundle, named.client());
+            missing = bundle.missing();
         }
+        String lacks = missing == 0 ? "" : "; " + Bundle.MISSING + " in the archive lists what could not be collected";
+        print("Wrote " + file + lacks);
+        return 0;
     }
 
     private static Bundle create(Path file) throws PluginException, IOException {
@@ -122,7 +108,7 @@ final class BundleCommand implements Callable<Integer> {
                 "events.yaml",
                 () -> yaml(
                         client,
-                        client.v1().events().inNamespace(named.namespace()).list().getItems().stream()
+                        named.labelled(Event.class, Map.of()).stream()
                                 .filter(event -> isAbout(named.name(), event)
                                         || backupObjects.contains(
                                                 event.getInvolvedObject().getName()))
@@ -158,13 +144,7 @@ final class BundleCommand implements Callable<Integer> {
     private static List<RedisReplicaSetBackup> backups(NamedSet named, RedisReplicaSet set) {
         BootstrapSpec bootstrap = set.getSpec().bootstrap();
         String restored = bootstrap == null ? null : bootstrap.fromBackup().name();
-        return named
-                .client()
-                .resources(RedisReplicaSetBackup.class)
-                .inNamespace(named.namespace())
-                .list()
-                .getItems()
-                .stream()
+        return named.labelled(RedisReplicaSetBackup.class, Map.of()).stream()
                 .filter(backup -> named.name().equals(backup.getSpec().setName())
                         || backup.getMetadata().getName().equals(restored))
                 .toList();

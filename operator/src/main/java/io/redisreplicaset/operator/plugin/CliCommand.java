@@ -15,20 +15,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `kubectl rrs cli SET [-- WORD…]`. Runs the local redis-cli, because the data node image has no shell or client.
 @Command(name = "cli", description = "Runs the local redis-cli against the master, as the default user.")
-final class CliCommand implements Callable<Integer> {
-    @Mixin
-    private SetOptions choice = new SetOptions();
-
+final class CliCommand extends PluginCommand {
     @Parameters(
             index = "1..*",
             paramLabel = "WORD",
@@ -42,25 +37,23 @@ final class CliCommand implements Callable<Integer> {
     private String program = "redis-cli";
 
     @Override
-    public Integer call() throws PluginException, IOException, InterruptedException {
-        try (NamedSet named = choice.open()) {
-            RedisReplicaSet set = named.read();
-            String target = target(set);
-            String password = password(named, set);
-            Optional<String> authorities =
-                    entry(named, Names.connectionSecret(set.getMetadata().getName()), TlsSecret.AUTHORITIES);
-            List<String> arguments = arguments(set, words);
-            if (authorities.isEmpty()) {
-                return runThroughPortForward(named, target, password, arguments);
-            }
-            Path file = Files.writeString(Files.createTempFile("rrs-ca", ".crt"), authorities.get());
-            try {
-                List<String> secured = new ArrayList<>(List.of("--tls", "--cacert", file.toString()));
-                secured.addAll(arguments);
-                return runThroughPortForward(named, target, password, secured);
-            } finally {
-                Files.delete(file);
-            }
+    int run(NamedSet named) throws PluginException, IOException, InterruptedException {
+        RedisReplicaSet set = named.read();
+        String target = target(set);
+        String password = password(named, set);
+        Optional<String> authorities =
+                entry(named, Names.connectionSecret(set.getMetadata().getName()), TlsSecret.AUTHORITIES);
+        List<String> arguments = arguments(set, words);
+        if (authorities.isEmpty()) {
+            return runThroughPortForward(named, target, password, arguments);
+        }
+        Path file = Files.writeString(Files.createTempFile("rrs-ca", ".crt"), authorities.get());
+        try {
+            List<String> secured = new ArrayList<>(List.of("--tls", "--cacert", file.toString()));
+            secured.addAll(arguments);
+            return runThroughPortForward(named, target, password, secured);
+        } finally {
+            Files.delete(file);
         }
     }
 
@@ -76,7 +69,8 @@ final class CliCommand implements Callable<Integer> {
             throws PluginException, IOException, InterruptedException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         try (LocalPortForward tunnel = named.pod(target).portForward(NodePorts.REDIS, loopback, 0)) {
-            int code = run(client(program, loopback.getHostAddress(), tunnel.getLocalPort(), password, arguments));
+            int code =
+                    runClient(client(program, loopback.getHostAddress(), tunnel.getLocalPort(), password, arguments));
             Optional<Throwable> failure = tunnel.getServerThrowables().stream().findFirst();
             if (code != 0 && failure.isPresent()) {
                 throw new PluginException(
@@ -120,7 +114,7 @@ final class CliCommand implements Callable<Integer> {
         return client;
     }
 
-    private int run(ProcessBuilder client) throws PluginException, InterruptedException {
+    private int runClient(ProcessBuilder client) throws PluginException, InterruptedException {
         try {
             return client.inheritIO().start().waitFor();
         } catch (IOException missing) {

@@ -7,28 +7,18 @@ import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.source.DesiredSource;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /// `kubectl rrs cutover SET`: ends a migration by moving writes from the external server in `spec.source` to the set.
 @Command(name = "cutover", description = "Moves writes from spec.source to the set without losing any.")
-final class CutoverCommand implements Callable<Integer> {
+final class CutoverCommand extends PluginCommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /// How long to wait for the Event that explains a failed cut-over. The operator writes Events asynchronously,
     /// so it may appear after the request annotation is removed.
     private static final Duration EVENT_DELAY = Duration.ofSeconds(1);
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Mixin
-    private SetOptions choice = new SetOptions();
 
     @Option(
             names = "--unfenced",
@@ -41,20 +31,22 @@ final class CutoverCommand implements Callable<Integer> {
     private boolean isForced;
 
     @Override
-    public Integer call() throws PluginException, InterruptedException {
+    void checkOptions() throws PluginException {
         if (isForced && isUnfenced) {
             throw new PluginException("expected --force or --unfenced, got both");
         }
-        try (NamedSet named = choice.open()) {
-            ImportingSet set = ImportingSet.read(named);
-            if (!set.isCutOver()) {
-                var request = Map.of(DesiredSource.CUTOVER, annotationValue(named, set));
-                named.annotate(named.client().resource(set.resource()), request);
-                set = await(named, set);
-            }
-            spec.commandLine().getOut().println(set.sourceMessage());
-            return 0;
+    }
+
+    @Override
+    int run(NamedSet named) throws PluginException, InterruptedException {
+        ImportingSet set = ImportingSet.read(named);
+        if (!set.isCutOver()) {
+            var request = Map.of(DesiredSource.CUTOVER, annotationValue(named, set));
+            named.annotate(named.client().resource(set.resource()), request);
+            set = await(named, set);
         }
+        print(set.sourceMessage());
+        return 0;
     }
 
     /// Returns the annotation value that asks the operator to move writes from the external server to this replica

@@ -26,7 +26,7 @@ import picocli.CommandLine.ScopeType;
             HelpCommand.class
         })
 public final class KubectlCommand {
-    /// The options of [SetOptions], shared by all subcommands. Each takes a value.
+    /// The options of [PluginCommand], shared by all subcommands. Each takes a value.
     private static final List<String> GLOBAL_OPTIONS = List.of("-n", "--namespace", "--context", "--kubeconfig");
 
     /// Moves the subcommand to the front of the arguments, because kubectl's global options may precede it.

@@ -77,10 +77,6 @@ record NamedSet(KubernetesClient client, String namespace, String name) implemen
                 .orElse("the request was cancelled or replaced");
     }
 
-    void annotate(String annotation, String value) {
-        annotate(Map.of(annotation, value));
-    }
-
     /// Sets all the annotations in one patch. A null value removes the annotation.
     void annotate(Map<String, ? extends @Nullable String> annotations) {
         annotate(resource(), annotations);

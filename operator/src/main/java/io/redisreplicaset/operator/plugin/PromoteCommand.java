@@ -5,16 +5,13 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.resource.IntentReader;
 import java.time.Duration;
-import java.util.concurrent.Callable;
+import java.util.Map;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `kubectl rrs promote SET NODE`: requests a switchover to that replica and waits for it.
 @Command(name = "promote", description = "Makes a replica the master by a switchover, which loses no write.")
-final class PromoteCommand implements Callable<Integer> {
+final class PromoteCommand extends PluginCommand {
     /// How long to wait for the switchover. Longer than the operator itself waits for the replica to become eligible.
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
@@ -24,36 +21,25 @@ final class PromoteCommand implements Callable<Integer> {
     /// so it may appear after the request annotation is removed.
     private static final Duration EVENT_DELAY = Duration.ofSeconds(1);
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Mixin
-    private SetOptions choice = new SetOptions();
-
     @Parameters(index = "1", paramLabel = "NODE", description = "The pod name of the replica to promote.")
     private String node = "";
 
     @Override
-    public Integer call() throws PluginException, InterruptedException {
-        try (NamedSet named = choice.open()) {
-            RedisReplicaSet set = named.read();
-            NamedSet.checkNode(set, "NODE", node);
-            Phase phase = set.getStatus().phase();
-            if (phase == Phase.PAUSED
-                    || (phase == Phase.INVALID && set.getSpec().paused())) {
-                // Refuse to request a switchover of a paused set: it would stay pending and run unexpectedly on resume.
-                throw new PluginException(named.name() + " cannot switch over now: "
-                        + set.getStatus().phaseReason());
-            }
-            if (!isMaster(set)) {
-                named.annotate(IntentReader.SWITCHOVER_TO, node);
-                set = await(named);
-            }
-            spec.commandLine()
-                    .getOut()
-                    .println(node + " is master of epoch " + set.getStatus().masterEpoch());
-            return 0;
+    int run(NamedSet named) throws PluginException, InterruptedException {
+        RedisReplicaSet set = named.read();
+        NamedSet.checkNode(set, "NODE", node);
+        Phase phase = set.getStatus().phase();
+        if (phase == Phase.PAUSED || (phase == Phase.INVALID && set.getSpec().paused())) {
+            // Refuse to request a switchover of a paused set: it would stay pending and run unexpectedly on resume.
+            throw new PluginException(
+                    named.name() + " cannot switch over now: " + set.getStatus().phaseReason());
         }
+        if (!isMaster(set)) {
+            named.annotate(Map.of(IntentReader.SWITCHOVER_TO, node));
+            set = await(named);
+        }
+        print(node + " is master of epoch " + set.getStatus().masterEpoch());
+        return 0;
     }
 
     /// Waits for the switchover. The operator removes the annotation on success or failure.

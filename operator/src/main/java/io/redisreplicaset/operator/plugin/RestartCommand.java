@@ -16,25 +16,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /// `kubectl rrs restart SET`: requests a rolling restart and waits for it.
 @Command(name = "restart", description = "Replaces the pods one at a time, the master last, which loses no write.")
-final class RestartCommand implements Callable<Integer> {
+final class RestartCommand extends PluginCommand {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Mixin
-    private SetOptions choice = new SetOptions();
 
     @Option(names = "--no-wait", description = "Returns as soon as the restart is requested.")
     private boolean returnsAtOnce;
@@ -43,29 +33,31 @@ final class RestartCommand implements Callable<Integer> {
     private int timeoutSeconds = 1_800;
 
     @Override
-    public Integer call() throws PluginException, InterruptedException {
+    void checkOptions() throws PluginException {
         if (timeoutSeconds < 1) {
             throw new PluginException("--timeout: expected 1 or more, got " + timeoutSeconds);
         }
-        try (NamedSet named = choice.open()) {
-            Optional<String> obstacle = obstacle(named.read());
-            if (obstacle.isPresent()) {
-                throw new PluginException(named.name() + " cannot be restarted: " + obstacle.get());
-            }
-            Set<String> oldPods = podUids(named);
-            Map<String, @Nullable String> annotations = new HashMap<>();
-            annotations.put(RestartRequest.ANNOTATION, Instant.now().toString());
-            // Remove any earlier approval to replace the master pod, so that it does not count for this restart. An
-            // approval is tied to a pod revision, and a restart keeps the same revision.
-            annotations.put(MaintenanceIntentReader.APPROVE_MASTER_UPDATE, null);
-            named.annotate(annotations);
-            print("Requested a rolling restart of " + named.name());
-            if (!returnsAtOnce) {
-                await(named, oldPods);
-                print(named.name() + " is restarted");
-            }
-            return 0;
+    }
+
+    @Override
+    int run(NamedSet named) throws PluginException, InterruptedException {
+        Optional<String> obstacle = obstacle(named.read());
+        if (obstacle.isPresent()) {
+            throw new PluginException(named.name() + " cannot be restarted: " + obstacle.get());
         }
+        Set<String> oldPods = podUids(named);
+        Map<String, @Nullable String> annotations = new HashMap<>();
+        annotations.put(RestartRequest.ANNOTATION, Instant.now().toString());
+        // Remove any earlier approval to replace the master pod, so that it does not count for this restart. An
+        // approval is tied to a pod revision, and a restart keeps the same revision.
+        annotations.put(MaintenanceIntentReader.APPROVE_MASTER_UPDATE, null);
+        named.annotate(annotations);
+        print("Requested a rolling restart of " + named.name());
+        if (!returnsAtOnce) {
+            await(named, oldPods);
+            print(named.name() + " is restarted");
+        }
+        return 0;
     }
 
     /// Returns the reason why the operator would not restart the set now, if any.
@@ -115,9 +107,5 @@ final class RestartCommand implements Callable<Integer> {
         return named.labelled(Pod.class, Labels.selector(named.name())).stream()
                 .map(pod -> pod.getMetadata().getUid())
                 .collect(Collectors.toCollection(HashSet::new));
-    }
-
-    private void print(String line) {
-        spec.commandLine().getOut().println(line);
     }
 }

@@ -8,42 +8,28 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /// `kubectl rrs status SET`: prints the replication tree, each replica's lag and any unhealthy conditions.
 @Command(name = "status", description = "Shows the set's topology, replication lag and problems.")
-final class StatusCommand implements Callable<Integer> {
+final class StatusCommand extends PluginCommand {
     private static final String OFFSET = "rrs_node_replication_offset_bytes ";
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Mixin
-    private SetOptions choice = new SetOptions();
-
     @Override
-    public Integer call() throws PluginException {
-        try (NamedSet named = choice.open()) {
-            Optional<RedisShardedSet> sharded = named.sharded();
-            if (sharded.isPresent()) {
-                ShardedStatusText.lines(sharded.get())
-                        .forEach(spec.commandLine().getOut()::println);
-                printReplication(named, sharded.get());
-                return 0;
-            }
-            RedisReplicaSet set = named.read();
-            StatusText.lines(set, offsets(named, set))
-                    .forEach(spec.commandLine().getOut()::println);
+    int run(NamedSet named) throws PluginException {
+        Optional<RedisShardedSet> sharded = named.sharded();
+        if (sharded.isPresent()) {
+            ShardedStatusText.lines(sharded.get()).forEach(this::print);
+            printReplication(named, sharded.get());
             return 0;
         }
+        RedisReplicaSet set = named.read();
+        StatusText.lines(set, offsets(named, set)).forEach(this::print);
+        return 0;
     }
 
     private void printReplication(NamedSet named, RedisShardedSet set) {
@@ -54,11 +40,11 @@ final class StatusCommand implements Callable<Integer> {
                     .flatMap(shard -> ReplicationText.lines(shard.getStatus()).stream())
                     .toList();
             if (!lines.isEmpty()) {
-                spec.commandLine().getOut().println();
-                lines.forEach(spec.commandLine().getOut()::println);
+                print("");
+                lines.forEach(this::print);
             }
         } catch (KubernetesClientException failed) {
-            spec.commandLine().getErr().println("Cannot read the shards: " + PluginException.messageOf(failed));
+            warn("Cannot read the shards: " + PluginException.messageOf(failed));
         }
     }
 
@@ -84,9 +70,7 @@ final class StatusCommand implements Callable<Integer> {
         try {
             named.metrics(node).flatMap(StatusCommand::offset).ifPresent(offset -> offsets.put(node, offset));
         } catch (KubernetesClientException failed) {
-            spec.commandLine()
-                    .getErr()
-                    .println("Cannot read the offset of " + node + ": " + PluginException.messageOf(failed));
+            warn("Cannot read the offset of " + node + ": " + PluginException.messageOf(failed));
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.ToDoubleFunction;
+import java.util.function.Predicate;
 
 /// All operator metrics. A comment beside each gives its Prometheus name.
 ///
@@ -56,23 +56,25 @@ public final class OperatorMetrics {
     /// @param total the time from that response until the new master took over; negative if unknown
     public record FailoverFigures(String kind, String outcome, Duration detect, Duration total) {}
 
+    private record BackupFigures(long lastGoodSeconds, double overdueSeconds) {}
+
     private final MeterRegistry registry;
-    private final BackupGauges backups;
+    private final SetGauges<BackupFigures> backups;
     private final ShardedSetGauges shardedSets;
-    private final Map<SetReference, SetFigures> sets = new ConcurrentHashMap<>();
-    private final Map<SetReference, List<Gauge>> gauges = new ConcurrentHashMap<>();
-    private final Map<SetReference, Instant> certificateExpiry = new ConcurrentHashMap<>();
-    private final Map<SetReference, Gauge> certificateGauges = new ConcurrentHashMap<>();
+    private final SetGauges<SetFigures> sets;
+    private final SetGauges<Instant> certificates;
     private final Map<Boolean, Timer> probes = new ConcurrentHashMap<>();
     private final AtomicInteger leads = new AtomicInteger();
 
     public OperatorMetrics(MeterRegistry registry) {
         this.registry = registry;
-        this.backups = new BackupGauges(registry);
+        this.sets = new SetGauges<>(registry, "rrs.operator.set.");
+        this.certificates = new SetGauges<>(registry, "rrs.operator.set.certificate.");
+        this.backups = new SetGauges<>(registry, "rrs.operator.set.backup.");
         this.shardedSets = new ShardedSetGauges(registry);
         for (Phase phase : Phase.values()) {
             // Exported to Prometheus as rrs_operator_sets{phase}.
-            Gauge.builder("rrs.operator.sets", sets, known -> count(known, phase))
+            Gauge.builder("rrs.operator.sets", sets, known -> known.count(set -> set.phase() == phase))
                     .description("Managed sets, by phase.")
                     .tag("phase", phase.word())
                     .register(registry);
@@ -81,6 +83,7 @@ public final class OperatorMetrics {
         Gauge.builder("rrs.operator.leader", leads, AtomicInteger::get)
                 .description("1 while this process leads, 0 while it waits for the lease.")
                 .register(registry);
+        defineSetGauges();
         beginAtZero();
     }
 
@@ -94,127 +97,94 @@ public final class OperatorMetrics {
         }
     }
 
-    private static double count(Map<SetReference, SetFigures> known, Phase phase) {
-        return known.values().stream().filter(set -> set.phase() == phase).count();
-    }
-
     public void leads(boolean isLeader) {
         leads.set(isLeader ? 1 : 0);
     }
 
     /// Updates a replica set's gauges, registering them on first use.
     public void update(SetReference set, SetFigures figures) {
-        sets.put(set, figures);
-        gauges.computeIfAbsent(set, this::gaugesOf);
+        sets.update(set, figures);
     }
 
     /// Updates the gauge rrs_operator_set_certificate_expiry_timestamp_seconds{namespace,set}, or removes it if the
     /// replica set has no certificate.
     public void certificateExpiry(SetReference set, Optional<Instant> end) {
-        if (end.isEmpty()) {
-            Optional.ofNullable(certificateGauges.remove(set)).ifPresent(registry::remove);
-            certificateExpiry.remove(set);
-            return;
-        }
-        certificateExpiry.put(set, end.get());
-        certificateGauges.computeIfAbsent(
-                set,
-                _ -> gauge(
-                        set,
-                        "certificate.expiry.timestamp.seconds",
-                        "Expiry time of the data nodes' certificate.",
-                        _ -> certificateExpiry.getOrDefault(set, end.get()).getEpochSecond()));
+        end.ifPresentOrElse(at -> certificates.update(set, at), () -> certificates.forget(set));
     }
 
     public ShardedSetGauges shardedSets() {
         return shardedSets;
     }
 
-    public BackupGauges backups() {
-        return backups;
+    /// Updates the gauges of a set with `spec.backup`: when it was last backed up, and when the next backup is overdue.
+    /// Both are timestamps rather than ages, so they stay correct between reconciles.
+    public void updateBackups(SetReference set, Optional<Instant> lastGood, Optional<Instant> overdueAt) {
+        double overdue = overdueAt.map(at -> (double) at.getEpochSecond()).orElse(Double.POSITIVE_INFINITY);
+        backups.update(set, new BackupFigures(lastGood.orElse(Instant.EPOCH).getEpochSecond(), overdue));
+    }
+
+    public void forgetBackups(SetReference set) {
+        backups.forget(set);
     }
 
     /// Removes the gauges of a replica set that this process no longer manages.
     public void forget(SetReference set) {
         backups.forget(set);
-        certificateExpiry(set, Optional.empty());
-        sets.remove(set);
-        List<Gauge> gone = gauges.remove(set);
-        if (gone != null) {
-            gone.forEach(registry::remove);
-        }
+        certificates.forget(set);
+        sets.forget(set);
     }
 
-    private List<Gauge> gaugesOf(SetReference set) {
-        return List.of(
-                // Exported to Prometheus as rrs_operator_set_epoch{namespace,set}.
-                gauge(set, "epoch", "Highest epoch that was reserved.", SetFigures::epoch),
-                // Exported to Prometheus as rrs_operator_set_nodes_wanted{namespace,set}.
-                gauge(set, "nodes.wanted", "Desired number of data nodes.", SetFigures::wantedNodes),
-                // Exported to Prometheus as rrs_operator_set_nodes_ready{namespace,set}.
-                gauge(set, "nodes.ready", "Nodes that are ready.", SetFigures::readyNodes),
-                // Exported to Prometheus as rrs_operator_set_nodes_busy{namespace,set}.
-                gauge(
-                        set,
-                        "nodes.busy",
-                        "Data nodes in one command for the detection timeout or longer.",
-                        SetFigures::busyNodes),
-                // Exported to Prometheus as rrs_operator_set_nodes_stalled{namespace,set}.
-                gauge(
-                        set,
-                        "nodes.stalled",
-                        "Replicas that answer but do not apply the stream.",
-                        SetFigures::stalledNodes),
-                // Exported to Prometheus as rrs_operator_set_master_available{namespace,set}.
-                gauge(set, "master.available", "1 while a master accepts writes.", known -> known.hasMaster() ? 1 : 0),
-                // Exported to Prometheus as rrs_operator_set_quorum_met{namespace,set}.
-                gauge(
-                        set,
-                        "quorum.met",
-                        "1 while enough voters answer to elect a master.",
-                        known -> known.quorumIsMet() ? 1 : 0),
-                // Exported to Prometheus as rrs_operator_set_voters_concentrated{namespace,set}.
-                gauge(
-                        set,
-                        "voters.concentrated",
-                        "1 while one Kubernetes node or zone holds enough voters to block the set.",
-                        known -> known.votersAreConcentrated() ? 1 : 0),
-                // Exported to Prometheus as rrs_operator_set_master_changes{namespace,set}.
-                gauge(
-                        set,
-                        "master.changes",
-                        "Failovers and switchovers since the set was created.",
-                        SetFigures::masterChanges),
-                // Exported to Prometheus as rrs_operator_set_blocked{namespace,set}.
-                gauge(set, "blocked", "1 while no master can be elected.", isIn(Phase.BLOCKED)),
-                // Exported to Prometheus as rrs_operator_set_hibernated{namespace,set}.
-                gauge(
-                        set,
-                        "hibernated",
-                        "1 while the set is hibernating or hibernated.",
-                        isIn(Phase.HIBERNATING, Phase.HIBERNATED)),
-                // Exported to Prometheus as rrs_operator_set_unattended{namespace,set}.
-                gauge(
-                        set,
-                        "unattended",
-                        "1 while the set is paused or its spec is invalid.",
-                        isIn(Phase.PAUSED, Phase.INVALID)));
+    private void defineSetGauges() {
+        // Exported to Prometheus as rrs_operator_set_epoch{namespace,set}.
+        sets.define("epoch", "Highest epoch that was reserved.", SetFigures::epoch);
+        // Exported to Prometheus as rrs_operator_set_nodes_wanted{namespace,set}.
+        sets.define("nodes.wanted", "Desired number of data nodes.", SetFigures::wantedNodes);
+        // Exported to Prometheus as rrs_operator_set_nodes_ready{namespace,set}.
+        sets.define("nodes.ready", "Nodes that are ready.", SetFigures::readyNodes);
+        // Exported to Prometheus as rrs_operator_set_nodes_busy{namespace,set}.
+        sets.define(
+                "nodes.busy", "Data nodes in one command for the detection timeout or longer.", SetFigures::busyNodes);
+        // Exported to Prometheus as rrs_operator_set_nodes_stalled{namespace,set}.
+        sets.define("nodes.stalled", "Replicas that answer but do not apply the stream.", SetFigures::stalledNodes);
+        // Exported to Prometheus as rrs_operator_set_master_available{namespace,set}.
+        sets.defineFlag("master.available", "1 while a master accepts writes.", SetFigures::hasMaster);
+        // Exported to Prometheus as rrs_operator_set_quorum_met{namespace,set}.
+        sets.defineFlag("quorum.met", "1 while enough voters answer to elect a master.", SetFigures::quorumIsMet);
+        // Exported to Prometheus as rrs_operator_set_voters_concentrated{namespace,set}.
+        sets.defineFlag(
+                "voters.concentrated",
+                "1 while one Kubernetes node or zone holds enough voters to block the set.",
+                SetFigures::votersAreConcentrated);
+        // Exported to Prometheus as rrs_operator_set_master_changes{namespace,set}.
+        sets.define(
+                "master.changes", "Failovers and switchovers since the set was created.", SetFigures::masterChanges);
+        // Exported to Prometheus as rrs_operator_set_blocked{namespace,set}.
+        sets.defineFlag("blocked", "1 while no master can be elected.", isIn(Phase.BLOCKED));
+        // Exported to Prometheus as rrs_operator_set_hibernated{namespace,set}.
+        sets.defineFlag(
+                "hibernated",
+                "1 while the set is hibernating or hibernated.",
+                isIn(Phase.HIBERNATING, Phase.HIBERNATED));
+        // Exported to Prometheus as rrs_operator_set_unattended{namespace,set}.
+        sets.defineFlag(
+                "unattended", "1 while the set is paused or its spec is invalid.", isIn(Phase.PAUSED, Phase.INVALID));
+        certificates.define(
+                "expiry.timestamp.seconds", "Expiry time of the data nodes' certificate.", Instant::getEpochSecond);
+        // Exported to Prometheus as rrs_operator_set_backup_last_success_timestamp_seconds{namespace,set}.
+        backups.define(
+                "last.success.timestamp.seconds",
+                "Start time of the last successful backup; 0 for none.",
+                BackupFigures::lastGoodSeconds);
+        // Exported to Prometheus as rrs_operator_set_backup_overdue_timestamp_seconds{namespace,set}.
+        backups.define(
+                "overdue.timestamp.seconds",
+                "Time at which the next backup is overdue; +Inf without a schedule.",
+                BackupFigures::overdueSeconds);
     }
 
-    private static ToDoubleFunction<SetFigures> isIn(Phase... phases) {
+    private static Predicate<SetFigures> isIn(Phase... phases) {
         List<Phase> wanted = List.of(phases);
-        return known -> wanted.contains(known.phase()) ? 1 : 0;
-    }
-
-    private Gauge gauge(SetReference set, String name, String description, ToDoubleFunction<SetFigures> figure) {
-        return Gauge.builder("rrs.operator.set." + name, sets, known -> {
-                    SetFigures figures = known.get(set);
-                    return figures == null ? Double.NaN : figure.applyAsDouble(figures);
-                })
-                .description(description)
-                .tag("namespace", set.namespace())
-                .tag("set", set.name())
-                .register(registry);
+        return known -> wanted.contains(known.phase());
     }
 
     /// Counts a finished failover or other election in rrs_operator_failovers_total{kind,outcome}. If it succeeded,

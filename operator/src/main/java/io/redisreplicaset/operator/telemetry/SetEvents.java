@@ -3,9 +3,13 @@ package io.redisreplicaset.operator.telemetry;
 import io.redisreplicaset.operator.api.Reason;
 import java.time.InstantSource;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Reports a user-visible event to the log, metrics and Kubernetes Events. Never throws or blocks. Thread-safe.
 public final class SetEvents {
+    private static final Logger LOG = LoggerFactory.getLogger("set");
+
     private final EventRecorder recorder;
     private final OperatorMetrics metrics;
     private final RepeatLimit failures;
@@ -23,7 +27,10 @@ public final class SetEvents {
         if (reason == Reason.RECONCILE_FAILED && !failures.allows(set, message)) {
             return;
         }
-        SetLog.write(set.toString(), reason, message);
+        switch (reason.severity()) {
+            case NORMAL -> LOG.info("{} {}: {}", set, reason.word(), message);
+            case WARNING -> LOG.warn("{} {}: {}", set, reason.word(), message);
+        }
         metrics.eventEmitted(reason);
         recorder.record(set, reason, message, node);
     }

@@ -12,12 +12,11 @@
 /// | file | what |
 /// |---|---|
 /// | [SetEvents] | the entry point |
-/// | [SetLog] | logs an event; the only part that the local runtime uses |
 /// | [EventRecorder] | creates core/v1 Events, or increments the count of a repeated one |
 /// | [EventAggregator], [EventRateLimiter] | Event aggregation; the per-set rate limit |
 /// | `RepeatLimit` | limits how often the same failure is logged |
 /// | [OperatorMetrics] | all operator metrics and their names |
-/// | [BackupGauges] | the backup timestamp metrics |
+/// | `SetGauges` | registers and removes the gauges that are labelled by set |
 /// | [SetReference] | identifies the replica set in an Event or metric |
 /// | [ShardedSetGauges] | the gauges of sharded sets |
 @NullMarked

@@ -83,7 +83,7 @@ final class MonitoringIT {
         metrics.update(cache, new SetFigures(Phase.RUNNING, 1, 3, 3, true, true, false, 0, 0, 0));
         metrics.certificateExpiry(cache, Optional.of(Instant.EPOCH));
         metrics.shardedSets().update(SpecYaml.shardedSet("orders", "shards: 3"));
-        metrics.backups().update(cache, Optional.empty(), Optional.empty());
+        metrics.updateBackups(cache, Optional.empty(), Optional.empty());
         metrics.probed(true, Duration.ofMillis(1));
         return registry.scrape();
     }

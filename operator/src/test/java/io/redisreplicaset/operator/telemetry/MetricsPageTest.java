@@ -35,7 +35,7 @@ final class MetricsPageTest {
         metrics.update(set, new SetFigures(Phase.RUNNING, 1, 3, 3, true, true, false, 0, 0, 0));
         metrics.certificateExpiry(set, Optional.of(Instant.EPOCH));
         metrics.shardedSets().update(SpecYaml.shardedSet("orders", "shards: 3"));
-        metrics.backups().update(set, Optional.of(Instant.EPOCH), Optional.empty());
+        metrics.updateBackups(set, Optional.of(Instant.EPOCH), Optional.empty());
         metrics.attemptEnded(new FailoverFigures("failover", "completed", some, some));
         metrics.reconciled("done", some);
         metrics.probed(true, some);

@@ -117,12 +117,12 @@ public final class BackupScheduleReconciler<S extends HasMetadata & BackupSubjec
     public Optional<SetCondition> condition(S set) {
         BackupPolicy policy = set.backupPolicy();
         if (policy == null) {
-            env.metrics().backups().forget(SetReference.of(set));
+            env.metrics().forgetBackups(SetReference.of(set));
             return Optional.empty();
         }
         BackupHealth health = BackupHealth.of(
                 set, policy, schedule(policy), backupsOf(set), env.wallClock().instant());
-        env.metrics().backups().update(SetReference.of(set), health.lastGood(), health.overdueAt());
+        env.metrics().updateBackups(SetReference.of(set), health.lastGood(), health.overdueAt());
         return Optional.of(health.condition());
     }
 

@@ -85,6 +85,6 @@ final class WatchedShardedSet implements AutoCloseable {
         coordinator = null;
         shared.expire();
         cluster.env().metrics().shardedSets().forget(reference);
-        cluster.env().metrics().backups().forget(reference);
+        cluster.env().metrics().forgetBackups(reference);
     }
 }

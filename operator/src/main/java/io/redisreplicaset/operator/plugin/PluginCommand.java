@@ -2,16 +2,23 @@ package io.redisreplicaset.operator.plugin;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/// The command-line options that select a replica set, named as in kubectl.
-final class SetOptions {
+/// A command that acts on one set. The options that select the set are named as in kubectl.
+abstract class PluginCommand implements Callable<Integer> {
     private static final int TIMEOUT_MILLIS = 10_000;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(index = "0", paramLabel = "SET", description = "The name of a RedisReplicaSet.")
     private String name = "";
@@ -28,7 +35,29 @@ final class SetOptions {
     @Option(names = "--kubeconfig", paramLabel = "FILE", description = "Default: $KUBECONFIG, else ~/.kube/config.")
     private @Nullable Path kubeconfig;
 
-    NamedSet open() throws PluginException {
+    /// Returns the exit code.
+    abstract int run(NamedSet named) throws PluginException, IOException, InterruptedException;
+
+    /// Rejects invalid options before the kubeconfig is read.
+    void checkOptions() throws PluginException {}
+
+    @Override
+    public final Integer call() throws PluginException, IOException, InterruptedException {
+        checkOptions();
+        try (NamedSet named = open()) {
+            return run(named);
+        }
+    }
+
+    final void print(String line) {
+        spec.commandLine().getOut().println(line);
+    }
+
+    final void warn(String line) {
+        spec.commandLine().getErr().println(line);
+    }
+
+    private NamedSet open() throws PluginException {
         Config config = config();
         config.setConnectionTimeout(TIMEOUT_MILLIS);
         config.setRequestTimeout(TIMEOUT_MILLIS);
