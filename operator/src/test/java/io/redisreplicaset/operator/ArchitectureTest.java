@@ -33,15 +33,16 @@ final class ArchitectureTest {
             Map.entry("api", Set.of()),
             Map.entry("topology", Set.of("api")),
             Map.entry("failover", Set.of("api", "topology")),
-            Map.entry("desired", Set.of("api", "failure")),
+            Map.entry("desired", Set.of("api", "failure", "text")),
             Map.entry("resource", Set.of("api", "topology", "failover", "failure", "desired", "source")),
-            Map.entry("profile", Set.of("api", "topology")),
+            Map.entry("profile", Set.of("api", "topology", "text")),
             Map.entry("placement", Set.of("api", "topology")),
             Map.entry("source", Set.of("api", "topology")),
             Map.entry("clusterimport", Set.of("api", "topology", "source", "sharding")),
-            Map.entry("tls", Set.of("api", "topology", "desired")),
+            Map.entry("tls", Set.of("api", "topology", "desired", "text")),
             Map.entry("backup", Set.of("api", "desired", "sharding")),
-            Map.entry("transfer", Set.of("backup", "desired", "failure", "node", "sharding", "tls", "topology")),
+            Map.entry(
+                    "transfer", Set.of("backup", "desired", "failure", "node", "sharding", "tls", "topology", "text")),
             Map.entry("sharding", Set.of()),
             Map.entry("node", Set.of()),
             Map.entry("failure", Set.of()),
@@ -64,7 +65,8 @@ final class ArchitectureTest {
                             "tls",
                             "backup",
                             "clusterimport",
-                            "coordinator")),
+                            "coordinator",
+                            "text")),
             Map.entry(
                     "reconcile",
                     Set.of(
@@ -84,7 +86,8 @@ final class ArchitectureTest {
                             "sharding",
                             "shardcoordinator",
                             "node",
-                            "coordinator")),
+                            "coordinator",
+                            "text")),
             Map.entry(
                     "local",
                     Set.of(

@@ -8,7 +8,7 @@ import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
 import io.javaoperatorsdk.operator.processing.event.rate.LinearRateLimiter;
 import io.javaoperatorsdk.operator.processing.retry.GenericRetry;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
-import io.redisreplicaset.operator.reconcile.SetReconciler;
+import io.redisreplicaset.operator.reconcile.kube.ReconcilePredicate;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -66,7 +66,7 @@ final class OperatorSdkConfig {
     ///
     /// @param namespaces the namespaces to watch; empty for all
     static void configure(ControllerConfigurationOverrider<RedisReplicaSet> controller, Set<String> namespaces) {
-        configureAny(controller.withOnUpdateFilter(SetReconciler::isWorthReconciling), namespaces);
+        configureAny(controller.withOnUpdateFilter(ReconcilePredicate::isChange), namespaces);
     }
 
     /// Applies the settings that all controllers share.

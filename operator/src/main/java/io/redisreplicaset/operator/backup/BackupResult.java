@@ -8,7 +8,7 @@ import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupStatus;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
-import java.util.Map;
+import io.redisreplicaset.operator.desired.Annotations;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -69,8 +69,7 @@ public record BackupResult(
     }
 
     private static Optional<String> text(RedisReplicaSetBackup backup) {
-        Map<String, String> annotations = backup.getMetadata().getAnnotations();
-        return Optional.ofNullable(annotations == null ? null : annotations.get(ANNOTATION));
+        return Annotations.get(backup, ANNOTATION);
     }
 
     private static Optional<BackupResult> parse(String text) {
@@ -81,7 +80,7 @@ public record BackupResult(
         }
     }
 
-    private static boolean isFinal(BackupStatus status) {
+    public static boolean isFinal(BackupStatus status) {
         return status.phase() == BackupPhase.COMPLETED || status.phase() == BackupPhase.FAILED;
     }
 }

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
 import io.redisreplicaset.operator.desired.BackupJobs;
+import io.redisreplicaset.operator.desired.PodFields;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -60,7 +61,7 @@ public sealed interface JobOutcome {
                 .map(JobOutcome::ofEnd)
                 .or(() -> ofFailedInitContainer(statuses))
                 .or(() -> ofEnded(job))
-                .orElseGet(() -> new UnderWay(pods.isEmpty() ? missingPod(job) : obstacle(statuses, states)));
+                .orElseGet(() -> new UnderWay(pods.isEmpty() ? missingPod(job) : obstacle(pods, states)));
     }
 
     private static boolean hasHadPod(Job job) {
@@ -120,11 +121,9 @@ public sealed interface JobOutcome {
                 .findFirst();
     }
 
-    private static Optional<String> obstacle(List<PodStatus> statuses, List<ContainerState> states) {
-        Stream<String> unscheduled = statuses.stream()
-                .flatMap(status -> status.getConditions().stream())
-                .filter(condition ->
-                        "PodScheduled".equals(condition.getType()) && "False".equals(condition.getStatus()))
+    private static Optional<String> obstacle(List<Pod> pods, List<ContainerState> states) {
+        Stream<String> unscheduled = pods.stream()
+                .flatMap(pod -> PodFields.condition(pod, "PodScheduled", "False").stream())
                 .map(PodCondition::getMessage);
         Stream<String> waiting = states.stream()
                 .map(ContainerState::getWaiting)

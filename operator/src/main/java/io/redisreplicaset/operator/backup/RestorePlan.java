@@ -1,17 +1,23 @@
 package io.redisreplicaset.operator.backup;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.redisreplicaset.operator.api.BackupChoice;
 import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupStatus;
 import io.redisreplicaset.operator.api.BackupStore;
 import io.redisreplicaset.operator.api.BootstrapSpec;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.api.ShardSpec;
 import io.redisreplicaset.operator.desired.BackupNames;
 import io.redisreplicaset.operator.desired.RestoreContainer;
 import io.redisreplicaset.operator.desired.SetIdentity;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -95,5 +101,16 @@ public sealed interface RestorePlan {
                     + " RedisReplicaSet, and name that in spec.adopt");
         }
         return new From(new RestoreContainer.Source(store, path, Optional.ofNullable(sha256), shard));
+    }
+
+    /// Returns the `Restored` condition of either kind of set.
+    static SetCondition condition(HasMetadata set, Reason reason, String message, Instant now) {
+        return SetCondition.of(
+                ConditionType.RESTORED,
+                reason == Reason.RESTORE_COMPLETED,
+                reason.word(),
+                message,
+                now.truncatedTo(ChronoUnit.SECONDS),
+                set.getMetadata().getGeneration());
     }
 }

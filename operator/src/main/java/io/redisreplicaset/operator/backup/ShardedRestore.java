@@ -8,7 +8,6 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.SetCondition;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -57,24 +56,17 @@ public record ShardedRestore(RedisShardedSet set, List<RedisReplicaSet> shards, 
             String backup = Objects.toString(choice.name(), choice.path());
             if (beginsFirstRound) {
                 return started.stream().anyMatch(RestorePlan::isWanted)
-                        ? condition(Reason.RESTORE_COMPLETED, "The set was restored from " + backup, now)
-                        : condition(Reason.RESTORE_SKIPPED, backup + " is not restored: the shards had data", now);
+                        ? RestorePlan.condition(
+                                set, Reason.RESTORE_COMPLETED, "The set was restored from " + backup, now)
+                        : RestorePlan.condition(
+                                set, Reason.RESTORE_SKIPPED, backup + " is not restored: the shards had data", now);
             }
             return conflict()
                     .or(this::blockedShard)
-                    .map(why -> condition(Reason.RESTORE_BLOCKED, why, now))
-                    .orElseGet(() -> condition(Reason.RESTORE_STARTED, "The shards are loading " + backup, now));
+                    .map(why -> RestorePlan.condition(set, Reason.RESTORE_BLOCKED, why, now))
+                    .orElseGet(() -> RestorePlan.condition(
+                            set, Reason.RESTORE_STARTED, "The shards are loading " + backup, now));
         });
-    }
-
-    private SetCondition condition(Reason reason, String message, Instant now) {
-        return SetCondition.of(
-                ConditionType.RESTORED,
-                reason == Reason.RESTORE_COMPLETED,
-                reason.word(),
-                message,
-                now.truncatedTo(ChronoUnit.SECONDS),
-                set.getMetadata().getGeneration());
     }
 
     private Optional<String> blockedShard() {

@@ -216,11 +216,7 @@ final class ActionRunner {
     }
 
     private static Obstacle unanswered(Action action) {
-        boolean isApiRequest = action instanceof Action.CreateNode
-                || action instanceof Action.DeleteNode
-                || action instanceof Action.Label
-                || action instanceof Action.RouteClients;
-        return isApiRequest
+        return action instanceof Action.PlatformRequest
                 ? Obstacle.unanswered(describe(action))
                 : Obstacle.other(describe(action) + ": no answer from the data node");
     }
@@ -231,16 +227,7 @@ final class ActionRunner {
             case Action.DeleteNode(String node, var _) -> "deleting node " + node;
             case Action.Label(String node, var role) -> "labelling node " + node + " as " + role.word();
             case Action.RouteClients(String node, long _) -> "routing the master's Service to " + node;
-            case Action.Fence _,
-                    Action.Promote _,
-                    Action.Follow _,
-                    Action.Pause _,
-                    Action.Expect _,
-                    Action.Peers _,
-                    Action.PollStatus _,
-                    Action.SaveRecord _,
-                    Action.Emit _,
-                    Action.WaitUntil _ -> action.toString();
+            case Action.NodeRequest _, Action.SaveRecord _, Action.Emit _, Action.WaitUntil _ -> action.toString();
         };
     }
 }

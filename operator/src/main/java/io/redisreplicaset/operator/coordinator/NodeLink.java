@@ -112,7 +112,7 @@ final class NodeLink implements AutoCloseable {
     }
 
     private NodeConnection open() throws IOException {
-        return NodeConnection.open(address.host(), address.port(), runtime.tls(name), runtime.passwords(), timeout);
+        return runtime.connect(name, address, timeout);
     }
 
     /// Polls the node's status.

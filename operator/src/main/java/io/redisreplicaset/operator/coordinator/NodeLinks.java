@@ -73,11 +73,8 @@ final class NodeLinks implements ViewBuilder.Answers, AutoCloseable {
     /// Returns how often to poll each node: four times per failure detection timeout. The operator ignores a status
     /// that is older than that timeout.
     private Duration poll() {
-        Duration quarter = runtime.intent().detectionTimeout().dividedBy(4);
-        if (quarter.compareTo(SHORTEST_POLL) < 0) {
-            return SHORTEST_POLL;
-        }
-        return quarter.compareTo(LONGEST_POLL) > 0 ? LONGEST_POLL : quarter;
+        long quarter = runtime.intent().detectionTimeout().toNanos() / 4;
+        return Duration.ofNanos(Math.clamp(quarter, SHORTEST_POLL.toNanos(), LONGEST_POLL.toNanos()));
     }
 
     /// Returns when the operator last got a reply from a master, even if that connection has since been closed.

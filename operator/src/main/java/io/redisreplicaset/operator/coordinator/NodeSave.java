@@ -30,8 +30,7 @@ public final class NodeSave {
     /// @throws IOException if the node is unreachable, rejects BGSAVE, or does not finish in time
     public static void of(SetRuntime runtime, String name, Address address, InstantSource clock)
             throws IOException, InterruptedException {
-        try (NodeConnection node =
-                NodeConnection.open(address.host(), address.port(), runtime.tls(name), runtime.passwords(), REPLY)) {
+        try (NodeConnection node = runtime.connect(name, address, REPLY)) {
             new NodeSave(node, clock).run();
         }
     }

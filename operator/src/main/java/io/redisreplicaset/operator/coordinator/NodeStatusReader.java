@@ -191,7 +191,7 @@ final class NodeStatusReader {
         List<PeerReport> peers = new ArrayList<>();
         for (List<RespReply> row : map.rows("peers")) {
             if (row.size() < PEER_FIELDS) {
-                throw unknown("peers", "rows of " + PEER_FIELDS);
+                throw new StatusMap.MissingField("peers", "rows of " + PEER_FIELDS);
             }
             peers.add(new PeerReport(
                     StatusMap.text(row.get(0), "peers"),
@@ -206,15 +206,13 @@ final class NodeStatusReader {
 
     private static NodeRole role(String word) throws StatusMap.MissingField {
         return NodeRole.of(word)
-                .orElseThrow(() -> unknown("role", "a role that this release knows, got '" + word + "'"));
+                .orElseThrow(
+                        () -> new StatusMap.MissingField("role", "a role that this release knows, got '" + word + "'"));
     }
 
     private static LinkStatus linkStatus(String word) throws StatusMap.MissingField {
         return LinkStatus.of(word)
-                .orElseThrow(() -> unknown("linkStatus", "a state that this release knows, got '" + word + "'"));
-    }
-
-    private static StatusMap.MissingField unknown(String field, String wanted) {
-        return new StatusMap.MissingField(field, wanted);
+                .orElseThrow(() -> new StatusMap.MissingField(
+                        "linkStatus", "a state that this release knows, got '" + word + "'"));
     }
 }

@@ -163,7 +163,7 @@ public final class RuntimeConfigSync {
                 node.name(),
                 state(view, node),
                 view.record().isMaster(node.name()),
-                node.revision().equals(view.intent().revision()),
+                view.isUpToDate(node),
                 last == null ? 0 : last.serial());
     }
 
@@ -222,8 +222,7 @@ public final class RuntimeConfigSync {
     private RespReply call(ClusterView view, String node, Function<NodeConnection, List<String>> command) {
         Address address =
                 view.observed().node(node).flatMap(ObservedNode::address).orElseThrow();
-        try (NodeConnection open = NodeConnection.open(
-                address.host(), address.port(), runtime.tls(node), runtime.passwords(), Deadlines.COMMAND)) {
+        try (NodeConnection open = runtime.connect(node, address, Deadlines.COMMAND)) {
             return open.call(Deadlines.COMMAND, command.apply(open));
         } catch (IOException unreachable) {
             return new RespReply.Failure(PlainReason.of(unreachable));

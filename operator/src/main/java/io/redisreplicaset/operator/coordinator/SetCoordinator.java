@@ -326,17 +326,7 @@ public final class SetCoordinator implements AutoCloseable {
             switch (action) {
                 case Action.SaveRecord _, Action.WaitUntil _ -> {}
                 case Action.Emit emit -> candidateEvents.add(emit);
-                case Action.Fence _,
-                        Action.Promote _,
-                        Action.Follow _,
-                        Action.Pause _,
-                        Action.Expect _,
-                        Action.Peers _,
-                        Action.PollStatus _,
-                        Action.Label _,
-                        Action.RouteClients _,
-                        Action.CreateNode _,
-                        Action.DeleteNode _ -> actions.begin(action);
+                case Action.NodeRequest _, Action.PlatformRequest _ -> actions.begin(action);
             }
         }
         events.fresh(candidateEvents).forEach(runtime::emit);

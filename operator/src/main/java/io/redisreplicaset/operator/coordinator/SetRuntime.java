@@ -3,12 +3,15 @@ package io.redisreplicaset.operator.coordinator;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.failover.FailoverStep;
 import io.redisreplicaset.operator.failure.Obstacle;
+import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.FailoverTimeline;
 import io.redisreplicaset.operator.topology.model.KubernetesNodes;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.SetRecord;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,17 +25,17 @@ public interface SetRuntime {
     /// The replica set's id, which every data node is started with as `--replicaset-id`.
     String setId();
 
-    /// The password with which the operator authenticates to the data nodes; empty until it is known.
-    Optional<String> password();
-
-    /// All internal passwords that a data node may authenticate with. There are two during a rotation.
-    default List<String> passwords() {
-        return password().stream().toList();
-    }
+    /// The passwords for logging in to the data nodes: none until they are known, and two during a rotation.
+    List<String> passwords();
 
     /// The TLS context for a new connection to this node; empty for plaintext. Never blocks.
     default Optional<SSLContext> tls(String node) {
         return Optional.empty();
+    }
+
+    /// Connects to a data node, and logs in as the operator.
+    default NodeConnection connect(String node, Address address, Duration timeout) throws IOException {
+        return NodeConnection.open(address.host(), address.port(), tls(node), passwords(), timeout);
     }
 
     /// The latest known desired state.

@@ -155,8 +155,7 @@ public final class SourceSync {
     public static RespReply call(
             SetRuntime runtime, String node, Address address, long epoch, Function<NodeConnection, List<String>> words)
             throws IOException {
-        try (NodeConnection open = NodeConnection.open(
-                address.host(), address.port(), runtime.tls(node), runtime.passwords(), Deadlines.COMMAND)) {
+        try (NodeConnection open = runtime.connect(node, address, Deadlines.COMMAND)) {
             List<String> command =
                     new ArrayList<>(List.of("REPLICASET", "SOURCE", runtime.setId(), Long.toString(epoch)));
             command.addAll(words.apply(open));

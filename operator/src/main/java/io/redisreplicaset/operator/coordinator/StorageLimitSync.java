@@ -73,8 +73,7 @@ public final class StorageLimitSync {
 
     private Optional<String> send(ObservedNode node, long bytes) {
         Address address = node.address().orElseThrow();
-        try (NodeConnection open = NodeConnection.open(
-                address.host(), address.port(), runtime.tls(node.name()), runtime.passwords(), Deadlines.COMMAND)) {
+        try (NodeConnection open = runtime.connect(node.name(), address, Deadlines.COMMAND)) {
             RespReply reply = open.call(
                     Deadlines.COMMAND, List.of("REPLICASET", "STORAGE", runtime.setId(), String.valueOf(bytes)));
             return reply instanceof RespReply.Failure(String error) ? Optional.of(error) : Optional.empty();

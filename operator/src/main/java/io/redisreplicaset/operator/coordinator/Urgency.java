@@ -37,13 +37,7 @@ public enum Urgency {
                 .filter(action -> switch (action) {
                     case Action.CreateNode _, Action.DeleteNode _ -> false;
                     case Action.SaveRecord _ -> view.record().attempt().isPresent() || isFailover(action);
-                    case Action.Fence _,
-                            Action.Promote _,
-                            Action.Follow _,
-                            Action.Pause _,
-                            Action.Expect _,
-                            Action.Peers _,
-                            Action.PollStatus _,
+                    case Action.NodeRequest _,
                             Action.Label _,
                             Action.RouteClients _,
                             Action.Emit _,

@@ -1,60 +1,32 @@
 package io.redisreplicaset.operator.coordinator;
 
 import java.time.Duration;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
 
 /// A wakeup signal with many senders and one waiter. A signal sent before the wait is kept, and several signals
 /// coalesce into one.
 final class WakeupSignal {
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition signalled = lock.newCondition();
-    private boolean isPending;
+    private final BlockingQueue<Boolean> pending = new ArrayBlockingQueue<>(1);
 
     void wake() {
-        lock.lock();
-        try {
-            isPending = true;
-            signalled.signal();
-        } finally {
-            lock.unlock();
-        }
+        pending.offer(true);
     }
 
     /// Waits for the signal and clears it.
     ///
     /// @return false on timeout
     boolean await(Duration timeout) throws InterruptedException {
-        long nanos = timeout.toNanos();
-        lock.lockInterruptibly();
-        try {
-            while (!isPending && nanos > 0) {
-                nanos = signalled.awaitNanos(nanos);
-            }
-            boolean answer = isPending;
-            isPending = false;
-            return answer;
-        } finally {
-            lock.unlock();
-        }
+        return pending.poll(timeout.toNanos(), TimeUnit.NANOSECONDS) != null;
     }
 
     /// Clears a pending signal without waiting.
     void clear() {
-        lock.lock();
-        try {
-            isPending = false;
-        } finally {
-            lock.unlock();
-        }
+        pending.clear();
     }
 
     boolean isPending() {
-        lock.lock();
-        try {
-            return isPending;
-        } finally {
-            lock.unlock();
-        }
+        return !pending.isEmpty();
     }
 }

@@ -25,7 +25,7 @@ public final class ConnectionSecret {
         String domain = "." + set.getMetadata().getNamespace() + ".svc";
         Map<String, String> entries = entries(Names.masterHost(set), password, authorities, outside);
         entries.put("sentinels", Names.sentinelService(name) + domain + ":" + NodePorts.SENTINEL);
-        return NodeSecret.of(Metadata.owned(set, Names.connectionSecret(name), Labels.ofSet(name)), TYPE, entries);
+        return NodeSecret.of(Metadata.owned(set, Names.connectionSecret(name)), TYPE, entries);
     }
 
     /// Builds the connection Secret of a sharded set. Spring Cloud Bindings selects a cluster client by the key

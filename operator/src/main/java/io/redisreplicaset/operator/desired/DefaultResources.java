@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.desired;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
@@ -71,11 +72,8 @@ public final class DefaultResources {
     /// Returns which of the resources `cpu` and `memory` have neither a request nor a limit in the data node's
     /// container.
     public static List<String> notRequestedBy(Pod pod) {
-        ResourceRequirements resources = pod.getSpec().getContainers().stream()
-                .filter(container -> container.getName().equals(NodeContainer.NAME))
-                .flatMap(container -> Stream.ofNullable(container.getResources()))
-                .findFirst()
-                .orElseGet(ResourceRequirements::new);
+        ResourceRequirements resources =
+                PodFields.nodeContainer(pod).map(Container::getResources).orElseGet(ResourceRequirements::new);
         return Stream.of(CPU, MEMORY)
                 .filter(name -> !resources.getRequests().containsKey(name)
                         && !resources.getLimits().containsKey(name))

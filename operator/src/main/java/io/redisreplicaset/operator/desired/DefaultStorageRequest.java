@@ -79,13 +79,7 @@ public final class DefaultStorageRequest {
 
     /// Whether the pod is unschedulable, and the request rules out at least one Kubernetes node.
     public static boolean preventsScheduling(Pod pod) {
-        return isOn(pod)
-                && Stream.ofNullable(pod.getStatus())
-                        .flatMap(status -> status.getConditions().stream())
-                        .filter(condition ->
-                                "PodScheduled".equals(condition.getType()) && "False".equals(condition.getStatus()))
-                        .anyMatch(condition ->
-                                String.valueOf(condition.getMessage()).contains("Insufficient " + RESOURCE));
+        return isOn(pod) && PodFields.schedulerMessageContains(pod, "Insufficient " + RESOURCE);
     }
 
     private static boolean isOn(Pod pod) {

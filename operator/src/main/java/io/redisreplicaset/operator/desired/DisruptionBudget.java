@@ -19,8 +19,7 @@ public final class DisruptionBudget {
     public static PodDisruptionBudget budget(RedisReplicaSet set) {
         String name = set.getMetadata().getName();
         return new PodDisruptionBudgetBuilder()
-                .withMetadata(Metadata.owned(set, Names.disruptionBudget(name), Labels.ofSet(name))
-                        .build())
+                .withMetadata(Metadata.owned(set, Names.disruptionBudget(name)).build())
                 .withNewSpec()
                 .withMaxUnavailable(
                         new IntOrString(set.getSpec().podDisruptionBudget().maxUnavailable()))

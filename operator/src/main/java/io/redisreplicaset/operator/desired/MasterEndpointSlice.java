@@ -39,8 +39,6 @@ public final class MasterEndpointSlice {
     /// outdated state from routing clients back to an old master.
     static final String EPOCH = RedisReplicaSet.GROUP + "/epoch";
 
-    private static final String ZONE_LABEL = "topology.kubernetes.io/zone";
-
     private MasterEndpointSlice() {}
 
     /// Builds one slice per IP family of the pod, primary family first. kube-proxy uses only the Service's families.
@@ -99,7 +97,7 @@ public final class MasterEndpointSlice {
                 .withTerminating(pod.getMetadata().getDeletionTimestamp() != null)
                 .endConditions()
                 .withNodeName(pod.getSpec().getNodeName())
-                .withZone(pod.getMetadata().getLabels().get(ZONE_LABEL))
+                .withZone(pod.getMetadata().getLabels().get(PodSpread.ZONE))
                 .withTargetRef(new ObjectReferenceBuilder()
                         .withKind("Pod")
                         .withNamespace(pod.getMetadata().getNamespace())
@@ -158,8 +156,7 @@ public final class MasterEndpointSlice {
 
     /// Returns the slice's epoch annotation, or 0 if it is missing or invalid.
     public static long epoch(EndpointSlice slice) {
-        Map<String, String> annotations = slice.getMetadata().getAnnotations();
-        String epoch = annotations == null ? null : annotations.get(EPOCH);
-        return epoch != null && epoch.matches("[0-9]{1,18}") ? Long.parseLong(epoch) : 0;
+        String epoch = Annotations.get(slice, EPOCH).orElse("");
+        return epoch.matches("[0-9]{1,18}") ? Long.parseLong(epoch) : 0;
     }
 }

@@ -18,6 +18,10 @@ final class Metadata {
         return unowned(set, name, labels).withOwnerReferences(owner(set));
     }
 
+    static ObjectMetaBuilder owned(RedisReplicaSet set, String name) {
+        return owned(set, name, Labels.ofSet(set.getMetadata().getName()));
+    }
+
     /// Metadata without an owner reference, for an object that outlives the replica set.
     static ObjectMetaBuilder unowned(RedisReplicaSet set, String name, Map<String, String> labels) {
         return UserMetadata.inherited(set.getSpec())

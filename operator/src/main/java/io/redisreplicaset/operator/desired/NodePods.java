@@ -132,13 +132,8 @@ public final class NodePods {
     }
 
     static Volume secret(String volume, AuthSpec.SecretRef secret) {
-        return new VolumeBuilder()
-                .withName(volume)
-                .withNewSecret()
-                .withSecretName(secret.name())
-                .withDefaultMode(NodeContainer.PASSWORD_MODE)
-                .withItems(List.of(NodeContainer.passwordItem(secret.key())))
-                .endSecret()
-                .build();
+        Volume oneKey = secretWithAllKeys(volume, secret.name());
+        oneKey.getSecret().setItems(List.of(NodeContainer.passwordItem(secret.key())));
+        return oneKey;
     }
 }

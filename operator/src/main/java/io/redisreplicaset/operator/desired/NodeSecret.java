@@ -50,12 +50,11 @@ public final class NodeSecret {
 
     /// Builds a Secret with this password. Create it only if it is missing; never apply it over an existing Secret.
     public static Secret holding(RedisReplicaSet set, AuthSpec.SecretRef reference, String password) {
-        Map<String, String> labels = Labels.ofSet(set.getMetadata().getName());
-        return new SecretBuilder()
-                .withMetadata(Metadata.owned(set, reference.name(), labels).build())
-                .withType("Opaque")
-                .withData(Map.of(reference.key(), base64(password)))
-                .build();
+        return holding(set, reference.name(), Map.of(reference.key(), password));
+    }
+
+    public static Secret holding(RedisReplicaSet set, String name, Map<String, String> entries) {
+        return of(Metadata.owned(set, name), "Opaque", entries);
     }
 
     /// Builds a Secret that a sharded set owns.

@@ -12,8 +12,7 @@ public final class NodeServiceAccount {
     public static ServiceAccount account(RedisReplicaSet set) {
         String name = set.getMetadata().getName();
         return new ServiceAccountBuilder()
-                .withMetadata(Metadata.owned(set, Names.account(name), Labels.ofSet(name))
-                        .build())
+                .withMetadata(Metadata.owned(set, Names.account(name)).build())
                 .withAutomountServiceAccountToken(false)
                 .build();
     }

@@ -26,12 +26,6 @@ import org.jspecify.annotations.Nullable;
 public final class NodeServices {
     private NodeServices() {}
 
-    /// Returns all Services of a fully reconciled replica set.
-    public static List<Service> all(RedisReplicaSet set) {
-        return Stream.concat(required(set, true, set.getSpec().replicas() == 1).stream(), optional(set).stream())
-                .toList();
-    }
-
     /// Builds the four Services that every replica set has: master, read-only, per-pod DNS and Sentinel.
     ///
     /// @param podsAreLabelled whether all pods have the [Labels#REACHABLE] label, which older pods lack at first.
@@ -153,7 +147,7 @@ public final class NodeServices {
     private static Service alias(RedisReplicaSet set, String alias) {
         String name = set.getMetadata().getName();
         return new ServiceBuilder()
-                .withMetadata(Metadata.owned(set, alias, Labels.ofSet(name)).build())
+                .withMetadata(Metadata.owned(set, alias).build())
                 .withNewSpec()
                 .withType(ServiceType.CLUSTER_IP.word())
                 .withPublishNotReadyAddresses(true)
@@ -187,8 +181,7 @@ public final class NodeServices {
     private static Service headless(RedisReplicaSet set, String serviceName, ServicePort... ports) {
         String name = set.getMetadata().getName();
         return new ServiceBuilder()
-                .withMetadata(
-                        Metadata.owned(set, serviceName, Labels.ofSet(name)).build())
+                .withMetadata(Metadata.owned(set, serviceName).build())
                 .withNewSpec()
                 .withClusterIP("None")
                 .withPublishNotReadyAddresses(true)
@@ -208,9 +201,7 @@ public final class NodeServices {
             Map<String, String> selector,
             String target) {
         ServicesSpec spec = set.getSpec().services();
-        ObjectMetaBuilder metadata = Metadata.owned(
-                        set, name, Labels.ofSet(set.getMetadata().getName()))
-                .addToAnnotations(spec.annotations());
+        ObjectMetaBuilder metadata = Metadata.owned(set, name).addToAnnotations(spec.annotations());
         if (template != null) {
             metadata.addToLabels(template.labels()).addToAnnotations(template.annotations());
         }

@@ -21,15 +21,11 @@ public final class NodeVolumes {
 
     private NodeVolumes() {}
 
-    /// Builds a data node's PVC, or returns empty if persistence is disabled.
+    /// Builds a data node's PVC, or returns empty if persistence is disabled. A replacement PVC starts empty, even
+    /// after a VolumeSnapshot restore.
     ///
     /// A retained PVC has no owner reference, so that it is not garbage-collected with the replica set. Applying a
     /// larger size to an existing PVC expands the volume if its StorageClass allows that.
-    public static Optional<PersistentVolumeClaim> pvc(RedisReplicaSet set, int ordinal) {
-        return pvc(set, PvcName.first(set.getMetadata().getName(), ordinal));
-    }
-
-    /// Builds the PVC with the given name. A replacement PVC starts empty, even after a VolumeSnapshot restore.
     public static Optional<PersistentVolumeClaim> pvc(RedisReplicaSet set, PvcName name) {
         PersistenceSpec persistence = set.getSpec().persistence();
         if (!persistence.enabled() || persistence.size() == null) {

@@ -46,7 +46,7 @@ public final class Ownership {
         return controllers(object).findAny().isPresent();
     }
 
-    private static Stream<OwnerReference> controllers(HasMetadata object) {
+    public static Stream<OwnerReference> controllers(HasMetadata object) {
         return object.getMetadata().getOwnerReferences().stream()
                 .filter(owner -> Boolean.TRUE.equals(owner.getController()));
     }

@@ -38,8 +38,8 @@ public sealed interface PodDifference {
         }
         Map<String, @Nullable String> labels =
                 changes(labels(wanted), labels(actual), UserMetadata.labelKeys(actual.getMetadata()));
-        Map<String, @Nullable String> annotations =
-                changes(annotations(wanted), annotations(actual), UserMetadata.annotationKeys(actual.getMetadata()));
+        Map<String, @Nullable String> annotations = changes(
+                Annotations.of(wanted), Annotations.of(actual), UserMetadata.annotationKeys(actual.getMetadata()));
         return labels.isEmpty() && annotations.isEmpty() ? new None() : new Relabel(labels, annotations);
     }
 
@@ -62,10 +62,5 @@ public sealed interface PodDifference {
     private static Map<String, String> labels(Pod pod) {
         Map<String, String> labels = pod.getMetadata().getLabels();
         return labels == null ? Map.of() : labels;
-    }
-
-    private static Map<String, String> annotations(Pod pod) {
-        Map<String, String> annotations = pod.getMetadata().getAnnotations();
-        return annotations == null ? Map.of() : annotations;
     }
 }

@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.desired;
 
-import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -11,7 +10,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Decides whether a running pod can be resized in place, or must be replaced.
 ///
@@ -66,7 +64,7 @@ public sealed interface PodResize {
     }
 
     private static Optional<String> obstacle(ResourceRequirements from, ResourceRequirements to, Pod actual) {
-        if (conditions(actual).noneMatch(condition -> condition.getType().equals("Ready"))) {
+        if (PodFields.condition(actual, "Ready", "True").isEmpty()) {
             return Optional.of("the pod is not ready");
         }
         if (!haveSameNames(from, to)) {
@@ -79,7 +77,7 @@ public sealed interface PodResize {
         if (limit.compareTo(from.getLimits().getOrDefault("memory", limit)) < 0) {
             return Optional.of("the memory limit shrinks");
         }
-        boolean fits = node(actual).getEnv().stream()
+        boolean fits = PodFields.nodeContainer(actual).orElseThrow().getEnv().stream()
                 .filter(variable -> variable.getName().equals(NodeContainer.JAVA_OPTIONS_VARIABLE))
                 .anyMatch(variable -> NodeMemory.of(limit).isWithinAQuarterOf(variable.getValue()));
         return fits
@@ -88,7 +86,7 @@ public sealed interface PodResize {
     }
 
     private static Optional<String> failure(Pod pod, Instant now) {
-        return conditions(pod)
+        return PodFields.conditions(pod, "True")
                 .filter(condition -> condition.getType().startsWith("PodResize"))
                 .filter(condition -> "Infeasible".equals(condition.getReason()) || hasLasted(condition, now))
                 .map(condition ->
@@ -101,27 +99,14 @@ public sealed interface PodResize {
         return since != null && Instant.parse(since).plus(RESIZE_TIMEOUT).isBefore(now);
     }
 
-    /// Returns the pod conditions whose status is True.
-    private static Stream<PodCondition> conditions(Pod pod) {
-        return Stream.ofNullable(pod.getStatus())
-                .flatMap(status -> status.getConditions().stream())
-                .filter(condition -> "True".equals(condition.getStatus()));
-    }
-
     /// Returns the resources as the API server stores them: a missing request defaults to the limit.
     private static ResourceRequirements resources(Pod pod) {
-        ResourceRequirements written = node(pod).getResources();
+        ResourceRequirements written =
+                PodFields.nodeContainer(pod).orElseThrow().getResources();
         return new ResourceRequirementsBuilder()
                 .addToLimits(written.getLimits())
                 .addToRequests(written.getLimits())
                 .addToRequests(written.getRequests())
                 .build();
-    }
-
-    private static Container node(Pod pod) {
-        return pod.getSpec().getContainers().stream()
-                .filter(container -> container.getName().equals(NodeContainer.NAME))
-                .findFirst()
-                .orElseThrow();
     }
 }

@@ -12,10 +12,7 @@ import io.redisreplicaset.operator.api.FailoverSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.ResourcesSpec;
 import io.redisreplicaset.operator.api.ZoneSpread;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import io.redisreplicaset.operator.text.Digests;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -57,8 +54,7 @@ public final class PodRevision {
     }
 
     private static String hash(String text) {
-        byte[] hash = sha256().digest(text.getBytes(StandardCharsets.UTF_8));
-        return HexFormat.of().formatHex(hash).substring(0, HEX_DIGITS);
+        return Digests.sha256(text).substring(0, HEX_DIGITS);
     }
 
     /// Builds the hash input: one line per field, sorted by name. Values are length-prefixed to avoid ambiguity.
@@ -125,14 +121,6 @@ public final class PodRevision {
             return SORTED.writeValueAsString(SORTED.treeToValue(SORTED.valueToTree(value), Object.class));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("cannot serialize a spec field as JSON", e);
-        }
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

@@ -38,12 +38,16 @@ public final class PvcRequest {
         boolean isAsWanted = spec.enabled()
                 && (spec.storageClassName() == null
                         || spec.storageClassName().equals(pvc.getSpec().getStorageClassName()))
-                && bytes(spec.size())
-                        == bytes(pvc.getSpec().getResources().getRequests().get("storage"));
+                && bytes(spec.size()) == requestedBytes(pvc);
         return SetIdentity.on(pvc).equals(Optional.of(uid)) && !isAsWanted;
     }
 
-    private static long bytes(@Nullable Quantity size) {
+    public static long requestedBytes(PersistentVolumeClaim pvc) {
+        return bytes(pvc.getSpec().getResources().getRequests().get("storage"));
+    }
+
+    /// Converts a Kubernetes quantity to bytes; null gives 0.
+    public static long bytes(@Nullable Quantity size) {
         return size == null ? 0 : size.getNumericalAmount().longValue();
     }
 }

@@ -16,9 +16,7 @@ public final class RestartRequest {
 
     /// Returns the restart annotation of a replica set or pod; empty if it is missing or blank.
     public static Optional<String> on(HasMetadata object) {
-        return Optional.ofNullable(object.getMetadata().getAnnotations())
-                .map(annotations -> annotations.get(ANNOTATION))
-                .filter(value -> !value.isBlank());
+        return Annotations.get(object, ANNOTATION).filter(value -> !value.isBlank());
     }
 
     /// Whether the pod must restart, because the user requested a rolling restart after it was created.

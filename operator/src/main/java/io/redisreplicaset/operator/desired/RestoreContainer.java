@@ -83,7 +83,7 @@ public final class RestoreContainer {
         Optional<Container> present = pod.getSpec().getInitContainers().stream()
                 .filter(container -> container.getName().equals(TransferContainer.NAME))
                 .findFirst();
-        if (present.isEmpty() || hasRestored(pod)) {
+        if (present.isEmpty() || PodFields.hasFinishedInit(pod, TransferContainer.NAME)) {
             return false;
         }
         return wanted.filter(source -> restores(pod, present.get(), source)).isEmpty();
@@ -107,12 +107,5 @@ public final class RestoreContainer {
         return volume.getSecret() == null
                 ? volume.getPersistentVolumeClaim().getClaimName()
                 : volume.getSecret().getSecretName();
-    }
-
-    private static boolean hasRestored(Pod pod) {
-        return pod.getStatus() != null
-                && pod.getStatus().getInitContainerStatuses().stream()
-                        .anyMatch(status -> status.getName().equals(TransferContainer.NAME)
-                                && Boolean.TRUE.equals(status.getReady()));
     }
 }

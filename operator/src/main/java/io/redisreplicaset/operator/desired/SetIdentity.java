@@ -3,7 +3,6 @@ package io.redisreplicaset.operator.desired;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
-import java.util.Map;
 import java.util.Optional;
 
 /// The id that ties data nodes and their disks to one replica set. A node rejects disks and commands with a different
@@ -25,9 +24,7 @@ public final class SetIdentity {
 
     /// Returns the replica set id in the pod's `--replicaset-id` argument.
     public static Optional<String> runBy(Pod pod) {
-        return pod.getSpec().getContainers().stream()
-                .filter(container -> NodeContainer.NAME.equals(container.getName()))
-                .flatMap(container -> container.getArgs().stream())
+        return PodFields.nodeArguments(pod).stream()
                 .dropWhile(argument -> !argument.equals("--replicaset-id"))
                 .skip(1)
                 .findFirst();
@@ -35,9 +32,6 @@ public final class SetIdentity {
 
     /// Returns the object's set-id annotation; empty if it is missing or blank.
     public static Optional<String> on(HasMetadata object) {
-        Map<String, String> annotations = object.getMetadata().getAnnotations();
-        return annotations == null
-                ? Optional.empty()
-                : Optional.ofNullable(annotations.get(ANNOTATION)).filter(id -> !id.isBlank());
+        return Annotations.get(object, ANNOTATION).filter(id -> !id.isBlank());
     }
 }

@@ -43,7 +43,7 @@ public final class SetNetworkPolicy {
         peers.add(pods(operatorNamespace, OPERATOR));
         peers.addAll(clients(set));
         return new NetworkPolicyBuilder()
-                .withMetadata(Metadata.owned(set, name, Labels.ofSet(name)).build())
+                .withMetadata(Metadata.owned(set, name).build())
                 .withNewSpec()
                 .withPodSelector(selector(Labels.selector(name)))
                 .withPolicyTypes("Ingress")

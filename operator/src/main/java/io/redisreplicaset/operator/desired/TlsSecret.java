@@ -33,14 +33,6 @@ public final class TlsSecret {
 
     private TlsSecret() {}
 
-    /// Builds a Secret with TLS files.
-    ///
-    /// @param files maps each file name, such as `tls.crt`, to its contents
-    public static Secret holding(RedisReplicaSet set, String name, Map<String, String> files) {
-        Map<String, String> labels = Labels.ofSet(set.getMetadata().getName());
-        return NodeSecret.of(Metadata.owned(set, name, labels), "Opaque", files);
-    }
-
     /// Returns the Secret's data, decoded from base64.
     public static Map<String, String> files(Secret secret) {
         Map<String, String> files = new TreeMap<>(Objects.requireNonNullElse(secret.getData(), Map.of()));

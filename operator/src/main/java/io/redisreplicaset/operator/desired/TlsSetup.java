@@ -62,10 +62,7 @@ public record TlsSetup(TlsMode mode, ClientAuth clientAuth) {
 
     /// Reads a pod's TLS settings from its arguments.
     public static TlsSetup of(Pod pod) {
-        List<String> arguments = pod.getSpec().getContainers().stream()
-                .filter(container -> container.getName().equals(NodeContainer.NAME))
-                .flatMap(container -> container.getArgs().stream())
-                .toList();
+        List<String> arguments = PodFields.nodeArguments(pod);
         return new TlsSetup(
                 Stream.of(TlsMode.values())
                         .filter(mode -> hasArgument(arguments, MODE, mode.directive()))

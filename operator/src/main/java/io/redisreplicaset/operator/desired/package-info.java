@@ -28,6 +28,7 @@
 /// | [Names], [Labels] | object names; labels and selectors |
 /// | [PodResize] | whether a running pod can be resized in place |
 /// | `Metadata` | namespace, owner reference and labels of an object |
+/// | [Annotations], [PodFields] | read the annotations of an object, and the parts of a pod |
 /// | [UserMetadata] | the labels and annotations that the spec adds to objects |
 /// | [NodeContainer], [NodeImage], [NodePorts] | the data node's container, image and ports |
 /// | [LimitRangeDefaults] | the resources that a pod has from a LimitRange |

@@ -35,7 +35,7 @@ final class Adoption {
 
     Optional<FailoverStep> step(CoordinatorState memory) {
         SetRecord record = view.record();
-        long known = record.master().map(MasterRecord::epoch).orElse(0L);
+        long known = record.masterEpoch();
         for (ObservedNode node : view.observed().nodes()) {
             Optional<NodeStatus> status = view.fresh(node)
                     .filter(seen -> seen.role() == NodeRole.MASTER)

@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.StorageKind;
 import io.redisreplicaset.operator.topology.model.Voter;
+import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -71,16 +72,10 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
         }
         return promisers.stream()
                 .min(new CandidateOrder(preferred))
-                .<ElectionResult>map(winner -> new ElectionResult.Won(
-                        winner.voter(),
-                        view.intent()
-                                .groupOf(
-                                        promisers.stream().map(Candidate::voter).toList()),
-                        winner.rootEpoch(view.record()),
-                        ElectionResult.VotersBefore.ARE_DISMISSED,
+                .map(winner -> won(
+                        winner,
                         winner.status().hasHistory() ? "holds data" : "seeds an empty set",
-                        dataLoss().map(PossibleLoss::ofReplicatedData),
-                        List.of()))
+                        dataLoss().map(PossibleLoss::ofReplicatedData)))
                 .orElseGet(() -> new ElectionResult.Lacking("no data node answers", false));
     }
 
@@ -94,16 +89,7 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
         return promisers.stream()
                 .filter(candidate -> candidate.status().hasHistory() && promisers.size() >= needed)
                 .min(new CandidateOrder(preferred))
-                .<ElectionResult>map(winner -> new ElectionResult.Won(
-                        winner.voter(),
-                        view.intent()
-                                .groupOf(
-                                        promisers.stream().map(Candidate::voter).toList()),
-                        winner.rootEpoch(view.record()),
-                        ElectionResult.VotersBefore.ARE_DISMISSED,
-                        "holds the data of the VolumeSnapshot",
-                        Optional.empty(),
-                        List.of()))
+                .map(winner -> won(winner, "holds the data of the VolumeSnapshot", Optional.empty()))
                 .orElseGet(() -> new ElectionResult.Lacking(
                         "bootstrap waits for " + needed + " nodes, including "
                                 + view.intent().name(0) + " with the data of the VolumeSnapshot",
@@ -135,6 +121,19 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
                         Election.dataLossIsAllowed(view) && !candidate.status().intact())
                 .findFirst()
                 .map(BootstrapElection::describeEmpty);
+    }
+
+    private ElectionResult won(Candidate winner, String how, Optional<PossibleLoss> loss) {
+        VoterGroup voters =
+                view.intent().groupOf(promisers.stream().map(Candidate::voter).toList());
+        return new ElectionResult.Won(
+                winner.voter(),
+                voters,
+                winner.rootEpoch(view.record()),
+                ElectionResult.VotersBefore.ARE_DISMISSED,
+                how,
+                loss,
+                List.of());
     }
 
     private static String describeEmpty(Candidate candidate) {

@@ -4,7 +4,6 @@ import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
-import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.MasterSign;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.SetRecord;
@@ -77,7 +76,7 @@ public record CoordinatorState(
                         .orElseGet(() -> new SeenAttempt(open.epoch(), open.stage(), now, Optional.empty(), false)));
         // Track how long a change of the voting nodes has been pending. The timer restarts after each election, because
         // the master must then replicate the list of voters again.
-        long epoch = record.master().map(MasterRecord::epoch).orElse(0L);
+        long epoch = record.masterEpoch();
         Optional<SeenMaster> waiting = record.unfinished()
                 .map(_ -> uncommitted
                         .filter(before -> before.epoch() == epoch)

@@ -3,7 +3,6 @@ package io.redisreplicaset.operator.failover;
 import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.ClusterView;
-import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.MasterSign;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.SetRecord;
@@ -34,12 +33,7 @@ public record OutageMemory(
 
     static OutageMemory hibernated(SetRecord record) {
         return new OutageMemory(
-                Optional.empty(),
-                record.master().map(MasterRecord::epoch).orElse(0L),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                0);
+                Optional.empty(), record.masterEpoch(), Optional.empty(), Optional.empty(), Optional.empty(), 0);
     }
 
     OutageMemory with(Optional<MasterSign> sign) {

@@ -2,8 +2,6 @@ package io.redisreplicaset.operator.local;
 
 import io.redisreplicaset.operator.failure.PlainReason;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -14,10 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 
 /// A TCP proxy that acts as a Service: it routes to the master, or round-robin to the replicas.
 ///
@@ -43,15 +41,12 @@ final class LocalServiceProxy implements AutoCloseable {
     private static final Duration LINGER = Duration.ofSeconds(1);
 
     private static final int CONNECT_MILLIS = 1000;
-    private static final int BUFFER_BYTES = 16 * 1024;
     private static final int MAX_CONNECTIONS = 10_000;
     private static final int BACKLOG = 512;
 
     private final ServerSocket server;
     private final Duration targetTimeout;
     private final Thread acceptor;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
     private final AtomicInteger next = new AtomicInteger();
     private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
     private final Map<Tunnel, Integer> tunnels = new ConcurrentHashMap<>();
@@ -92,25 +87,17 @@ final class LocalServiceProxy implements AutoCloseable {
         }
     }
 
-    /// Routes new connections to these node ports, and closes connections to all others.
-    void routeTo(List<Integer> ports) {
-        routeTo(ports, List.of());
-    }
-
     /// Routes new connections to `ports`, and closes connections to ports that are in neither list.
     ///
     /// @param kept ports that get no new connections, but keep the open ones
     void routeTo(List<Integer> ports, List<Integer> kept) {
-        lock.lock();
-        try {
+        synchronized (this) {
             if (targets.equals(ports) && drainingPorts.equals(kept)) {
                 return;
             }
             targets = List.copyOf(ports);
             drainingPorts = List.copyOf(kept);
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+            notifyAll();
         }
         tunnels.forEach((tunnel, port) -> {
             if (!ports.contains(port) && !kept.contains(port)) {
@@ -184,42 +171,28 @@ final class LocalServiceProxy implements AutoCloseable {
         return Optional.empty();
     }
 
-    private boolean isTarget(int port) {
-        lock.lock();
-        try {
-            return targets.contains(port);
-        } finally {
-            lock.unlock();
-        }
+    private synchronized boolean isTarget(int port) {
+        return targets.contains(port);
     }
 
     /// Waits for a target node, and returns the next port in round-robin order, or 0 on timeout.
-    private int awaitTarget(long deadline) throws InterruptedException {
-        lock.lockInterruptibly();
-        try {
-            long nanos = deadline - System.nanoTime();
-            while (targets.isEmpty() && nanos > 0) {
-                nanos = changed.awaitNanos(nanos);
-            }
-            return targets.isEmpty() || nanos <= 0
-                    ? 0
-                    : targets.get(Math.floorMod(next.getAndIncrement(), targets.size()));
-        } finally {
-            lock.unlock();
-        }
+    private synchronized int awaitTarget(long deadline) throws InterruptedException {
+        return await(() -> !targets.isEmpty(), deadline)
+                ? targets.get(Math.floorMod(next.getAndIncrement(), targets.size()))
+                : 0;
     }
 
     /// Waits at most `nanos` for the proxy to stop routing new connections to `port`.
     private void awaitLossOf(int port, long nanos) throws InterruptedException {
-        lock.lockInterruptibly();
-        try {
-            long left = nanos;
-            while (targets.contains(port) && left > 0) {
-                left = changed.awaitNanos(left);
-            }
-        } finally {
-            lock.unlock();
+        await(() -> !targets.contains(port), System.nanoTime() + nanos);
+    }
+
+    /// Waits for a change of the targets that meets the condition; false on timeout.
+    private synchronized boolean await(BooleanSupplier condition, long deadline) throws InterruptedException {
+        while (!condition.getAsBoolean() && deadline - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
         }
+        return deadline - System.nanoTime() > 0;
     }
 
     private static void requests(Tunnel tunnel) {
@@ -244,12 +217,7 @@ final class LocalServiceProxy implements AutoCloseable {
     }
 
     private static void pump(Socket from, Socket to) throws IOException {
-        byte[] buffer = new byte[BUFFER_BYTES];
-        InputStream in = from.getInputStream();
-        OutputStream out = to.getOutputStream();
-        for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
-            out.write(buffer, 0, length);
-        }
+        from.getInputStream().transferTo(to.getOutputStream());
     }
 
     private static void closeQuietly(Socket socket) {

@@ -13,6 +13,7 @@ import io.redisreplicaset.operator.coordinator.RuntimeConfigSync;
 import io.redisreplicaset.operator.coordinator.RuntimeNode;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.coordinator.SourceSync;
+import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.NodeArguments;
 import io.redisreplicaset.operator.desired.PodRevision;
 import io.redisreplicaset.operator.desired.RestartRequest;
@@ -229,8 +230,8 @@ final class LocalSet implements SetRuntime {
     }
 
     @Override
-    public Optional<String> password() {
-        return Optional.of(directory.password());
+    public List<String> passwords() {
+        return List.of(directory.password());
     }
 
     @Override
@@ -280,7 +281,7 @@ final class LocalSet implements SetRuntime {
         }
         State now = state.state();
         RedisReplicaSetStatus status =
-                StatusReport.of(now.status(), view, step, generation, "redisreplicaset.io/set=" + setName());
+                StatusReport.of(now.status(), view, step, generation, Labels.selectorText(setName()));
         replaceStatus(now, describeChanges.apply(status));
         MemoryReport.events(now.status(), state.state().status()).forEach(this::emit);
     }

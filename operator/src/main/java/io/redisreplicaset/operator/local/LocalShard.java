@@ -3,12 +3,12 @@ package io.redisreplicaset.operator.local;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.desired.Annotations;
 import io.redisreplicaset.operator.desired.ShardSets;
 import io.redisreplicaset.operator.shardcoordinator.RuntimeShard;
 import io.redisreplicaset.operator.topology.model.Address;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -51,8 +51,7 @@ final class LocalShard implements AutoCloseable {
     /// shard's name and a dot: `catalog-s1.redisreplicaset.io/switchover-to`.
     static Map<String, String> annotations(RedisShardedSet parent, int index) {
         String prefix = ShardSets.name(parent, index) + ".";
-        Map<String, String> all =
-                Objects.requireNonNullElse(parent.getMetadata().getAnnotations(), Map.of());
+        Map<String, String> all = Annotations.of(parent);
         Map<String, String> own = new HashMap<>();
         all.forEach((key, value) -> {
             if (key.startsWith(prefix)) {

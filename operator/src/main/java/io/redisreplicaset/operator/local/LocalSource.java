@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.api.SourceSpec;
 import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.coordinator.SourceSync;
+import io.redisreplicaset.operator.desired.Annotations;
 import io.redisreplicaset.operator.source.DesiredSource;
 import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.topology.model.ClusterView;
@@ -14,7 +15,6 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -53,8 +53,7 @@ final class LocalSource {
     /// @param before the current `status.source`
     /// @param wakeup called to request another reconcile immediately
     SourceSync.Result reconcile(RedisReplicaSet set, ClusterView view, @Nullable SourceStatus before, Runnable wakeup) {
-        Map<String, String> annotations =
-                new HashMap<>(Objects.requireNonNullElse(set.getMetadata().getAnnotations(), Map.of()));
+        Map<String, String> annotations = new HashMap<>(Annotations.of(set));
         if (generation != set.getMetadata().getGeneration() || !annotations.equals(lastAnnotations)) {
             generation = set.getMetadata().getGeneration();
             lastAnnotations = new HashMap<>(annotations);

@@ -43,7 +43,7 @@ final class LocalStop {
 
     private static void clearPeers(LocalSet local, NodeProcess node) {
         try (NodeConnection connection =
-                NodeConnection.open(LocalSet.HOST, node.command().port(), local.password(), COMMAND)) {
+                NodeConnection.open(LocalSet.HOST, node.command().port(), local.passwords(), COMMAND)) {
             connection.call(COMMAND, List.of("REPLICASET", "PEERS", local.setId()));
         } catch (IOException gone) {
             // Ignore an unreachable node: if it keeps its peer list, it only waits briefly for a new master before it

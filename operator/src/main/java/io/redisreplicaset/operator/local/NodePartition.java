@@ -53,8 +53,6 @@ final class NodePartition {
             List<String> peers = peers(StatusMap.of(call(node, List.of("REPLICASET", "STATUS"))));
             call(node, List.of("REPLICASET", "PEERS", setId));
             call(node, peers);
-        } catch (StatusMap.MissingField strange) {
-            throw new IOException(strange.getMessage(), strange);
         }
     }
 
@@ -68,8 +66,6 @@ final class NodePartition {
                 call(client, List.of("CLIENT", "KILL", "ID", internalClient.group(1)));
             }
             call(client, List.of("CLIENT", "KILL", "TYPE", "master"));
-        } catch (StatusMap.MissingField strange) {
-            throw new IOException(strange.getMessage(), strange);
         }
     }
 
@@ -91,7 +87,7 @@ final class NodePartition {
             return status.text("role").equals(NodeRole.MASTER.word())
                     ? "It cannot reach its peers and has stopped accepting writes."
                     : "It is running but cannot reach its peers.";
-        } catch (IOException | StatusMap.MissingField silent) {
+        } catch (IOException silent) {
             return "";
         }
     }

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
-import org.jspecify.annotations.Nullable;
 
 /// Formats a replica set and its nodes as tables, like `kubectl get redisreplicasets -o wide`. Pure.
 final class SetColumns {
@@ -59,7 +58,7 @@ final class SetColumns {
                 set.getMetadata().getName(),
                 String.valueOf(set.getSpec().replicas()),
                 String.valueOf(status.readyReplicas()),
-                orEmpty(status.master()),
+                Objects.toString(status.master(), ""),
                 phase == null ? "" : phase.word(),
                 age(Instant.parse(set.getMetadata().getCreationTimestamp()), now),
                 String.valueOf(status.epoch()),
@@ -85,7 +84,7 @@ final class SetColumns {
         return List.of(
                 node.name(),
                 role == null ? "unknown" : role.word(),
-                orEmpty(node.upstream()),
+                Objects.toString(node.upstream(), ""),
                 NodeReadiness.text(node),
                 link == null || link == LinkStatus.NONE ? "" : link.word(),
                 port == 0 ? "" : String.valueOf(port),
@@ -122,10 +121,6 @@ final class SetColumns {
     private static String two(long seconds, long unit, String word, long smaller, String smallerWord) {
         long rest = seconds % unit / smaller;
         return seconds / unit + word + (rest == 0 ? "" : rest + smallerWord);
-    }
-
-    private static String orEmpty(@Nullable String text) {
-        return text == null ? "" : text;
     }
 
     private static String capitalized(String word) {

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.node;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +18,7 @@ public final class StatusMap {
     }
 
     /// Thrown if a status field is missing or has an unexpected type.
-    public static final class MissingField extends Exception {
+    public static final class MissingField extends IOException {
         private static final long serialVersionUID = 1;
 
         public MissingField(String name, String wanted) {

@@ -4,8 +4,7 @@
 /// | file | duty |
 /// |---|---|
 /// | [KubectlCommand] | the parent command |
-/// | `PluginCommand`, `NamedSet` | the base of the commands, which selects a cluster and replica set; API access to
-/// that set |
+/// | `PluginCommand`, `NamedSet` | the base of the commands, which selects a set; API access to that set |
 /// | `StatusCommand`, `StatusText` | `status`; formats the replica set and its topology |
 /// | `FailoversCommand`, `FailoverText` | `failovers`; formats Events as a timeline |
 /// | `RestartCommand` | `restart`: requests a rolling restart, and waits for it |

@@ -1,10 +1,7 @@
 package io.redisreplicaset.operator.profile;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.redisreplicaset.operator.text.Digests;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -53,11 +50,6 @@ public record AclUser(String rules, List<Password> passwords, boolean isPassword
     }
 
     static String hash(String password) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(password.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JVM does not support SHA-256", e);
-        }
+        return Digests.sha256(password);
     }
 }

@@ -100,11 +100,6 @@ final class KubernetesSetRuntime implements SetRuntime {
     }
 
     @Override
-    public Optional<String> password() {
-        return passwords().stream().findFirst();
-    }
-
-    @Override
     public List<String> passwords() {
         return parts.secrets.setPasswords();
     }
@@ -120,7 +115,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         SetIntent intent = IntentReader.intent(set, parts.newPods.revision(set)).restored(RestorePlan.isWanted(set));
         // Delay the rolling update until the operator has tried to resize the pods in place. Otherwise it would replace
         // pods that only need different CPU or memory.
-        return parts.backgroundWrites.pods().hasTried(set)
+        return parts.podWrites.hasTried(set)
                 ? parts.dryRunGate.applyTo(intent)
                 : intent.with(intent.maintenance().withUpdateHeld(new RolloutGates.Hold.Undecided()));
     }

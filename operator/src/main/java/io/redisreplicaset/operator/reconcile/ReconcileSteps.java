@@ -10,7 +10,6 @@ import io.redisreplicaset.operator.api.SpecRules;
 import io.redisreplicaset.operator.desired.GracePeriod;
 import io.redisreplicaset.operator.desired.NodeImage;
 import io.redisreplicaset.operator.desired.TlsSetup;
-import io.redisreplicaset.operator.reconcile.kube.BackgroundApiWrites;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.pod.LegacyPods;
 import io.redisreplicaset.operator.reconcile.recovery.RecoveryStep;
@@ -54,7 +53,6 @@ final class ReconcileSteps {
 
     private final WatchedSet watched;
     private final SetComponents parts;
-    private final BackgroundApiWrites background;
     private final SetReconciler.Parts shared;
     private final ReconcileContext cluster;
     private final OperatorEnvironment env;
@@ -68,7 +66,6 @@ final class ReconcileSteps {
     ReconcileSteps(WatchedSet watched, RedisReplicaSet set, SetReconciler.Parts shared) {
         this.watched = watched;
         this.parts = watched.parts();
-        this.background = parts.backgroundWrites;
         this.shared = shared;
         this.cluster = shared.cluster();
         this.env = cluster.env();
@@ -194,16 +191,16 @@ final class ReconcileSteps {
     }
 
     private void removeInvalidAnnotations() throws InterruptedException {
-        background.annotations().run(set, () -> parts.commands.removeInvalid(set));
+        parts.annotationWrites.run(set, () -> parts.commands.removeInvalid(set));
     }
 
     private void applyChildObjects() throws InterruptedException {
         if (SetReconciler.hasStarted(set)) {
-            background.children().run(set, () -> shared.children().apply(set));
+            parts.childWrites.run(set, () -> shared.children().apply(set));
         } else {
             // For a new replica set, wait for the child objects before creating any pod. The pods need the
             // ServiceAccount, and must not start if the Service's name is already taken.
-            background.children().runNow(set, () -> shared.children().apply(set));
+            parts.childWrites.runNow(set, () -> shared.children().apply(set));
         }
     }
 
@@ -216,23 +213,21 @@ final class ReconcileSteps {
 
     private void adoptOrphans() {
         RedisReplicaSet stored = parts.status.stored();
-        background.recovery().runAll(set, List.of(() -> shared.recovery().repair(set, stored)));
+        parts.adoptionWrites.runAll(set, List.of(() -> shared.recovery().repair(set, stored)));
     }
 
     private void updatePvcs() throws InterruptedException {
-        background.pvcs().run(set, () -> parts.volumes.reconcile(set));
+        parts.pvcWrites.run(set, () -> parts.volumes.reconcile(set));
     }
 
     private void updatePods() throws InterruptedException {
         String image = parts.newPods.image(set);
         TlsSetup tls = parts.tls.setup(set);
-        background.pods().run(set, () -> {
+        parts.podWrites.run(set, () -> {
             parts.storageRequest.replaceUnschedulable(set);
             return shared.podReconciler().reconcile(set, image, tls, watched.reportedFailures());
         });
-        background
-                .stuckPods()
-                .run(set, () -> parts.stuckPods.find(cluster.pods().of(set)));
+        parts.podEventReads.run(set, () -> parts.stuckPods.find(cluster.pods().of(set)));
     }
 
     private void prepareNextPod() {

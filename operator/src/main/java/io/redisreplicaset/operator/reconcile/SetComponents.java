@@ -9,7 +9,6 @@ import io.redisreplicaset.operator.reconcile.annotation.SourceReconciler;
 import io.redisreplicaset.operator.reconcile.backup.BackupScheduleReconciler;
 import io.redisreplicaset.operator.reconcile.backup.RestoreReconciler;
 import io.redisreplicaset.operator.reconcile.kube.BackgroundApiWrite;
-import io.redisreplicaset.operator.reconcile.kube.BackgroundApiWrites;
 import io.redisreplicaset.operator.reconcile.kube.Obstacles;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.Warnings;
@@ -23,6 +22,7 @@ import io.redisreplicaset.operator.reconcile.secret.TlsReconciler;
 import io.redisreplicaset.operator.reconcile.volume.VolumeExpansionReconciler;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -31,7 +31,13 @@ import java.util.function.UnaryOperator;
 final class SetComponents {
     final SetStatusWriter status;
     final Obstacles obstacles;
-    final BackgroundApiWrites backgroundWrites;
+    // One background write per target, so that one that hangs blocks no other.
+    final BackgroundApiWrite annotationWrites;
+    final BackgroundApiWrite childWrites;
+    final BackgroundApiWrite pvcWrites;
+    final BackgroundApiWrite podWrites;
+    final BackgroundApiWrite podEventReads;
+    final BackgroundApiWrite adoptionWrites;
     final AnnotationCommands commands;
     final SetSecrets secrets;
     final TlsReconciler tls;
@@ -50,16 +56,24 @@ final class SetComponents {
     final SourceReconciler source;
 
     /// Each returns when its component next needs a reconcile, capped at the argument.
-    final List<UnaryOperator<Instant>> timers;
+    final List<UnaryOperator<Instant>> timers = new ArrayList<>();
 
     SetComponents(RedisReplicaSet set, ReconcileContext cluster, SetRuntime runtime, Runnable wake) {
         OperatorEnvironment env = cluster.env();
         InstantSource clock = env.steadyClock();
         status = new SetStatusWriter(set, env, wake);
         obstacles = status.obstacles;
-        Function<String, BackgroundApiWrite> background =
-                work -> new BackgroundApiWrite(clock, obstacles.source(work), wake);
-        backgroundWrites = BackgroundApiWrites.of(background);
+        Function<String, BackgroundApiWrite> background = work -> {
+            BackgroundApiWrite write = new BackgroundApiWrite(clock, obstacles.source(work), wake);
+            timers.add(write::nextReconcileAt);
+            return write;
+        };
+        annotationWrites = background.apply("removing annotations");
+        childWrites = background.apply("applying Services and other child objects");
+        pvcWrites = background.apply("updating PVCs");
+        podWrites = background.apply("updating pods");
+        podEventReads = background.apply("reading the Events of pods");
+        adoptionWrites = background.apply("adopting objects and restoring annotations");
         commands = new AnnotationCommands(env);
         secrets = new SetSecrets(set, env.client(), clock, env.metrics());
         tls = new TlsReconciler(set, env, cluster.pods());
@@ -79,16 +93,15 @@ final class SetComponents {
                 cluster.kubernetesNodes(),
                 background.apply("replacing or moving pods"));
         requests = new ResourceRequests(env, cluster.pods(), cluster.pvcs());
-        storageRequest = new StorageRequestFallback(cluster.pods(), env.events());
+        storageRequest = new StorageRequestFallback(env, cluster.pods());
         volumes = new VolumeExpansionReconciler(env, cluster.pods(), cluster.pvcs());
         backups = new BackupScheduleReconciler<>(env, cluster.backups().cache());
         restore = new RestoreReconciler(env, cluster.pods(), cluster.backups());
         profiles = new RuntimeConfigSync(runtime, secrets, clock);
         storageLimits = new StorageLimitSync(runtime);
         source = new SourceReconciler(runtime, env);
-        timers = List.of(
+        timers.addAll(List.of(
                 obstacles::nextReconcileAt,
-                backgroundWrites::nextReconcileAt,
                 secrets::nextReconcileAt,
                 tls::nextReconcileAt,
                 dryRunGate::nextReconcileAt,
@@ -97,6 +110,6 @@ final class SetComponents {
                 storageLimits::nextReconcileAt,
                 source::nextReconcileAt,
                 profiles::nextReconcile,
-                latest -> stuckPods.nextReconcileAt(clock.instant(), latest));
+                latest -> stuckPods.nextReconcileAt(clock.instant(), latest)));
     }
 }

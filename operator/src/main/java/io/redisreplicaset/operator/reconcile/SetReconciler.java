@@ -19,7 +19,6 @@ import io.redisreplicaset.operator.reconcile.backup.Backups;
 import io.redisreplicaset.operator.reconcile.informer.PodWriteCache;
 import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
-import io.redisreplicaset.operator.reconcile.kube.ReconcilePredicate;
 import io.redisreplicaset.operator.reconcile.pod.PodReconciler;
 import io.redisreplicaset.operator.reconcile.pod.SetPods;
 import io.redisreplicaset.operator.reconcile.recovery.SetRecovery;
@@ -91,16 +90,11 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         this.coordinator = coordinator;
     }
 
-    /// Whether this update to a replica set should trigger a reconcile.
-    public static boolean isWorthReconciling(RedisReplicaSet after, RedisReplicaSet before) {
-        return ReconcilePredicate.isChange(after, before);
-    }
-
     @Override
     public List<EventSource<?, RedisReplicaSet>> prepareEventSources(EventSourceContext<RedisReplicaSet> context) {
         PodWriteCache overlay = new PodWriteCache(env.steadyClock());
         SetEventSources sources = new SetEventSources(context, overlay, sets::notifyChange);
-        SetPods pods = new SetPods(env.client(), sources.pods, overlay, env.metrics());
+        SetPods pods = new SetPods(env, sources.pods, overlay);
         PvcReconciler pvcs = new PvcReconciler(env, sources);
         MasterEndpointSlices slices = new MasterEndpointSlices(env.client(), sources.slices, env.metrics());
         Backups backups = Backups.watch(context, operatorImage);
@@ -118,8 +112,8 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         parts = new Parts(
                 cluster,
                 sources,
-                new ChildObjects(env.client(), sources, env.metrics()),
-                new PodReconciler(pods, env.events(), env.wallClock()),
+                new ChildObjects(env, sources),
+                new PodReconciler(env, pods),
                 new SetRecovery(env, pods, slices, sources));
         List<EventSource<?, RedisReplicaSet>> all = new ArrayList<>(sources.all());
         all.add(backups.cache());

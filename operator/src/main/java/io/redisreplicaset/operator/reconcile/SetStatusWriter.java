@@ -12,6 +12,7 @@ import io.redisreplicaset.operator.reconcile.kube.Obstacles;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.SetStore;
 import io.redisreplicaset.operator.resource.HealthReport;
+import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import java.time.Instant;
 import java.util.List;
@@ -68,7 +69,10 @@ final class SetStatusWriter {
         // Report the phase Blocked even if the spec is also invalid, so that the alert for a missing master keeps
         // firing.
         Phase shown = isRejected() && phase != Phase.BLOCKED ? Phase.INVALID : phase;
-        env.metrics().update(SetReference.of(wanted), StatusGauges.of(wanted, stored().getStatus(), shown));
+        env.metrics()
+                .update(
+                        SetReference.of(wanted),
+                        new OperatorMetrics.SetFigures(shown, wanted.getSpec().replicas(), stored().getStatus()));
     }
 
     private RedisReplicaSetStatus complete(RedisReplicaSetStatus status, RedisReplicaSetStatus stored) {

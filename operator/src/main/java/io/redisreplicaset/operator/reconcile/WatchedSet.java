@@ -49,7 +49,7 @@ final class WatchedSet implements AutoCloseable {
         this.wake = wake;
         this.reference = SetReference.of(set);
         this.runtime = new KubernetesSetRuntime(set, cluster, wake);
-        this.snapshots = new SnapshotCommand(reference, env, cluster.pvcs(), runtime, parts().commands, wake);
+        this.snapshots = new SnapshotCommand(env, cluster.pvcs(), runtime, parts().commands, wake);
         this.credentials = new CredentialPrefetch(parts().secrets, parts().tls, env.steadyClock(), wake);
         this.guard = new FailoverGuard(reference, this::checkForFailover);
     }

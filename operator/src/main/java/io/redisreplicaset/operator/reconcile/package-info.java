@@ -46,7 +46,7 @@
 /// | `CreationQueue` | limits how many new sets are reconciled at once |
 /// | `FailoverGuard` | fails over while a reconcile is stuck |
 /// | `StandbyWatch`, [Takeover] | a standby's assessment of one set; when it takes the lease |
-/// | `SetStatusWriter`, `StatusGauges` | completes and writes the status; the status as metrics |
+/// | `SetStatusWriter` | completes and writes the status |
 /// | `SpecRejection` | reports an invalid spec in the status |
 /// | `AttemptEnd` | detects the end and outcome of a failover attempt |
 /// | `ResourceRequests` | default requests of a new set, and the warning for pods without any |

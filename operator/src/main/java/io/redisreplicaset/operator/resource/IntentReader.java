@@ -5,13 +5,14 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.api.SourceStatus;
+import io.redisreplicaset.operator.desired.Annotations;
+import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.source.DesiredSource;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.StorageKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -95,7 +96,7 @@ public final class IntentReader {
 
     private static List<String> nodeNames(RedisReplicaSet set) {
         return IntStream.range(0, set.getSpec().replicas())
-                .mapToObj(ordinal -> set.getMetadata().getName() + "-" + ordinal)
+                .mapToObj(ordinal -> Names.node(set.getMetadata().getName(), ordinal))
                 .toList();
     }
 
@@ -116,9 +117,6 @@ public final class IntentReader {
     }
 
     static Optional<String> annotation(RedisReplicaSet set, String name) {
-        Map<String, String> annotations = set.getMetadata().getAnnotations();
-        return annotations == null
-                ? Optional.empty()
-                : Optional.ofNullable(annotations.get(name)).map(String::strip).filter(text -> !text.isEmpty());
+        return Annotations.get(set, name).map(String::strip).filter(text -> !text.isEmpty());
     }
 }

@@ -124,7 +124,7 @@ public final class StatusRecordCodec {
                 .rootEpoch(record.rootEpoch())
                 .master(name)
                 .masterNodeId(master.map(known -> known.node().nodeId()).orElse(null))
-                .masterEpoch(master.map(MasterRecord::epoch).orElse(0L))
+                .masterEpoch(record.masterEpoch())
                 .masterSince(name == null ? null : since)
                 .voters(record.config().isEmpty() ? null : group(record.config()))
                 .unfinishedVoters(

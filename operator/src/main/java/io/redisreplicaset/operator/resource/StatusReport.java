@@ -48,9 +48,7 @@ public final class StatusReport {
                         .count())
                 .selector(selector)
                 .revision(revision)
-                .updatedReplicas((int) nodes.stream()
-                        .filter(node -> node.revision().equals(revision))
-                        .count())
+                .updatedReplicas((int) nodes.stream().filter(view::isUpToDate).count())
                 .durability(durability(status, view))
                 .nodes(nodes.stream().map(node -> node(view, node, status)).toList());
         for (SetCondition condition : ConditionReport.of(view, step, generation)) {

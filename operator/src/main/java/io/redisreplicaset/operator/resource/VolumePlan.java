@@ -1,10 +1,10 @@
 package io.redisreplicaset.operator.resource;
 
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.PersistenceSpec;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.desired.PvcRequest;
 import io.redisreplicaset.operator.topology.model.DiskSpace;
 import java.time.Instant;
 import java.util.Comparator;
@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Decides which PVC to expand next, and whether all have enough free space.
 ///
@@ -66,11 +65,6 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
         volumes = List.copyOf(volumes);
     }
 
-    /// Converts a Kubernetes quantity to bytes; null gives 0.
-    public static long bytes(@Nullable Quantity size) {
-        return size == null ? 0 : size.getNumericalAmount().longValue();
-    }
-
     /// Returns the next PVC expansion. Nearly full volumes go first, and among equals the master's goes last.
     public Optional<Growth> next() {
         long wanted = wantedBytes();
@@ -103,12 +97,13 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
     }
 
     private long wantedBytes() {
-        long allowed = spec.autoGrow() == null ? 0 : bytes(spec.autoGrow().maxSize());
+        long allowed =
+                spec.autoGrow() == null ? 0 : PvcRequest.bytes(spec.autoGrow().maxSize());
         long needed = volumes.stream()
                 .mapToLong(volume -> Math.max(volume.requestedBytes(), volume.neededBytes()))
                 .max()
                 .orElse(0);
-        return Math.max(bytes(spec.size()), Math.min(allowed, needed));
+        return Math.max(PvcRequest.bytes(spec.size()), Math.min(allowed, needed));
     }
 
     /// A volume problem to report. The message omits changing figures, so that it stays stable.

@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.clusterimport.ImportShard;
 import io.redisreplicaset.operator.clusterimport.ImportView;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.coordinator.SourceSync;
+import io.redisreplicaset.operator.desired.Annotations;
 import io.redisreplicaset.operator.sharding.ShardReport;
 import io.redisreplicaset.operator.sharding.ShardingIntent;
 import io.redisreplicaset.operator.sharding.ShardingState;
@@ -72,8 +73,7 @@ final class ClusterImport implements AutoCloseable {
             return Optional.empty();
         }
         secrets.expire(stored.state() == SourceState.FOLLOWING, set.view().now());
-        Map<String, String> annotations =
-                Objects.requireNonNullElse(set.resource().getMetadata().getAnnotations(), Map.of());
+        Map<String, String> annotations = Annotations.of(set.resource());
         DesiredSource desired = DesiredSource.of(spec, annotations, secrets::access);
         Map<Integer, ImportShard> shards = new HashMap<>();
         set.shards().forEach(shard -> observe(set, shard).ifPresent(seen -> shards.put(shard.index(), seen)));

@@ -3,10 +3,10 @@ package io.redisreplicaset.operator.shardcoordinator;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
+import io.redisreplicaset.operator.desired.Annotations;
 import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.sharding.LossApproval;
 import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalLong;
 
 /// The `allow-data-loss` annotation of a sharded set, whose value is a term. Pure.
@@ -29,8 +29,7 @@ record LossAnnotation(RedisShardedSet set) {
     }
 
     private String text() {
-        Map<String, String> annotations =
-                Objects.requireNonNullElse(set.getMetadata().getAnnotations(), Map.of());
+        Map<String, String> annotations = Annotations.of(set);
         return annotations.getOrDefault(IntentReader.ALLOW_DATA_LOSS, "").strip();
     }
 

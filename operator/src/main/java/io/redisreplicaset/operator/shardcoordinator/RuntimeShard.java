@@ -13,7 +13,6 @@ import io.redisreplicaset.operator.sharding.ShardLoss;
 import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.DataLoss;
-import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import java.time.Instant;
@@ -125,8 +124,6 @@ public record RuntimeShard(
     }
 
     private long recordedEpoch() {
-        return monitor.flatMap(known -> known.view.record().master())
-                .map(MasterRecord::epoch)
-                .orElse(0L);
+        return monitor.map(known -> known.view.record().masterEpoch()).orElse(0L);
     }
 }

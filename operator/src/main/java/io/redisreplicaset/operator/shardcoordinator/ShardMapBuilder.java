@@ -3,15 +3,12 @@ package io.redisreplicaset.operator.shardcoordinator;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.sharding.ShardMap;
 import io.redisreplicaset.operator.sharding.SlotLayout;
+import io.redisreplicaset.operator.text.Digests;
 import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,7 +20,7 @@ import java.util.TreeMap;
 /// while its Service or replica set is missing.
 final class ShardMapBuilder {
     /// The length of a Redis Cluster node id, which has 40 hex digits.
-    private static final int ID_BYTES = 20;
+    private static final int ID_HEX_DIGITS = 40;
 
     /// A routing map, encoded once for all data nodes.
     record Encoded(String id, String text) {
@@ -97,11 +94,6 @@ final class ShardMapBuilder {
     /// Derives the id from the name, so that it survives the re-creation of any resource.
     private static String id(RuntimeShard shard) {
         String name = Objects.toString(shard.resource().getMetadata().getNamespace(), "") + "/" + shard.name();
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(name.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest, 0, ID_BYTES);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK has SHA-256", impossible);
-        }
+        return Digests.sha256(name).substring(0, ID_HEX_DIGITS);
     }
 }

@@ -22,8 +22,7 @@ final class SocketSlotChannel implements SlotChannel {
 
     SocketSlotChannel(SetRuntime runtime, String node, Address address) {
         this.runtime = runtime;
-        this.connection = new ReconnectingConnection(() ->
-                NodeConnection.open(address.host(), address.port(), runtime.tls(node), runtime.passwords(), TIMEOUT));
+        this.connection = new ReconnectingConnection(() -> runtime.connect(node, address, TIMEOUT));
     }
 
     @Override

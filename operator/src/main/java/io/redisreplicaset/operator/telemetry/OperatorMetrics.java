@@ -5,9 +5,13 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.DataNodeStatus;
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.topology.model.FailoverTimeline;
 import io.redisreplicaset.operator.topology.model.FailoverTimeline.Stage;
 import java.time.Duration;
@@ -34,19 +38,17 @@ public final class OperatorMetrics {
     private static final Duration[] PROBE_BUCKETS = millis(1, 2, 5, 10, 20, 50, 100, 200, 300, 500);
 
     /// The gauge values from a replica set's last status report.
-    ///
-    /// @param masterChanges failovers and switchovers since the set was created
-    public record SetFigures(
-            Phase phase,
-            long epoch,
-            int wantedNodes,
-            int readyNodes,
-            boolean hasMaster,
-            boolean quorumIsMet,
-            boolean votersAreConcentrated,
-            int masterChanges,
-            int busyNodes,
-            int stalledNodes) {}
+    public record SetFigures(Phase phase, int wantedNodes, RedisReplicaSetStatus status) {
+        private long nodes(Predicate<DataNodeStatus> matches) {
+            return status.nodes().stream().filter(matches).count();
+        }
+
+        private boolean votersAreConcentrated() {
+            return status.conditions().stream()
+                    .map(SetCondition::reason)
+                    .anyMatch(Reason.VOTERS_CONCENTRATED.word()::equals);
+        }
+    }
 
     /// The result and duration of one election, such as a failover, for metrics.
     ///
@@ -136,20 +138,31 @@ public final class OperatorMetrics {
 
     private void defineSetGauges() {
         // Exported to Prometheus as rrs_operator_set_epoch{namespace,set}.
-        sets.define("epoch", "Highest epoch that was reserved.", SetFigures::epoch);
+        sets.define("epoch", "Highest epoch that was reserved.", set -> set.status.epoch());
         // Exported to Prometheus as rrs_operator_set_nodes_wanted{namespace,set}.
         sets.define("nodes.wanted", "Desired number of data nodes.", SetFigures::wantedNodes);
         // Exported to Prometheus as rrs_operator_set_nodes_ready{namespace,set}.
-        sets.define("nodes.ready", "Nodes that are ready.", SetFigures::readyNodes);
+        sets.define("nodes.ready", "Nodes that are ready.", set -> set.status.readyReplicas());
         // Exported to Prometheus as rrs_operator_set_nodes_busy{namespace,set}.
         sets.define(
-                "nodes.busy", "Data nodes in one command for the detection timeout or longer.", SetFigures::busyNodes);
+                "nodes.busy",
+                "Data nodes in one command for the detection timeout or longer.",
+                set -> set.nodes(DataNodeStatus::busy));
         // Exported to Prometheus as rrs_operator_set_nodes_stalled{namespace,set}.
-        sets.define("nodes.stalled", "Replicas that answer but do not apply the stream.", SetFigures::stalledNodes);
+        sets.define(
+                "nodes.stalled",
+                "Replicas that answer but do not apply the stream.",
+                set -> set.nodes(DataNodeStatus::stalled));
         // Exported to Prometheus as rrs_operator_set_master_available{namespace,set}.
-        sets.defineFlag("master.available", "1 while a master accepts writes.", SetFigures::hasMaster);
+        sets.defineFlag(
+                "master.available",
+                "1 while a master accepts writes.",
+                set -> set.status.holds(ConditionType.MASTER_AVAILABLE));
         // Exported to Prometheus as rrs_operator_set_quorum_met{namespace,set}.
-        sets.defineFlag("quorum.met", "1 while enough voters answer to elect a master.", SetFigures::quorumIsMet);
+        sets.defineFlag(
+                "quorum.met",
+                "1 while enough voters answer to elect a master.",
+                set -> set.status.holds(ConditionType.QUORUM_MET));
         // Exported to Prometheus as rrs_operator_set_voters_concentrated{namespace,set}.
         sets.defineFlag(
                 "voters.concentrated",
@@ -157,7 +170,9 @@ public final class OperatorMetrics {
                 SetFigures::votersAreConcentrated);
         // Exported to Prometheus as rrs_operator_set_master_changes{namespace,set}.
         sets.define(
-                "master.changes", "Failovers and switchovers since the set was created.", SetFigures::masterChanges);
+                "master.changes",
+                "Failovers and switchovers since the set was created.",
+                set -> set.status.failovers());
         // Exported to Prometheus as rrs_operator_set_blocked{namespace,set}.
         sets.defineFlag("blocked", "1 while no master can be elected.", isIn(Phase.BLOCKED));
         // Exported to Prometheus as rrs_operator_set_hibernated{namespace,set}.

@@ -12,9 +12,6 @@ import java.util.Optional;
 /// @param uid distinguishes the set from a deleted one with the same name
 /// @param kind the resource kind: that of a replica set, a sharded set or a backup
 public record SetReference(String namespace, String name, String uid, String kind) {
-    public SetReference(String namespace, String name, String uid) {
-        this(namespace, name, uid, "RedisReplicaSet");
-    }
 
     public static SetReference of(RedisReplicaSetBackup backup) {
         ObjectMeta metadata = backup.getMetadata();

@@ -1,4 +1,4 @@
-/// Terminal output shared by the local runtime and `kubectl rrs`. [Table] aligns rows in columns.
+/// Text formats that several packages share. [Table] aligns rows in columns, and [Digests] computes hashes in hex.
 @NullMarked
 package io.redisreplicaset.operator.text;
 

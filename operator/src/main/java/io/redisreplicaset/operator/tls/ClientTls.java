@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /// Builds the SSLContext of an outgoing connection.
@@ -42,14 +43,8 @@ public final class ClientTls {
             }
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(own, new char[0]);
-            KeyStore anchors = emptyStore();
-            for (X509Certificate each : trusted) {
-                anchors.setCertificateEntry(Pem.fingerprint(each), each);
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-            trust.init(trusted.isEmpty() ? null : anchors);
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+            context.init(keys.getKeyManagers(), trustManagers(trusted), null);
             return context;
         } catch (GeneralSecurityException | IOException refused) {
             throw new IllegalStateException("the certificate cannot be used: " + refused.getMessage(), refused);
@@ -62,5 +57,17 @@ public final class ClientTls {
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
         return store;
+    }
+
+    /// Trusts these certificates, or the JVM's default CAs if there are none.
+    public static TrustManager[] trustManagers(List<X509Certificate> trusted)
+            throws GeneralSecurityException, IOException {
+        KeyStore anchors = emptyStore();
+        for (X509Certificate each : trusted) {
+            anchors.setCertificateEntry(Pem.fingerprint(each), each);
+        }
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(trusted.isEmpty() ? null : anchors);
+        return trust.getTrustManagers();
     }
 }

@@ -1,18 +1,16 @@
 package io.redisreplicaset.operator.tls;
 
+import io.redisreplicaset.operator.text.Digests;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
@@ -89,11 +87,7 @@ public final class Pem {
 
     /// Returns the SHA-256 fingerprint in lower-case hex, as data nodes report it.
     public static String fingerprint(X509Certificate certificate) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(der(certificate)));
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this JVM does not support SHA-256", missing);
-        }
+        return Digests.sha256(der(certificate));
     }
 
     private static String block(String label, byte[] der) {

@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.backup.TransferResult;
 import io.redisreplicaset.operator.desired.BackupNames;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.sharding.ShardingIntent;
+import io.redisreplicaset.operator.text.Digests;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
 
@@ -29,7 +29,7 @@ record Archive(Store store) {
     }
 
     TransferResult save(String path, InputStream snapshot, long bytes) throws IOException {
-        MessageDigest digest = digest("SHA-256");
+        MessageDigest digest = Digests.create("SHA-256");
         store.write(path, new DigestInputStream(snapshot, digest), bytes);
         String sha256 = HexFormat.of().formatHex(digest.digest());
         byte[] line = (sha256 + "  " + fileName(path) + "\n").getBytes(StandardCharsets.UTF_8);
@@ -42,7 +42,7 @@ record Archive(Store store) {
     /// @param sha256 the expected checksum; empty to use the store's checksum file
     TransferResult fetch(String path, Optional<String> sha256, Path to) throws IOException {
         String wanted = wantedChecksum(path, sha256);
-        MessageDigest digest = digest("SHA-256");
+        MessageDigest digest = Digests.create("SHA-256");
         try (InputStream in = open(path, digest)) {
             return verified(path, wanted, digest, copy(path, in, to));
         }
@@ -51,7 +51,7 @@ record Archive(Store store) {
     /// Reads the manifest of a sharded set's backup, and verifies it as [#fetch] does.
     BackupManifest manifest(String path, Optional<String> sha256) throws IOException {
         String wanted = wantedChecksum(path, sha256);
-        MessageDigest digest = digest("SHA-256");
+        MessageDigest digest = Digests.create("SHA-256");
         try (InputStream in = open(path, digest)) {
             byte[] content = in.readNBytes(BackupManifest.MAX_BYTES);
             verified(path, wanted, digest, content.length);
@@ -123,14 +123,6 @@ record Archive(Store store) {
         }
         try (InputStream in = file.get()) {
             return Optional.of(new String(in.readNBytes(CHECKSUM_CHARS), StandardCharsets.US_ASCII));
-        }
-    }
-
-    static MessageDigest digest(String algorithm) {
-        try {
-            return MessageDigest.getInstance(algorithm);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JVM does not support " + algorithm, e);
         }
     }
 }

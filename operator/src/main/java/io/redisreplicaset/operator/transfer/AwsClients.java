@@ -1,20 +1,19 @@
 package io.redisreplicaset.operator.transfer;
 
 import io.redisreplicaset.operator.desired.TlsSecret;
+import io.redisreplicaset.operator.tls.ClientTls;
 import io.redisreplicaset.operator.tls.InvalidTlsSecretException;
 import io.redisreplicaset.operator.tls.Pem;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -164,14 +163,7 @@ record AwsClients(S3Settings settings, Limits limits) {
     /// @param authorities empty for the JVM's trust store
     private static X509TrustManager trustManager(List<X509Certificate> authorities) throws IOException {
         try {
-            KeyStore trusted = KeyStore.getInstance("JKS");
-            trusted.load(null, null);
-            for (X509Certificate each : authorities) {
-                trusted.setCertificateEntry(String.valueOf(trusted.size()), each);
-            }
-            TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-            factory.init(authorities.isEmpty() ? null : trusted);
-            return (X509TrustManager) factory.getTrustManagers()[0];
+            return (X509TrustManager) ClientTls.trustManagers(authorities)[0];
         } catch (GeneralSecurityException invalid) {
             throw new IOException(invalid.getMessage(), invalid);
         }

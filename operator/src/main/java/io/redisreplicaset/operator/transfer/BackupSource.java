@@ -105,12 +105,8 @@ record BackupSource(
         if (reply instanceof RespReply.Failure(String why)) {
             throw new ProtocolException("REPLICASET STATUS failed: " + why);
         }
-        try {
-            StatusMap status = StatusMap.of(reply);
-            return new Seen(
-                    status.text("role"), new HistoryPosition(status.integer("historyEpoch"), status.integer("offset")));
-        } catch (StatusMap.MissingField odd) {
-            throw new IOException(odd.getMessage(), odd);
-        }
+        StatusMap status = StatusMap.of(reply);
+        return new Seen(
+                status.text("role"), new HistoryPosition(status.integer("historyEpoch"), status.integer("offset")));
     }
 }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.transfer;
 
+import io.redisreplicaset.operator.text.Digests;
 import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -114,7 +115,7 @@ record S3Store(S3Client client, String bucket, S3Settings.Encryption encryption)
     }
 
     private static String md5(byte[] body) {
-        return Base64.getEncoder().encodeToString(Archive.digest("MD5").digest(body));
+        return Base64.getEncoder().encodeToString(Digests.create("MD5").digest(body));
     }
 
     @Override

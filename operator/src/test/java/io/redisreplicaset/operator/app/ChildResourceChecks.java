@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.api.SpecYaml;
-import io.redisreplicaset.operator.desired.NodeVolumes;
+import io.redisreplicaset.operator.desired.DesiredObjects;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +63,7 @@ record ChildResourceChecks(OperatedSet set) {
         earlier.getMetadata().setNamespace(set.namespace());
         for (int ordinal = 0; ordinal < 2; ordinal++) {
             set.client()
-                    .resource(NodeVolumes.pvc(earlier, ordinal).orElseThrow())
+                    .resource(DesiredObjects.pvc(earlier, ordinal).orElseThrow())
                     .create();
             provide(ordinal);
         }

@@ -25,10 +25,10 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.desired.DesiredObjects;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.NodePorts;
 import io.redisreplicaset.operator.desired.NodeSecret;
-import io.redisreplicaset.operator.desired.NodeVolumes;
 import io.redisreplicaset.operator.desired.SetIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -441,7 +441,7 @@ final class DisasterRecoveryIT {
     private static PersistentVolumeClaim retainedPvc(OperatedSet set, int ordinal) {
         RedisReplicaSet earlier = SpecYaml.set(set.name(), VOLUMES);
         earlier.getMetadata().setNamespace(set.namespace());
-        return client().resource(NodeVolumes.pvc(earlier, ordinal).orElseThrow())
+        return client().resource(DesiredObjects.pvc(earlier, ordinal).orElseThrow())
                 .create();
     }
 

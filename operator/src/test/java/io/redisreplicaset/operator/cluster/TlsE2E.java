@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.TlsMode;
 import io.redisreplicaset.operator.api.TlsStatus;
-import io.redisreplicaset.operator.desired.TlsSecret;
+import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.tls.TestCertificates;
 import java.io.IOException;
 import java.time.Instant;
@@ -89,7 +89,7 @@ final class TlsE2E {
                     .issue(application.value("host"))
                     .files();
             CLUSTER.client()
-                    .resource(TlsSecret.holding(set.resource().get(), "mine", files))
+                    .resource(NodeSecret.holding(set.resource().get(), "mine", files))
                     .create();
             await().atMost(UserSet.TIMEOUT.multipliedBy(3))
                     .ignoreExceptions()

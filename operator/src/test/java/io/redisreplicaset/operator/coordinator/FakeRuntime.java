@@ -29,8 +29,8 @@ public class FakeRuntime implements SetRuntime {
     }
 
     @Override
-    public Optional<String> password() {
-        return Optional.of(RealNode.SET_PASSWORD);
+    public List<String> passwords() {
+        return List.of(RealNode.SET_PASSWORD);
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,8 +23,8 @@ final class NodeLinkTest {
 
     private final FakeRuntime runtime = new FakeRuntime() {
         @Override
-        public Optional<String> password() {
-            return Optional.empty();
+        public List<String> passwords() {
+            return List.of();
         }
     };
     private ServerSocket muteNode;

@@ -12,7 +12,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -21,8 +21,8 @@ final class NodeWatchTest {
     private final AtomicInteger watches = new AtomicInteger();
     private final FakeRuntime runtime = new FakeRuntime() {
         @Override
-        public Optional<String> password() {
-            return Optional.empty();
+        public List<String> passwords() {
+            return List.of();
         }
     };
 

@@ -136,7 +136,7 @@ final class RealSet {
                     && (isMaster
                             ? status.text("role").equals("master") && status.flag("writesOpen")
                             : status.text("role").equals("replica") && status.flag("synced") && status.flag("intact"));
-        } catch (IOException | StatusMap.MissingField notYet) {
+        } catch (IOException notYet) {
             return false;
         }
     }

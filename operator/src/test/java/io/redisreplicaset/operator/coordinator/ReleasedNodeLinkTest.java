@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -26,8 +27,8 @@ final class ReleasedNodeLinkTest {
     private final AtomicInteger pings = new AtomicInteger();
     private final FakeRuntime runtime = new FakeRuntime() {
         @Override
-        public Optional<String> password() {
-            return Optional.empty();
+        public List<String> passwords() {
+            return List.of();
         }
     };
 

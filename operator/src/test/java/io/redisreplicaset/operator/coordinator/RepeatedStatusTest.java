@@ -16,7 +16,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,8 +32,8 @@ final class RepeatedStatusTest {
     private final AtomicInteger requests = new AtomicInteger();
     private final FakeRuntime runtime = new FakeRuntime() {
         @Override
-        public Optional<String> password() {
-            return Optional.empty();
+        public List<String> passwords() {
+            return List.of();
         }
     };
 

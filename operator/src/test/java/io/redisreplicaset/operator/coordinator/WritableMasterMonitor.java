@@ -31,7 +31,7 @@ final class WritableMasterMonitor {
                     observe(TestNodeClient.status(connection));
                     LockSupport.parkNanos(POLL_INTERVAL_NANOS);
                 }
-            } catch (IOException | StatusMap.MissingField away) {
+            } catch (IOException away) {
                 LockSupport.parkNanos(POLL_INTERVAL_NANOS);
             }
         }

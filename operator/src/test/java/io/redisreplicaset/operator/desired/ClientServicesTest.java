@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 final class ClientServicesTest {
     private static Map<String, Service> services(String spec) {
-        return NodeServices.all(SpecYaml.set("cache", spec)).stream()
+        return DesiredObjects.services(SpecYaml.set("cache", spec)).stream()
                 .collect(Collectors.toMap(service -> service.getMetadata().getName(), service -> service));
     }
 

@@ -67,8 +67,8 @@ final class SampleObjectsTest {
     static List<HasMetadata> objects(RedisReplicaSet set, NodeRole role, int ordinal) {
         List<HasMetadata> objects = new ArrayList<>();
         objects.add(pod(set, ordinal, role, IMAGE));
-        NodeVolumes.pvc(set, ordinal).ifPresent(objects::add);
-        objects.addAll(NodeServices.all(set));
+        DesiredObjects.pvc(set, ordinal).ifPresent(objects::add);
+        objects.addAll(DesiredObjects.services(set));
         objects.add(NodeServiceAccount.account(set));
         objects.add(DisruptionBudget.budget(set));
         if (set.getSpec().networkPolicy().enabled()) {

@@ -58,7 +58,7 @@ final class SetObjectsTest {
 
     @Test
     void a_set_without_persistence_has_no_pvcs() {
-        assertThat(NodeVolumes.pvc(set, 0)).isEmpty();
+        assertThat(DesiredObjects.pvc(set, 0)).isEmpty();
     }
 
     @Test
@@ -126,6 +126,6 @@ final class SetObjectsTest {
     }
 
     private static PersistentVolumeClaim dataPvc(String spec) {
-        return NodeVolumes.pvc(SpecYaml.set("cache", spec), 2).orElseThrow();
+        return DesiredObjects.pvc(SpecYaml.set("cache", spec), 2).orElseThrow();
     }
 }

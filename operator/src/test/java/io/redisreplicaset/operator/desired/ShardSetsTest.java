@@ -244,7 +244,7 @@ final class ShardSetsTest {
     }
 
     private static List<PersistentVolumeClaim> pvcs(RedisReplicaSet set) {
-        return List.of(NodeVolumes.pvc(set, 0).orElseThrow());
+        return List.of(DesiredObjects.pvc(set, 0).orElseThrow());
     }
 
     private static RedisShardedSet parent(String fields) {

@@ -38,7 +38,7 @@ final class UserMetadataTest {
         List<HasMetadata> objects = new ArrayList<>(SampleObjectsTest.objects(set, NodeRole.MASTER, 0));
         objects.addAll(MasterEndpointSlice.of(set, running, 1));
         objects.add(NodeSecret.holding(set, NodeSecret.reference(set), "p"));
-        objects.add(TlsSecret.holding(set, "cache-tls-ca", Map.of()));
+        objects.add(NodeSecret.holding(set, "cache-tls-ca", Map.of()));
         objects.add(ConnectionSecret.of(set, "p", Optional.empty(), Optional.empty()));
         objects.add(VolumeSnapshots.of(set, "snapshot", PvcName.first("cache", 0)));
 
@@ -53,7 +53,7 @@ final class UserMetadataTest {
         String spec = SPEC + "podLabels: {team: pods}\npvcMetadata: {labels: {team: disks}}";
 
         assertThat(pod(spec).getMetadata().getLabels()).containsEntry("team", "pods");
-        assertThat(NodeVolumes.pvc(SpecYaml.set("cache", spec), 0)
+        assertThat(DesiredObjects.pvc(SpecYaml.set("cache", spec), 0)
                         .orElseThrow()
                         .getMetadata()
                         .getLabels())

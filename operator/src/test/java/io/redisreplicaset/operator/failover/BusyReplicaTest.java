@@ -109,7 +109,8 @@ final class BusyReplicaTest {
 
     @Test
     void a_busy_replica_is_not_used_as_upstream_and_leaves_the_read_service() {
-        for (Activity activity : List.of(Activity.busy(Work.COMMAND, 2_000), Activity.stalled(2_000, ""))) {
+        for (Activity activity :
+                List.of(Activity.busy(Work.COMMAND, 2_000), new Activity(Activity.Work.NONE, 0, 2_000, ""))) {
             SetFixture set = SetFixture.running(3).chain().with(2, node -> node.asReplicaIn(1, 1));
             set.node(1).activity = activity;
 

@@ -55,7 +55,7 @@ final class LostCacheTest {
 
         SetRecord next = step.requireSaved();
         assertThat(next.lastDataLoss())
-                .contains(new DataLoss(2, "the disks of all 3 voters of this cache are gone", set.now));
+                .contains(new DataLoss(2, "the disks of all 3 voters of this cache are gone", set.now, 2));
         assertThat(next.rootEpoch()).isEqualTo(2);
         assertThat(next.groups().getLast().nodeIds()).containsExactlyInAnyOrder("disk-0b", "disk-1b", "disk-2b");
         assertThat(next.groups()).hasSize(1);

@@ -27,7 +27,7 @@ final class MissedSwitchoversTest {
 
     private void cordon(String... nodes) {
         set.hosts = new KubernetesNodes(
-                Map.of(), Stream.of(nodes).collect(Collectors.toMap(node -> node, _ -> "cordoned")));
+                Map.of(), Stream.of(nodes).collect(Collectors.toMap(node -> node, _ -> "cordoned")), Map.of());
     }
 
     private StepUnderTest step() {

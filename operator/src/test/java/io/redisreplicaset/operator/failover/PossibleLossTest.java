@@ -61,7 +61,7 @@ final class PossibleLossTest {
     @Test
     void an_async_failover_keeps_the_record_of_an_earlier_loss_of_replicated_data() {
         SetFixture set = SetFixture.running(3).async().killed(0);
-        set.record(record -> record.withLastDataLoss(new DataLoss(1, "approved", SetFixture.NOW)));
+        set.record(record -> record.withLastDataLoss(new DataLoss(1, "approved", SetFixture.NOW, 1)));
 
         assertThat(elected(set).requireSaved().replicatedLossEpoch()).isEqualTo(1);
     }

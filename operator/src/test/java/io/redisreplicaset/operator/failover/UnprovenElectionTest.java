@@ -77,7 +77,7 @@ final class UnprovenElectionTest {
     @ValueSource(longs = {1, 2})
     void a_shard_master_is_promoted_as_unproven_if_its_data_predates_the_last_data_loss(long lossEpoch) {
         SetFixture set = voted(3).with(0, NodeFixture::silent);
-        set.record(record -> record.withLastDataLoss(new DataLoss(lossEpoch, "approved", SetFixture.NOW)));
+        set.record(record -> record.withLastDataLoss(new DataLoss(lossEpoch, "approved", SetFixture.NOW, lossEpoch)));
 
         assertThat(promotion(set).isUnproven()).isEqualTo(lossEpoch > set.node(1).historyEpoch);
     }

@@ -10,6 +10,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.redisreplicaset.operator.FreePorts;
 import io.redisreplicaset.operator.RealNode;
 import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics.SetFigures;
@@ -79,8 +80,8 @@ final class MonitoringIT {
     private static String operatorMetrics() {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         OperatorMetrics metrics = new OperatorMetrics(registry);
-        SetReference cache = new SetReference("shop", "cache", "uid");
-        metrics.update(cache, new SetFigures(Phase.RUNNING, 1, 3, 3, true, true, false, 0, 0, 0));
+        SetReference cache = new SetReference("shop", "cache", "uid", "RedisReplicaSet");
+        metrics.update(cache, new SetFigures(Phase.RUNNING, 3, RedisReplicaSetStatus.empty()));
         metrics.certificateExpiry(cache, Optional.of(Instant.EPOCH));
         metrics.shardedSets().update(SpecYaml.shardedSet("orders", "shards: 3"));
         metrics.updateBackups(cache, Optional.empty(), Optional.empty());

@@ -10,7 +10,6 @@ import io.redisreplicaset.operator.UnixSignal;
 import io.redisreplicaset.operator.api.DataNodeStatus;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.node.NodeConnection;
-import io.redisreplicaset.operator.node.StatusMap;
 import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -335,7 +334,7 @@ final class LocalRunIT {
     private static String role(String node) {
         try {
             return TestNodeClient.status(set.nodePort(node), set.password()).text("role");
-        } catch (IOException | StatusMap.MissingField notYet) {
+        } catch (IOException notYet) {
             return "";
         }
     }

@@ -46,14 +46,14 @@ final class LocalServiceProxyIT {
 
     @Test
     void a_client_connection_is_forwarded_to_the_backend() throws IOException {
-        front.routeTo(List.of(echo("a")));
+        front.routeTo(List.of(echo("a")), List.of());
 
         assertThat(ask(connect(), "hello")).isEqualTo("a:hello");
     }
 
     @Test
     void routes_to_several_nodes_round_robin() throws IOException {
-        front.routeTo(List.of(echo("a"), echo("b")));
+        front.routeTo(List.of(echo("a"), echo("b")), List.of());
 
         List<String> answers = new ArrayList<>();
         for (int connection = 0; connection < 4; connection++) {
@@ -67,7 +67,7 @@ final class LocalServiceProxyIT {
         Socket client = connect();
         client.getOutputStream().write("early\n".getBytes(StandardCharsets.US_ASCII));
 
-        front.routeTo(List.of(echo("a")));
+        front.routeTo(List.of(echo("a")), List.of());
 
         assertThat(line(client)).isEqualTo("a:early");
     }
@@ -86,12 +86,12 @@ final class LocalServiceProxyIT {
 
     @Test
     void a_connection_refused_by_the_only_backend_waits_for_a_new_backend() throws IOException {
-        front.routeTo(List.of(FreePorts.findConsecutive(1)));
+        front.routeTo(List.of(FreePorts.findConsecutive(1)), List.of());
         Socket client = connect();
         client.getOutputStream().write("hello\n".getBytes(StandardCharsets.US_ASCII));
         await("the connection").atMost(ofSeconds(20)).until(() -> front.connections() == 1);
 
-        front.routeTo(List.of(echo("b")));
+        front.routeTo(List.of(echo("b")), List.of());
 
         assertThat(line(client)).isEqualTo("b:hello");
     }
@@ -99,7 +99,7 @@ final class LocalServiceProxyIT {
     @Test
     void a_backend_that_refuses_connections_is_skipped() throws IOException {
         int dead = FreePorts.findConsecutive(1);
-        front.routeTo(List.of(dead, echo("b")));
+        front.routeTo(List.of(dead, echo("b")), List.of());
 
         for (int connection = 0; connection < 6; connection++) {
             assertThat(ask(connect(), "x")).isEqualTo("b:x");
@@ -110,16 +110,16 @@ final class LocalServiceProxyIT {
     void removing_a_backend_closes_only_its_connections() throws IOException {
         int a = echo("a");
         int b = echo("b");
-        front.routeTo(List.of(a));
+        front.routeTo(List.of(a), List.of());
         Socket toA = connect();
         assertThat(ask(toA, "x")).isEqualTo("a:x");
-        front.routeTo(List.of(a, b));
+        front.routeTo(List.of(a, b), List.of());
         Socket toB = connect();
         while (!ask(toB, "x").equals("b:x")) {
             toB = connect();
         }
 
-        front.routeTo(List.of(b));
+        front.routeTo(List.of(b), List.of());
 
         assertThat(toA.getInputStream().read()).isEqualTo(-1);
         assertThat(ask(toB, "y")).isEqualTo("b:y");
@@ -129,7 +129,7 @@ final class LocalServiceProxyIT {
     void a_draining_backend_keeps_its_connections_and_gets_no_new_ones() throws IOException {
         int a = echo("a");
         int b = echo("b");
-        front.routeTo(List.of(a));
+        front.routeTo(List.of(a), List.of());
         Socket carried = connect();
         assertThat(ask(carried, "x")).isEqualTo("a:x");
 
@@ -137,13 +137,13 @@ final class LocalServiceProxyIT {
 
         assertThat(ask(carried, "y")).isEqualTo("a:y");
         assertThat(ask(connect(), "z")).isEqualTo("b:z");
-        front.routeTo(List.of(b));
+        front.routeTo(List.of(b), List.of());
         assertThat(carried.getInputStream().read()).isEqualTo(-1);
     }
 
     @Test
     void a_half_closed_client_still_gets_its_reply() throws IOException {
-        front.routeTo(List.of(countingUntilTheEnd()));
+        front.routeTo(List.of(countingUntilTheEnd()), List.of());
         Socket client = connect();
         client.getOutputStream().write(new byte[200_000]);
 
@@ -155,14 +155,14 @@ final class LocalServiceProxyIT {
     @Test
     void a_close_by_the_backend_closes_the_client_connection() throws IOException {
         ServerSocket node = listen(client -> {});
-        front.routeTo(List.of(node.getLocalPort()));
+        front.routeTo(List.of(node.getLocalPort()), List.of());
 
         assertThat(connect().getInputStream().read()).isEqualTo(-1);
     }
 
     @Test
     void bytes_are_forwarded_unchanged() throws Exception {
-        front.routeTo(List.of(mirror()));
+        front.routeTo(List.of(mirror()), List.of());
         byte[] sent = new byte[3_000_000];
         new Random(7).nextBytes(sent);
         Socket client = connect();
@@ -181,7 +181,7 @@ final class LocalServiceProxyIT {
 
     @Test
     void a_thousand_concurrent_connections_are_served_without_a_leak() throws IOException {
-        front.routeTo(List.of(echo("a")));
+        front.routeTo(List.of(echo("a")), List.of());
         assertThat(ask(connect(), "warm")).isEqualTo("a:warm");
         int threads = ManagementFactory.getThreadMXBean().getThreadCount();
         List<Socket> clients = new ArrayList<>();
@@ -205,7 +205,7 @@ final class LocalServiceProxyIT {
 
     @Test
     void closing_the_proxy_closes_established_connections() throws IOException {
-        front.routeTo(List.of(echo("a")));
+        front.routeTo(List.of(echo("a")), List.of());
         Socket served = connect();
         assertThat(ask(served, "x")).isEqualTo("a:x");
 

@@ -13,7 +13,6 @@ import io.redisreplicaset.operator.api.DataNodeStatus;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.app.RrsMain;
-import io.redisreplicaset.operator.node.StatusMap;
 import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -264,7 +263,7 @@ final class RunningSet {
             return TestNodeClient.status(nodePort(node.name()), password())
                     .text("runId")
                     .equals(node.runId());
-        } catch (IOException | StatusMap.MissingField another) {
+        } catch (IOException another) {
             return false;
         }
     }

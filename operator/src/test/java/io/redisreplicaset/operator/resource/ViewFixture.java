@@ -36,10 +36,12 @@ public record ViewFixture(ClusterView view) {
 
     public static ViewFixture at(Instant now, ObservedNodeBuilder... nodes) {
         List<ObservedNodeBuilder> all = Arrays.asList(nodes);
-        ObservedSet observed = new ObservedSet(all.stream()
-                .filter(ObservedNodeBuilder::exists)
-                .map(node -> node.observed(now))
-                .toList());
+        ObservedSet observed = new ObservedSet(
+                all.stream()
+                        .filter(ObservedNodeBuilder::exists)
+                        .map(node -> node.observed(now))
+                        .toList(),
+                Optional.empty());
         return new ViewFixture(new ClusterView(record(), observed, intent(3), now));
     }
 

@@ -109,7 +109,7 @@ final class FakeShard extends FakeRuntime {
 
     /// Fails over in an election that records a data loss.
     void loseWrites(String how) {
-        fixture.record(record -> record.withLastDataLoss(new DataLoss(2, how, Instant.EPOCH)));
+        fixture.record(record -> record.withLastDataLoss(new DataLoss(2, how, Instant.EPOCH, 2)));
         failOver(false);
     }
 

@@ -41,7 +41,7 @@ final class MainThread {
         }
         return unapplied.isEmpty() || !node.upstream().isUp()
                 ? Activity.IDLE
-                : Activity.stalled((node.now() - unappliedSince) / VirtualTime.MS, "");
+                : new Activity(Activity.Work.NONE, 0, (node.now() - unappliedSince) / VirtualTime.MS, "");
     }
 
     // ------------------------------------------------------------------ long commands

@@ -57,6 +57,9 @@ final class EventAggregatorTest {
 
     private static EventAggregator.Subject suspected(String message) {
         return new EventAggregator.Subject(
-                new SetReference("shop", "cache", "uid-1"), Reason.MASTER_SUSPECTED, Optional.empty(), message);
+                new SetReference("shop", "cache", "uid-1", "RedisReplicaSet"),
+                Reason.MASTER_SUSPECTED,
+                Optional.empty(),
+                message);
     }
 }

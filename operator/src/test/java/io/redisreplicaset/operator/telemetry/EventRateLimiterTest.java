@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 
 final class EventRateLimiterTest {
     private static final Instant NOON = Instant.parse("2026-11-25T12:00:00Z");
-    private static final SetReference CACHE = new SetReference("shop", "cache", "uid-1");
-    private static final SetReference ORDERS = new SetReference("shop", "orders", "uid-2");
+    private static final SetReference CACHE = new SetReference("shop", "cache", "uid-1", "RedisReplicaSet");
+    private static final SetReference ORDERS = new SetReference("shop", "orders", "uid-2", "RedisReplicaSet");
 
     private final EventRateLimiter budget = new EventRateLimiter();
 

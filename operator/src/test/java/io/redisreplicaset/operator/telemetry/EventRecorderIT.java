@@ -45,7 +45,7 @@ final class EventRecorderIT {
 
     @Test
     void an_event_names_the_set_and_the_reporting_controller() {
-        SetReference set = new SetReference(NAMESPACE, "cache", "uid-1");
+        SetReference set = new SetReference(NAMESPACE, "cache", "uid-1", "RedisReplicaSet");
 
         try (EventRecorder recorder = recorder()) {
             recorder.record(set, Reason.MASTER_SUSPECTED, "cache-0: it is not ready", Optional.of("cache-0"));
@@ -65,7 +65,7 @@ final class EventRecorderIT {
 
     @Test
     void a_repeated_event_updates_its_count_and_timestamp() {
-        SetReference set = new SetReference(NAMESPACE, "orders", "uid-2");
+        SetReference set = new SetReference(NAMESPACE, "orders", "uid-2", "RedisReplicaSet");
 
         try (EventRecorder recorder = recorder()) {
             for (int i = 0; i < 3; i++) {
@@ -85,7 +85,7 @@ final class EventRecorderIT {
 
     @Test
     void a_deleted_event_is_created_again() {
-        SetReference set = new SetReference(NAMESPACE, "feed", "uid-3");
+        SetReference set = new SetReference(NAMESPACE, "feed", "uid-3", "RedisReplicaSet");
 
         try (EventRecorder recorder = recorder()) {
             recorder.record(set, Reason.PAUSED, "as asked", Optional.empty());
@@ -104,7 +104,7 @@ final class EventRecorderIT {
 
     @Test
     void queued_events_are_flushed_on_close() {
-        SetReference set = new SetReference(NAMESPACE, "last", "uid-4");
+        SetReference set = new SetReference(NAMESPACE, "last", "uid-4", "RedisReplicaSet");
 
         try (EventRecorder recorder = recorder()) {
             recorder.record(set, Reason.MASTER_ELECTED, "last-0 is master of epoch 1", Optional.of("last-0"));
@@ -115,7 +115,7 @@ final class EventRecorderIT {
 
     @Test
     void a_missing_namespace_does_not_fail_the_caller() {
-        SetReference set = new SetReference("nowhere", "cache", "uid-5");
+        SetReference set = new SetReference("nowhere", "cache", "uid-5", "RedisReplicaSet");
 
         try (EventRecorder recorder = recorder()) {
             recorder.record(set, Reason.PAUSED, "as asked", Optional.empty());
@@ -127,7 +127,7 @@ final class EventRecorderIT {
     @Test
     void the_warnings_of_a_shard_are_repeated_on_its_sharded_set() {
         SetReference parent = new SetReference(NAMESPACE, "shop", "uid-shop", RedisShardedSet.KIND);
-        SetReference shard = new SetReference(NAMESPACE, "shop-s1", "uid-shop-s1");
+        SetReference shard = new SetReference(NAMESPACE, "shop-s1", "uid-shop-s1", "RedisReplicaSet");
         try (EventRecorder recorder = recorder()) {
             recorder.setParent(shard, Optional.of(parent));
             for (Reason reason : List.of(Reason.MEMORY_FULL, Reason.NODE_CREATED, Reason.DATA_LOST)) {

@@ -8,6 +8,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics.FailoverFigures;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics.SetFigures;
@@ -30,9 +31,9 @@ final class MetricsPageTest {
     private static PrometheusMeterRegistry withEveryMetric() {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         OperatorMetrics metrics = new OperatorMetrics(registry);
-        SetReference set = new SetReference("shop", "cache", "uid");
+        SetReference set = new SetReference("shop", "cache", "uid", "RedisReplicaSet");
         Duration some = Duration.ofMillis(1);
-        metrics.update(set, new SetFigures(Phase.RUNNING, 1, 3, 3, true, true, false, 0, 0, 0));
+        metrics.update(set, new SetFigures(Phase.RUNNING, 3, RedisReplicaSetStatus.empty()));
         metrics.certificateExpiry(set, Optional.of(Instant.EPOCH));
         metrics.shardedSets().update(SpecYaml.shardedSet("orders", "shards: 3"));
         metrics.updateBackups(set, Optional.of(Instant.EPOCH), Optional.empty());

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.redisreplicaset.operator.CommittedFile;
+import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics.FailoverFigures;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics.SetFigures;
 import io.redisreplicaset.operator.topology.model.FailoverTimeline;
@@ -25,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /// Names and labels as Prometheus sees them: dashboards and alerts are written against these.
 final class OperatorMetricsTest {
-    private static final SetReference CACHE = new SetReference("shop", "cache", "uid-1");
+    private static final SetReference CACHE = new SetReference("shop", "cache", "uid-1", "RedisReplicaSet");
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final OperatorMetrics metrics = new OperatorMetrics(registry);
@@ -106,8 +109,11 @@ final class OperatorMetricsTest {
         metrics.forget(CACHE);
 
         metrics.update(
-                new SetReference("shop", "cache", "uid-2"),
-                new SetFigures(Phase.CREATING, 1, 3, 0, false, false, false, 0, 0, 0));
+                new SetReference("shop", "cache", "uid-2", "RedisReplicaSet"),
+                new SetFigures(
+                        Phase.CREATING,
+                        3,
+                        RedisReplicaSetStatus.empty().toBuilder().epoch(1).build()));
 
         assertThat(lines()).contains("rrs_operator_set_epoch{namespace=\"shop\",set=\"cache\"} 1.0");
     }
@@ -170,7 +176,13 @@ final class OperatorMetricsTest {
     }
 
     private static SetFigures figures(Phase phase) {
-        return new SetFigures(phase, 7, 3, 2, true, false, false, 4, 0, 0);
+        RedisReplicaSetStatus status = RedisReplicaSetStatus.empty().toBuilder()
+                .epoch(7)
+                .readyReplicas(2)
+                .failovers(4)
+                .condition(SetCondition.of(ConditionType.MASTER_AVAILABLE, true, "MasterServes", "", Instant.EPOCH, 1))
+                .build();
+        return new SetFigures(phase, 3, status);
     }
 
     private List<String> lines() {

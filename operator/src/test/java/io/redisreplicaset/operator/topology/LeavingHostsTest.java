@@ -20,7 +20,8 @@ final class LeavingHostsTest {
                 Map.of(),
                 IntStream.of(ordinals)
                         .boxed()
-                        .collect(Collectors.toMap(SetFixture::name, i -> "h" + i + " is cordoned")));
+                        .collect(Collectors.toMap(SetFixture::name, i -> "h" + i + " is cordoned")),
+                Map.of());
         return set;
     }
 

@@ -182,7 +182,7 @@ public final class NodeFixture {
     }
 
     public NodeFixture stalled(long millis) {
-        activity = Activity.stalled(millis, "clients are paused");
+        activity = new Activity(Activity.Work.NONE, 0, millis, "clients are paused");
         return this;
     }
 

@@ -7,6 +7,7 @@ import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.desired.Annotations;
 import io.redisreplicaset.operator.desired.SteadyState;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
@@ -40,7 +41,7 @@ public final class AnnotationCommands {
     ///
     /// @param now monotonic time
     public void observe(RedisReplicaSet set, Instant now) {
-        switchover = switchover.seen(annotation(set, IntentReader.SWITCHOVER_TO), now);
+        switchover = switchover.seen(Annotations.get(set, IntentReader.SWITCHOVER_TO), now);
     }
 
     /// Called for each Event from the failover logic, to notice when a requested switchover has failed.
@@ -85,9 +86,10 @@ public final class AnnotationCommands {
             remove(set, RedisReplicaSet.RESTORING);
         }
         // On a healthy set, an approval would stay and apply to a loss that the user has not seen.
-        boolean allowanceIsOver = annotation(set, IntentReader.ALLOW_DATA_LOSS).isPresent()
-                && status.failover() == null
-                && (status.masterEpoch() > allowedEpoch(set) || SteadyState.holds(status));
+        boolean allowanceIsOver =
+                Annotations.get(set, IntentReader.ALLOW_DATA_LOSS).isPresent()
+                        && status.failover() == null
+                        && (status.masterEpoch() > allowedEpoch(set) || SteadyState.holds(status));
         if (allowanceIsOver) {
             remove(set, IntentReader.ALLOW_DATA_LOSS);
         }
@@ -95,11 +97,6 @@ public final class AnnotationCommands {
 
     private static long allowedEpoch(RedisReplicaSet set) {
         return IntentReader.intent(set, "").allowDataLoss().orElse(Long.MAX_VALUE);
-    }
-
-    public static Optional<String> annotation(RedisReplicaSet set, String name) {
-        Map<String, String> annotations = set.getMetadata().getAnnotations();
-        return annotations == null ? Optional.empty() : Optional.ofNullable(annotations.get(name));
     }
 
     /// Removes a request annotation, unless the user has changed its value to make a new request. If the API server
@@ -119,7 +116,7 @@ public final class AnnotationCommands {
     ///
     /// @return the error message if the API server rejects the removal
     private Optional<Obstacle> tryToRemove(RedisReplicaSet set, String annotation) {
-        Optional<String> value = annotation(set, annotation);
+        Optional<String> value = Annotations.get(set, annotation);
         if (value.isEmpty()) {
             return Optional.empty();
         }

@@ -5,13 +5,13 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.coordinator.NodeSave;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
+import io.redisreplicaset.operator.desired.Annotations;
 import io.redisreplicaset.operator.desired.PvcName;
 import io.redisreplicaset.operator.desired.VolumeSnapshots;
 import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
 import io.redisreplicaset.operator.reconcile.volume.SnapshotStore;
-import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.SetIntent;
@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotCommand {
     static final String ANNOTATION = RedisReplicaSet.GROUP + "/volume-snapshot";
 
-    private final SetReference reference;
     private final OperatorEnvironment env;
     private final PvcReconciler pvcs;
     private final SetRuntime runtime;
@@ -49,13 +48,11 @@ public final class SnapshotCommand {
     }
 
     public SnapshotCommand(
-            SetReference reference,
             OperatorEnvironment env,
             PvcReconciler pvcs,
             SetRuntime runtime,
             AnnotationCommands commands,
             Runnable wake) {
-        this.reference = reference;
         this.env = env;
         this.pvcs = pvcs;
         this.runtime = runtime;
@@ -66,7 +63,7 @@ public final class SnapshotCommand {
     /// Starts, finishes or cancels the snapshot to match the annotation. The request waits while no data node is
     /// eligible.
     public void reconcile(RedisReplicaSet set, Optional<ClusterView> view) {
-        Optional<String> name = AnnotationCommands.annotation(set, ANNOTATION);
+        Optional<String> name = Annotations.get(set, ANNOTATION);
         Job present = job;
         if (present != null && name.equals(Optional.of(present.name))) {
             if (present.isOver) {
@@ -91,12 +88,13 @@ public final class SnapshotCommand {
             try {
                 take(set, name, node);
                 emitEvent(
+                        set,
                         Reason.VOLUME_SNAPSHOT_CREATED,
                         name,
                         "the node saved its data, and the snapshot was requested from the CSI driver",
                         node);
             } catch (IOException | RuntimeException failed) {
-                emitEvent(Reason.VOLUME_SNAPSHOT_FAILED, name, ApiErrors.messageOf(failed), node);
+                emitEvent(set, Reason.VOLUME_SNAPSHOT_FAILED, name, ApiErrors.messageOf(failed), node);
             } catch (InterruptedException cancelled) {
                 return;
             }
@@ -118,12 +116,7 @@ public final class SnapshotCommand {
         env.metrics().wrote("volumesnapshot");
     }
 
-    private void emitEvent(Reason reason, String name, String words, ObservedNode node) {
-        env.events()
-                .emit(
-                        reference,
-                        reason,
-                        "VolumeSnapshot " + name + " of " + node.name() + ": " + words,
-                        Optional.of(node.name()));
+    private void emitEvent(RedisReplicaSet set, Reason reason, String name, String words, ObservedNode node) {
+        env.emit(set, reason, "VolumeSnapshot " + name + " of " + node.name() + ": " + words, node.name());
     }
 }

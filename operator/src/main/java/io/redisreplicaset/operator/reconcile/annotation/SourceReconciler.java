@@ -7,6 +7,7 @@ import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.coordinator.SourceSync;
+import io.redisreplicaset.operator.desired.Annotations;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.secret.NamedSecrets;
@@ -18,7 +19,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -72,8 +72,7 @@ public final class SourceReconciler {
             return SourceSync.Result.NOTHING;
         }
         SourceStatus before = stored.getStatus().source();
-        Map<String, String> given =
-                new HashMap<>(Objects.requireNonNullElse(stored.getMetadata().getAnnotations(), Map.of()));
+        Map<String, String> given = new HashMap<>(Annotations.of(stored));
         if (isRefused) {
             given.entrySet().retainAll(annotations.entrySet());
         }

@@ -5,8 +5,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
@@ -29,6 +27,7 @@ import io.redisreplicaset.operator.desired.BackupJobs;
 import io.redisreplicaset.operator.desired.BackupNames;
 import io.redisreplicaset.operator.desired.ShardSets;
 import io.redisreplicaset.operator.failure.Obstacle;
+import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.StatusWriter;
 import io.redisreplicaset.operator.reconcile.kube.Warnings;
@@ -73,8 +72,7 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
     @Override
     public UpdateControl<RedisReplicaSetBackup> reconcile(
             RedisReplicaSetBackup cached, Context<RedisReplicaSetBackup> context) {
-        BackupPhase phase = cached.getStatus().phase();
-        boolean hasEnded = phase == BackupPhase.COMPLETED || phase == BackupPhase.FAILED;
+        boolean hasEnded = BackupResult.isFinal(cached.getStatus());
         if (hasEnded && BackupResult.missing(cached, cached.getStatus()).isEmpty()) {
             return UpdateControl.noUpdate();
         }
@@ -178,16 +176,11 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
                 "resourceVersion", backup.getMetadata().getResourceVersion(),
                 "annotations", Map.of(BackupResult.ANNOTATION, result.get()));
         try {
-            RedisReplicaSetBackup patched = env.client()
-                    .resource(backup)
-                    .patch(
-                            PatchContext.of(PatchType.JSON_MERGE),
-                            env.client().getKubernetesSerialization().asJson(Map.of("metadata", metadata)));
+            RedisReplicaSetBackup patched = env.patch(backup, Map.of("metadata", metadata));
             env.metrics().wrote("backup");
             return patched;
         } catch (KubernetesClientException refused) {
-            if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT
-                    && refused.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+            if (!ApiErrors.isStale(refused)) {
                 throw refused;
             }
             return backup;
@@ -205,14 +198,7 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
                 .inNamespace(namespace)
                 .withName(name)
                 .get();
-        List<Pod> pods = job == null
-                ? List.of()
-                : env.client()
-                        .pods()
-                        .inNamespace(namespace)
-                        .withLabel(BackupJobs.JOB_LABEL, name)
-                        .list()
-                        .getItems();
+        List<Pod> pods = job == null ? List.of() : env.list(backup, Pod.class, Map.of(BackupJobs.JOB_LABEL, name));
         Optional<String> refusal = job != null && pods.isEmpty() ? refusalOfPod(job) : Optional.empty();
         return JobOutcome.of(job, pods, refusal);
     }

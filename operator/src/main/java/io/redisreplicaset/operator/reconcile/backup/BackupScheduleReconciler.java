@@ -24,6 +24,7 @@ import io.redisreplicaset.operator.telemetry.SetReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -88,11 +89,7 @@ public final class BackupScheduleReconciler<S extends HasMetadata & BackupSubjec
         if (surplus.isEmpty()) {
             return Optional.empty();
         }
-        List<RedisReplicaSet> sets = env.client()
-                .resources(RedisReplicaSet.class)
-                .inNamespace(set.getMetadata().getNamespace())
-                .list()
-                .getItems();
+        List<RedisReplicaSet> sets = env.list(set, RedisReplicaSet.class, Map.of());
         return surplus.stream()
                 .filter(backup -> sets.stream().noneMatch(each -> RestorePlan.needs(each, backup)))
                 .findFirst();

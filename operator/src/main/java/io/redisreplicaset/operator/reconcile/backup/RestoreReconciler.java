@@ -13,7 +13,6 @@ import io.redisreplicaset.operator.desired.RestoreContainer;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.pod.PodFailureReason;
 import io.redisreplicaset.operator.reconcile.pod.SetPods;
-import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -91,13 +90,11 @@ public final class RestoreReconciler {
             env.emit(set, progress.reason(), progress.words());
         }
         return status.toBuilder()
-                .condition(SetCondition.of(
-                        ConditionType.RESTORED,
-                        progress.reason() == Reason.RESTORE_COMPLETED,
-                        progress.reason().word(),
+                .condition(RestorePlan.condition(
+                        set,
+                        progress.reason(),
                         progress.words(),
-                        env.wallClock().instant().truncatedTo(ChronoUnit.SECONDS),
-                        set.getMetadata().getGeneration()))
+                        env.wallClock().instant()))
                 .build();
     }
 

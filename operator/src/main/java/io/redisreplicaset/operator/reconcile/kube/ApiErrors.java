@@ -1,7 +1,10 @@
 package io.redisreplicaset.operator.reconcile.kube;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.failure.PlainReason;
+import java.net.HttpURLConnection;
 import java.util.Set;
 
 /// Interprets the errors of Kubernetes API requests.
@@ -23,5 +26,16 @@ public final class ApiErrors {
 
     public static boolean isLasting(KubernetesClientException refused) {
         return LASTING_REFUSALS.contains(refused.getCode());
+    }
+
+    /// Whether the object was changed or deleted since it was read.
+    public static boolean isStale(KubernetesClientException refused) {
+        return refused.getCode() == HttpURLConnection.HTTP_CONFLICT
+                || refused.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
+    }
+
+    /// Returns the obstacle for a rejected write to this object.
+    public static Obstacle obstacle(HasMetadata object, KubernetesClientException refused) {
+        return Obstacle.of(object.getKind() + " " + object.getMetadata().getName() + ": " + messageOf(refused));
     }
 }

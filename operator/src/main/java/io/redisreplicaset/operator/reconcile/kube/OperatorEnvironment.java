@@ -1,7 +1,10 @@
 package io.redisreplicaset.operator.reconcile.kube;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
@@ -9,6 +12,9 @@ import io.redisreplicaset.operator.telemetry.SetEvents;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import java.net.HttpURLConnection;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /// The operator's Kubernetes client, Event recorder, metrics and clocks.
 ///
@@ -22,6 +28,27 @@ public record OperatorEnvironment(
         InstantSource wallClock) {
     public void emit(BackupSubject set, Reason reason, String message) {
         events.emit(SetReference.of(set), reason, message);
+    }
+
+    /// Emits an Event about one data node.
+    public void emit(BackupSubject set, Reason reason, String message, String node) {
+        events.emit(SetReference.of(set), reason, message, Optional.of(node));
+    }
+
+    /// Lists objects in the set's namespace, bypassing the cache.
+    public <T extends HasMetadata> List<T> list(HasMetadata set, Class<T> kind, Map<String, String> labels) {
+        String namespace = set.getMetadata().getNamespace();
+        return client.resources(kind)
+                .inNamespace(namespace)
+                .withLabels(labels)
+                .list()
+                .getItems();
+    }
+
+    /// Sends a JSON merge patch, in which null removes a key. It does not count the write.
+    public <T extends HasMetadata> T patch(T object, Map<String, ?> patch) {
+        String json = client.getKubernetesSerialization().asJson(patch);
+        return client.resource(object).patch(PatchContext.of(PatchType.JSON_MERGE), json);
     }
 
     /// Runs an API write, and counts it in the metrics under `kind`.

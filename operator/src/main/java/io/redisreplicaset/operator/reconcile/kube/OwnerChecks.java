@@ -1,7 +1,6 @@
 package io.redisreplicaset.operator.reconcile.kube;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redisreplicaset.operator.desired.Ownership;
 import io.redisreplicaset.operator.failure.Obstacle;
@@ -24,10 +23,7 @@ public final class OwnerChecks {
     /// Throws if the object is not owned by the replica set with this UID. If it was left by a deleted replica set
     /// of the same name, Kubernetes garbage-collects it and a later reconcile creates it again.
     public static void refuseForeign(HasMetadata object, String setUid) {
-        boolean isOurs = object.getMetadata().getOwnerReferences().stream()
-                .map(OwnerReference::getUid)
-                .anyMatch(setUid::equals);
-        if (!isOurs) {
+        if (!object.hasOwnerReferenceFor(setUid)) {
             throw new ObstacleException(Obstacle.nameConflict(object));
         }
     }

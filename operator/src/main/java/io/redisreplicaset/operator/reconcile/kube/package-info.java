@@ -2,7 +2,7 @@
 ///
 /// | file | responsibility |
 /// |---|---|
-/// | [BackgroundApiWrite], [BackgroundApiWrites] | API writes that must not delay a failover; those of one set |
+/// | [BackgroundApiWrite] | API writes that must not delay a failover |
 /// | [SetStore] | reads the resource of either kind of set, and writes its status |
 /// | [StatusWriter], `StatusTree` | status updates that also work with an older CRD; what such a CRD leaves out |
 /// | [ApiServerWait] | waits until a kind of resource can be listed |

@@ -22,7 +22,6 @@ import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.pod.SetPods;
 import io.redisreplicaset.operator.reconcile.volume.MemberPvcs;
 import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
-import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import java.time.Duration;
 import java.time.Instant;
@@ -141,9 +140,7 @@ public final class PlacementReconciler {
                 && view.record().unfinished().isEmpty()
                 && view.holders(view.record().config()) == view.intent().replicas()
                 && view.observed().nodes().stream()
-                        .allMatch(node -> node.isReady()
-                                && !node.deleting()
-                                && node.revision().equals(view.intent().revision()));
+                        .allMatch(node -> node.isReady() && !node.deleting() && view.isUpToDate(node));
     }
 
     private List<Rebalancer.Destination> destinations(Pod pod, ClusterView view) {
@@ -203,11 +200,11 @@ public final class PlacementReconciler {
         Optional<String> pvc = decision.member().pvc();
         pvc.ifPresent(name -> pvcReconciler.markReplaced(set, name, MemberPvcs.NODE_LOST));
         setPods.forceDelete(pod);
-        record(
+        env.emit(
                 set,
                 pvc.isPresent() ? Reason.VOLUME_REPLACED : Reason.POD_REPLACED,
-                decision.member(),
-                decision.message() + pvc.map(PlacementReconciler::keeping).orElse(". Its pod is replaced"));
+                decision.message() + pvc.map(PlacementReconciler::keeping).orElse(". Its pod is replaced"),
+                decision.member().name());
     }
 
     /// Moves a pod by labelling it as outdated, so that the rolling update re-creates it. The pod must be labelled
@@ -221,25 +218,21 @@ public final class PlacementReconciler {
                         pvcReconciler.markMovedFrom(set, name, pod.getSpec().getNodeName()));
         Optional<String> pvc = move.member().pvc().filter(_ -> move.replacesVolume());
         pvc.ifPresent(name -> pvcReconciler.markReplaced(set, name, MemberPvcs.MOVED));
-        record(
+        env.emit(
                 set,
                 Reason.REPLICA_MOVED,
-                move.member(),
                 move.member().name() + " is restarted to move it away from the other voters, since Kubernetes node "
                         + move.to().kubernetesNode() + " is available"
-                        + pvc.map(PlacementReconciler::keeping).orElse(""));
+                        + pvc.map(PlacementReconciler::keeping).orElse(""),
+                move.member().name());
     }
 
     private static String keeping(String pvc) {
         return ". It is re-created on a new volume. PVC " + pvc + " is kept: delete it when it is no longer needed";
     }
 
-    private void record(RedisReplicaSet set, Reason reason, Member member, String message) {
-        env.events().emit(SetReference.of(set), reason, message, Optional.of(member.name()));
-    }
-
     /// Returns when a pod may next be replaced or moved, or a failed API write retried, but no later than `latest`.
     public Instant nextReconcileAt(Instant latest) {
-        return writes.nextReconcileAt(nextChange.isBefore(latest) ? nextChange : latest);
+        return nextChange.isBefore(latest) ? nextChange : latest;
     }
 }

@@ -3,16 +3,15 @@ package io.redisreplicaset.operator.reconcile.placement;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodCondition;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.NodeVolumes;
+import io.redisreplicaset.operator.desired.PodFields;
 import io.redisreplicaset.operator.placement.Member;
 import io.redisreplicaset.operator.reconcile.informer.KubernetesNode;
 import io.redisreplicaset.operator.reconcile.volume.MemberPvcs;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// Determines where a data node runs, from its pod, its PVC and its Kubernetes node. Pure.
 public final class PodMembers {
@@ -69,40 +68,27 @@ public final class PodMembers {
                 Optional.ofNullable(pvc.getMetadata().getAnnotations().get(SELECTED_NODE));
         boolean isLost = selected.flatMap(hosts)
                 .map(KubernetesNode::isLost)
-                .orElseGet(() -> !schedulerMessageContains(pod, CORDONED));
+                .orElseGet(() -> !PodFields.schedulerMessageContains(pod, CORDONED));
         return Optional.of(selected.map(name -> "Kubernetes node " + name).orElse("a Kubernetes node or zone"))
                 .filter(_ -> isLost);
     }
 
     private static boolean hasVolumeConflict(Pod pod) {
-        return VOLUME_CONFLICTS.stream().anyMatch(words -> schedulerMessageContains(pod, words));
-    }
-
-    private static boolean schedulerMessageContains(Pod pod, String words) {
-        return condition(pod, "PodScheduled", "False")
-                .map(PodCondition::getMessage)
-                .filter(message -> message.contains(words))
-                .isPresent();
+        return VOLUME_CONFLICTS.stream().anyMatch(words -> PodFields.schedulerMessageContains(pod, words));
     }
 
     /// Whether the pod's conditions show that its Kubernetes node has failed. In that case the node controller sets
     /// Ready to false but leaves ContainersReady true, and evicts the pod five minutes later.
     private static boolean isMarkedByNodeController(Pod pod) {
-        boolean isMarkedNotReady = condition(pod, "ContainersReady", "True").isPresent()
-                && condition(pod, "Ready", "False")
-                        .filter(ready -> !"ReadinessGatesNotReady".equals(ready.getReason()))
-                        .isPresent();
+        boolean isMarkedNotReady =
+                PodFields.condition(pod, "ContainersReady", "True").isPresent()
+                        && PodFields.condition(pod, "Ready", "False")
+                                .filter(ready -> !"ReadinessGatesNotReady".equals(ready.getReason()))
+                                .isPresent();
         return isMarkedNotReady
-                || condition(pod, "DisruptionTarget", "True")
+                || PodFields.condition(pod, "DisruptionTarget", "True")
                         .filter(target -> "DeletionByTaintManager".equals(target.getReason()))
                         .isPresent();
-    }
-
-    private static Optional<PodCondition> condition(Pod pod, String type, String status) {
-        return Stream.ofNullable(pod.getStatus())
-                .flatMap(present -> present.getConditions().stream())
-                .filter(condition -> type.equals(condition.getType()) && status.equals(condition.getStatus()))
-                .findFirst();
     }
 
     /// Returns whether the pod, and its volume, may be moved for rebalancing. A pod with inter-pod affinity is

@@ -9,7 +9,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.desired.Labels;
-import io.redisreplicaset.operator.desired.NodeContainer;
+import io.redisreplicaset.operator.desired.PodFields;
 import io.redisreplicaset.operator.resource.StatusReport;
 import java.time.Instant;
 import java.util.List;
@@ -38,10 +38,8 @@ public record LegacyPods(RedisReplicaSet set, List<Pod> pods) {
     }
 
     private static boolean isLegacy(Pod pod) {
-        return pod.getSpec().getContainers().stream()
-                .filter(container -> NodeContainer.NAME.equals(container.getName()))
-                .anyMatch(container -> container.getArgs().contains("--replicaset-id")
-                        && !container.getArgs().contains("--replicaset-password-file"));
+        List<String> arguments = PodFields.nodeArguments(pod);
+        return arguments.contains("--replicaset-id") && !arguments.contains("--replicaset-password-file");
     }
 
     /// Returns the upgrade instructions for the user.

@@ -5,10 +5,10 @@ import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodeContainer;
+import io.redisreplicaset.operator.desired.PodFields;
 import io.redisreplicaset.operator.desired.RestoreContainer;
 import io.redisreplicaset.operator.topology.model.NodeFailure;
 import java.util.Objects;
@@ -53,7 +53,8 @@ public final class PodFailureReason {
             return Optional.empty();
         }
         String name = pod.getMetadata().getName();
-        return unscheduled(name, status)
+        return PodFields.condition(pod, "PodScheduled", "False")
+                .map(unscheduled -> new NodeFailure(whyUnscheduled(name, sentence(unscheduled.getMessage())), false))
                 .or(() -> restoreFailure(status))
                 .or(() -> node(status).flatMap(PodFailureReason::notRunning))
                 .or(() -> node(status)
@@ -71,15 +72,6 @@ public final class PodFailureReason {
                 .map(ContainerStatus::getState)
                 .map(state -> state.getWaiting() != null)
                 .orElse(true);
-    }
-
-    private static Optional<NodeFailure> unscheduled(String pod, PodStatus status) {
-        return status.getConditions().stream()
-                .filter(condition ->
-                        "PodScheduled".equals(condition.getType()) && "False".equals(condition.getStatus()))
-                .map(PodCondition::getMessage)
-                .map(message -> new NodeFailure(whyUnscheduled(pod, sentence(message)), false))
-                .findFirst();
     }
 
     private static String whyUnscheduled(String pod, String message) {
@@ -103,7 +95,7 @@ public final class PodFailureReason {
                 .findFirst();
     }
 
-    private static Optional<ContainerStatus> node(PodStatus status) {
+    static Optional<ContainerStatus> node(PodStatus status) {
         return status.getContainerStatuses().stream()
                 .filter(container -> NodeContainer.NAME.equals(container.getName()))
                 .findFirst();

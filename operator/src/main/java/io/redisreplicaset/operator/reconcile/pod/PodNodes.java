@@ -1,15 +1,15 @@
 package io.redisreplicaset.operator.reconcile.pod;
 
 import io.fabric8.kubernetes.api.model.ContainerStatus;
-import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.coordinator.RuntimeNode;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.Names;
-import io.redisreplicaset.operator.desired.NodeContainer;
 import io.redisreplicaset.operator.desired.NodePorts;
+import io.redisreplicaset.operator.desired.Ownership;
+import io.redisreplicaset.operator.desired.PodFields;
 import io.redisreplicaset.operator.topology.model.Address;
 import java.util.Map;
 import java.util.Optional;
@@ -17,23 +17,14 @@ import java.util.Optional;
 /// Converts a pod to the description of a data node that the failover logic uses. Pure.
 public final class PodNodes {
     private static final String READY = "Ready";
-    private static final String TRUE = "True";
 
     private PodNodes() {}
 
     /// Whether the pod belongs to this set, by name and controller UID. Excludes leftovers of a deleted set with the
     /// same name.
     static boolean isNodeOf(String setName, String setUid, Pod pod) {
-        return Names.ordinal(setName, pod.getMetadata().getName()).isPresent() && isControlledBy(setUid, pod);
-    }
-
-    private static boolean isControlledBy(String setUid, Pod pod) {
-        for (OwnerReference owner : pod.getMetadata().getOwnerReferences()) {
-            if (Boolean.TRUE.equals(owner.getController()) && setUid.equals(owner.getUid())) {
-                return true;
-            }
-        }
-        return false;
+        return Names.ordinal(setName, pod.getMetadata().getName()).isPresent()
+                && Ownership.controllers(pod).anyMatch(owner -> setUid.equals(owner.getUid()));
     }
 
     /// Converts a pod to the description of a data node that the failover logic uses.
@@ -76,11 +67,7 @@ public final class PodNodes {
     /// The Ready condition covers both the readiness probe and the Kubernetes node: the node controller clears it on
     /// all pods of an unreachable node.
     private static boolean isReady(Pod pod) {
-        PodStatus status = pod.getStatus();
-        return status != null
-                && !hasEnded(pod)
-                && status.getConditions().stream()
-                        .anyMatch(condition -> READY.equals(condition.getType()) && TRUE.equals(condition.getStatus()));
+        return !hasEnded(pod) && PodFields.condition(pod, READY, "True").isPresent();
     }
 
     /// Whether the pod is unready only because of a sidecar. Checking for the reason ContainersNotReady rules out a
@@ -104,12 +91,11 @@ public final class PodNodes {
     }
 
     private static Optional<ContainerStatus> container(Pod pod) {
-        PodStatus status = pod.getStatus();
-        return status == null
-                ? Optional.empty()
-                : status.getContainerStatuses().stream()
-                        .filter(container -> NodeContainer.NAME.equals(container.getName()))
-                        .findFirst();
+        return Optional.ofNullable(pod.getStatus()).flatMap(PodFailureReason::node);
+    }
+
+    public static boolean isPending(Pod pod) {
+        return !pod.isMarkedForDeletion() && phase(pod).equals("Pending");
     }
 
     private static String phase(Pod pod) {

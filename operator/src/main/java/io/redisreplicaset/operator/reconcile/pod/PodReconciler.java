@@ -15,18 +15,15 @@ import io.redisreplicaset.operator.desired.RestartRequest;
 import io.redisreplicaset.operator.desired.TlsSetup;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
-import io.redisreplicaset.operator.telemetry.SetEvents;
-import io.redisreplicaset.operator.telemetry.SetReference;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.topology.model.NodeFailure;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -44,13 +41,11 @@ public final class PodReconciler {
     private static final String RESTARTING = "restarting";
 
     private final SetPods pods;
-    private final SetEvents events;
-    private final InstantSource wallClock;
+    private final OperatorEnvironment env;
 
-    public PodReconciler(SetPods pods, SetEvents events, InstantSource wallClock) {
+    public PodReconciler(OperatorEnvironment env, SetPods pods) {
         this.pods = pods;
-        this.events = events;
-        this.wallClock = wallClock;
+        this.env = env;
     }
 
     /// Reports new pod failures, and reconciles each of the set's pods, the master last.
@@ -73,7 +68,7 @@ public final class PodReconciler {
             try {
                 reconcile(set, image, tls, pod);
             } catch (KubernetesClientException refused) {
-                refusals.add(Obstacle.of("Pod " + pod.getMetadata().getName() + ": " + ApiErrors.messageOf(refused)));
+                refusals.add(ApiErrors.obstacle(pod, refused));
             }
         }
         return refusals.stream().sorted(Comparator.comparing(Obstacle::failure)).toList();
@@ -100,7 +95,7 @@ public final class PodReconciler {
                 now.put(uid, failureMessage);
                 if (!failureMessage.equals(reportedFailures.get(uid))) {
                     String node = pod.getMetadata().getName();
-                    events.emit(SetReference.of(set), Reason.NODE_FAILED, failureMessage, Optional.of(node));
+                    env.emit(set, Reason.NODE_FAILED, failureMessage, node);
                 }
             });
         }
@@ -118,7 +113,7 @@ public final class PodReconciler {
             markForRestart(wanted, pod);
             return;
         }
-        switch (PodResize.between(wanted, pod, wallClock.instant())) {
+        switch (PodResize.between(wanted, pod, env.wallClock().instant())) {
             case PodResize.None _ -> relabel(wanted, pod);
             case PodResize.Impossible(String why) -> deferToRollingUpdate(set, pod, why, wanted);
             case PodResize.InPlace resize ->
@@ -147,7 +142,7 @@ public final class PodReconciler {
         }
         pods.relabel(pod, Map.of(Labels.REVISION, resize.revision()), annotations);
         String node = pod.getMetadata().getName();
-        events.emit(SetReference.of(set), Reason.NODE_RESIZED, node + " is resized in place", Optional.of(node));
+        env.emit(set, Reason.NODE_RESIZED, node + " is resized in place", node);
     }
 
     private void deferToRollingUpdate(RedisReplicaSet set, Pod pod, String why, Pod wanted) {
@@ -162,11 +157,7 @@ public final class PodReconciler {
         annotations.put(PodResize.BASE_REVISION, null);
         pods.relabel(pod, labels, annotations);
         String node = pod.getMetadata().getName();
-        events.emit(
-                SetReference.of(set),
-                Reason.RESTART_REQUIRED,
-                "spec.resources: " + node + " cannot be resized in place: " + why,
-                Optional.of(node));
+        env.emit(set, Reason.RESTART_REQUIRED, "spec.resources: " + node + " cannot be resized in place: " + why, node);
     }
 
     private void relabel(Pod wanted, Pod pod) {
@@ -182,7 +173,9 @@ public final class PodReconciler {
         String deadline = pod.getMetadata().getDeletionTimestamp();
         return deadline != null
                 && !set.getSpec().persistence().enabled()
-                && Instant.parse(deadline).plus(LOST_AFTER).isBefore(wallClock.instant());
+                && Instant.parse(deadline)
+                        .plus(LOST_AFTER)
+                        .isBefore(env.wallClock().instant());
     }
 
     private static String why(Pod pod) {
@@ -193,10 +186,6 @@ public final class PodReconciler {
 
     private void reportRemoval(RedisReplicaSet set, Pod pod, String why) {
         String node = pod.getMetadata().getName();
-        events.emit(
-                SetReference.of(set),
-                Reason.NODE_DELETED,
-                "Removing the pod of " + node + ": " + why,
-                Optional.of(node));
+        env.emit(set, Reason.NODE_DELETED, "Removing the pod of " + node + ": " + why, node);
     }
 }

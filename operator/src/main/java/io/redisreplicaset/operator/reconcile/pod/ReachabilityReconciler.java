@@ -85,6 +85,6 @@ public final class ReachabilityReconciler {
     /// Returns when to reconcile next: when a silent data node's timeout expires, or a failed API write is due for
     /// a retry. Never later than `latest`.
     public Instant nextReconcileAt(Instant latest) {
-        return writes.nextReconcileAt(nextChange.isBefore(latest) ? nextChange : latest);
+        return nextChange.isBefore(latest) ? nextChange : latest;
     }
 }

@@ -18,8 +18,9 @@ import io.redisreplicaset.operator.desired.PodResize;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.reconcile.informer.PodEventSource;
 import io.redisreplicaset.operator.reconcile.informer.PodWriteCache;
+import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
-import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.net.HttpURLConnection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -32,16 +33,16 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads pods from the informer cache and writes them to the API server. Writes are visible to reads immediately.
 public final class SetPods {
+    private final OperatorEnvironment env;
     private final KubernetesClient client;
     private final PodEventSource cache;
     private final PodWriteCache overlay;
-    private final OperatorMetrics metrics;
 
-    public SetPods(KubernetesClient client, PodEventSource cache, PodWriteCache overlay, OperatorMetrics metrics) {
-        this.client = client;
+    public SetPods(OperatorEnvironment env, PodEventSource cache, PodWriteCache overlay) {
+        this.env = env;
+        this.client = env.client();
         this.cache = cache;
         this.overlay = overlay;
-        this.metrics = metrics;
     }
 
     public List<Pod> of(RedisReplicaSet set) {
@@ -86,7 +87,7 @@ public final class SetPods {
     public void create(Pod pod) {
         try {
             Pod created = client.resource(PodSecurityIds.fitted(client, pod)).create();
-            metrics.wrote("pod");
+            env.metrics().wrote("pod");
             overlay.wrote(created);
         } catch (KubernetesClientException refused) {
             if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
@@ -125,13 +126,12 @@ public final class SetPods {
         Map<String, Object> metadata = new LinkedHashMap<>(fields);
         // Include the UID, so that the API server rejects the patch if the pod was re-created under the same name.
         metadata.put("uid", pod.getMetadata().getUid());
-        String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata));
         try {
-            Pod patched = client.resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
-            metrics.wrote("pod");
+            Pod patched = env.patch(pod, Map.of("metadata", metadata));
+            env.metrics().wrote("pod");
             overlay.wrote(patched);
         } catch (KubernetesClientException refused) {
-            if (!isGone(refused)) {
+            if (!ApiErrors.isStale(refused)) {
                 throw refused;
             }
         }
@@ -150,7 +150,7 @@ public final class SetPods {
             overlay.wrote(client.resource(pod)
                     .subresource("resize")
                     .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch));
-            metrics.wrote("pod");
+            env.metrics().wrote("pod");
             return Optional.empty();
         } catch (KubernetesClientException refused) {
             return Optional.of(PlainReason.of(refused));
@@ -176,19 +176,14 @@ public final class SetPods {
                 + pod.getMetadata().getName();
         try {
             String left = client.raw(path, "DELETE", condition);
-            metrics.wrote("pod");
+            env.metrics().wrote("pod");
             if (left != null) {
                 overlay.wrote(client.getKubernetesSerialization().unmarshal(left, Pod.class));
             }
         } catch (KubernetesClientException refused) {
-            if (!isGone(refused)) {
+            if (!ApiErrors.isStale(refused)) {
                 throw refused;
             }
         }
-    }
-
-    private static boolean isGone(KubernetesClientException refused) {
-        return refused.getCode() == HttpURLConnection.HTTP_NOT_FOUND
-                || refused.getCode() == HttpURLConnection.HTTP_CONFLICT;
     }
 }

@@ -7,8 +7,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.desired.DefaultStorageRequest;
 import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
-import io.redisreplicaset.operator.telemetry.SetEvents;
-import io.redisreplicaset.operator.telemetry.SetReference;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,14 +20,14 @@ public final class StorageRequestFallback {
     private static final Set<Integer> REFUSALS = Set.of(400, 403, 422);
 
     private final SetPods pods;
-    private final SetEvents events;
+    private final OperatorEnvironment env;
 
     /// The data nodes whose next pod gets no request.
     private final Set<String> unschedulable = ConcurrentHashMap.newKeySet();
 
-    public StorageRequestFallback(SetPods pods, SetEvents events) {
+    public StorageRequestFallback(OperatorEnvironment env, SetPods pods) {
         this.pods = pods;
-        this.events = events;
+        this.env = env;
     }
 
     /// Creates a pod.
@@ -65,10 +64,10 @@ public final class StorageRequestFallback {
     }
 
     private void report(RedisReplicaSet set, String node, String why) {
-        events.emit(
-                SetReference.of(set),
+        env.emit(
+                set,
                 Reason.STORAGE_REQUEST_OMITTED,
                 node + " is created without the default request for ephemeral-storage: " + why,
-                Optional.of(node));
+                node);
     }
 }

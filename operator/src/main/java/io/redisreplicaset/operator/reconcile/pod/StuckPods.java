@@ -65,9 +65,7 @@ public final class StuckPods {
     /// Whether the pod is Pending and none of its containers has run or failed yet.
     private static boolean isStarting(Pod pod) {
         PodStatus status = pod.getStatus();
-        return status != null
-                && !pod.isMarkedForDeletion()
-                && "Pending".equals(status.getPhase())
+        return PodNodes.isPending(pod)
                 && Stream.concat(status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
                         .allMatch(PodFailureReason::isBeingCreated);
     }

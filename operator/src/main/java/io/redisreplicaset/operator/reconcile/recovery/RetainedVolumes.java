@@ -2,9 +2,9 @@ package io.redisreplicaset.operator.reconcile.recovery;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.Annotations;
 import io.redisreplicaset.operator.desired.PvcName;
 import io.redisreplicaset.operator.desired.SetIdentity;
-import io.redisreplicaset.operator.reconcile.annotation.AnnotationCommands;
 import io.redisreplicaset.operator.resource.IntentReader;
 import java.util.List;
 import java.util.Optional;
@@ -131,7 +131,7 @@ sealed interface RetainedVolumes {
     private static boolean hasOtherStart(RedisReplicaSet set) {
         return set.getSpec().bootstrap() != null
                 || set.getSpec().persistence().fromVolumeSnapshot() != null
-                || AnnotationCommands.annotation(set, IntentReader.ALLOW_DATA_LOSS)
+                || Annotations.get(set, IntentReader.ALLOW_DATA_LOSS)
                         .map(String::strip)
                         .equals(Optional.of("0"));
     }

@@ -3,8 +3,6 @@ package io.redisreplicaset.operator.reconcile.recovery;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
@@ -13,6 +11,7 @@ import io.redisreplicaset.operator.desired.InternalPasswordFile;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.Ownership;
+import io.redisreplicaset.operator.desired.PodFields;
 import io.redisreplicaset.operator.desired.PruneProtection;
 import io.redisreplicaset.operator.desired.SetIdentity;
 import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
@@ -237,11 +236,7 @@ public final class SetRecovery {
     }
 
     static boolean isBeingRestored(Pod pod) {
-        boolean hasFinished = pod.getStatus() != null
-                && pod.getStatus().getInitContainerStatuses().stream()
-                        .anyMatch(status ->
-                                VELERO_RESTORE.equals(status.getName()) && Boolean.TRUE.equals(status.getReady()));
-        return !hasFinished
+        return !PodFields.hasFinishedInit(pod, VELERO_RESTORE)
                 && !pod.isMarkedForDeletion()
                 && pod.getSpec().getInitContainers().stream()
                         .anyMatch(container -> VELERO_RESTORE.equals(container.getName()));
@@ -285,10 +280,7 @@ public final class SetRecovery {
         Map<String, String> missing = new HashMap<>(PruneProtection.ANNOTATIONS);
         missing.keySet().removeAll(pvc.getMetadata().getAnnotations().keySet());
         if (!missing.isEmpty() && !pvc.isMarkedForDeletion()) {
-            PersistentVolumeClaim patched = client.resource(pvc)
-                    .patch(
-                            PatchContext.of(PatchType.JSON_MERGE),
-                            json(Map.of("metadata", Map.of("annotations", missing))));
+            PersistentVolumeClaim patched = env.patch(pvc, Map.of("metadata", Map.of("annotations", missing)));
             env.metrics().wrote("persistentvolumeclaim");
             sources.pvcs.handleRecentResourceUpdate(ResourceID.fromResource(pvc), patched, pvc);
         }
@@ -299,28 +291,16 @@ public final class SetRecovery {
     }
 
     private StoredData live(RedisReplicaSet set) {
-        String namespace = set.getMetadata().getNamespace();
         Map<String, String> labels = Labels.selector(set.getMetadata().getName());
-        return new StoredData(
-                set,
-                client.persistentVolumeClaims()
-                        .inNamespace(namespace)
-                        .withLabels(labels)
-                        .list()
-                        .getItems(),
-                setPods.readUncached(set));
+        return new StoredData(set, env.list(set, PersistentVolumeClaim.class, labels), setPods.readUncached(set));
     }
 
     /// Patches the set's annotations. The patch includes the UID, so that it cannot apply to a re-created set with
     /// the same name.
     private void annotate(RedisReplicaSet set, Map<String, ?> annotations) {
         Map<String, Object> metadata = Map.of("uid", set.getMetadata().getUid(), "annotations", annotations);
-        client.resource(set).patch(PatchContext.of(PatchType.JSON_MERGE), json(Map.of("metadata", metadata)));
+        env.patch(set, Map.of("metadata", metadata));
         env.metrics().wrote("annotation");
-    }
-
-    private String json(Object patch) {
-        return client.getKubernetesSerialization().asJson(patch);
     }
 
     private static String names(List<Pod> pods) {

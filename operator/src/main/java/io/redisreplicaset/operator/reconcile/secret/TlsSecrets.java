@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.ShardSpec;
 import io.redisreplicaset.operator.api.TlsSpec;
 import io.redisreplicaset.operator.desired.Names;
+import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.desired.TlsSecret;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
@@ -183,7 +184,7 @@ final class TlsSecrets {
         ManagedCas before = present == null ? ManagedCas.NONE : ManagedCas.read(name, TlsSecret.files(present));
         ManagedCas after = before.at(now, setName, RANDOM);
         if (!after.files().equals(before.files())) {
-            secrets.write(set, TlsSecret.holding(set, name, after.files()), present);
+            secrets.write(set, NodeSecret.holding(set, name, after.files()), present);
         }
         return after;
     }
@@ -193,7 +194,7 @@ final class TlsSecrets {
     /// @return the Secret's new resourceVersion
     String deploy(RedisReplicaSet set, Credentials next) {
         String name = Names.nodesTlsSecret(set.getMetadata().getName());
-        Secret written = secrets.write(set, TlsSecret.holding(set, name, next.files()), ofNodes);
+        Secret written = secrets.write(set, NodeSecret.holding(set, name, next.files()), ofNodes);
         ofNodes = written;
         use(next);
         return written.getMetadata().getResourceVersion();

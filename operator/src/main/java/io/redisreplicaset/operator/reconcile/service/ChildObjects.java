@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
@@ -20,7 +19,7 @@ import io.redisreplicaset.operator.desired.SetNetworkPolicy;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
 import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
-import io.redisreplicaset.operator.telemetry.OperatorMetrics;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,16 +29,14 @@ import java.util.Set;
 
 /// Reconciles the child objects derived from the spec: Services, ServiceAccount, PodDisruptionBudget and NetworkPolicy.
 public final class ChildObjects {
-    private final KubernetesClient client;
+    private final OperatorEnvironment env;
     private final SetEventSources sources;
-    private final OperatorMetrics metrics;
     private final ServerSideApply serverSide;
 
-    public ChildObjects(KubernetesClient client, SetEventSources sources, OperatorMetrics metrics) {
-        this.client = client;
+    public ChildObjects(OperatorEnvironment env, SetEventSources sources) {
+        this.env = env;
         this.sources = sources;
-        this.metrics = metrics;
-        this.serverSide = new ServerSideApply(client, metrics);
+        this.serverSide = new ServerSideApply(env.client(), env.metrics());
     }
 
     /// Creates, updates or deletes the child objects to match the spec.
@@ -51,10 +48,11 @@ public final class ChildObjects {
         List<Obstacle> refusals = new ArrayList<>(applyServices(set));
         applyOrDelete(set.getSpec().podDisruptionBudget().enabled(), DisruptionBudget.budget(set), sources.budgets, set)
                 .ifPresent(refusals::add);
-        NetworkPolicy policy = SetNetworkPolicy.policy(set, Optional.ofNullable(client.getNamespace()));
+        NetworkPolicy policy =
+                SetNetworkPolicy.policy(set, Optional.ofNullable(env.client().getNamespace()));
         applyOrDeleteOptional(set.getSpec().networkPolicy().enabled(), policy, sources.policies, set)
                 .ifPresent(refusals::add);
-        refusals.addAll(new MetadataReconciler(client, sources, metrics).reconcile(set));
+        refusals.addAll(new MetadataReconciler(env, sources).reconcile(set));
         return refusals;
     }
 
@@ -130,16 +128,15 @@ public final class ChildObjects {
             } else if (cache.get(ResourceID.fromResource(object))
                     .filter(present -> present.hasOwnerReferenceFor(set) || Ownership.isOrphan(set, present))
                     .isPresent()) {
-                client.resource(object).delete();
-                metrics.wrote(object.getKind().toLowerCase(Locale.ROOT));
+                env.client().resource(object).delete();
+                env.metrics().wrote(object.getKind().toLowerCase(Locale.ROOT));
             }
             return Optional.empty();
         } catch (KubernetesClientException refused) {
             if (!ApiErrors.isLasting(refused)) {
                 throw refused;
             }
-            return Optional.of(Obstacle.of(
-                    object.getKind() + " " + object.getMetadata().getName() + ": " + ApiErrors.messageOf(refused)));
+            return Optional.of(ApiErrors.obstacle(object, refused));
         }
     }
 }

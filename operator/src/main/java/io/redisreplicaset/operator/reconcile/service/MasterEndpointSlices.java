@@ -12,9 +12,9 @@ import io.redisreplicaset.operator.desired.MasterEndpointSlice;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.Ownership;
 import io.redisreplicaset.operator.desired.UserMetadata;
+import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
-import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -162,8 +162,7 @@ public final class MasterEndpointSlices {
             metrics.wrote("endpointslice");
             return true;
         } catch (KubernetesClientException refused) {
-            if (refused.getCode() == HttpURLConnection.HTTP_CONFLICT
-                    || refused.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
+            if (ApiErrors.isStale(refused)) {
                 return false;
             }
             throw refused;

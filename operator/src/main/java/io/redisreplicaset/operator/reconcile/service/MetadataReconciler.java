@@ -1,14 +1,10 @@
 package io.redisreplicaset.operator.reconcile.service;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
@@ -19,8 +15,7 @@ import io.redisreplicaset.operator.desired.UserMetadata;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
 import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
-import io.redisreplicaset.operator.telemetry.OperatorMetrics;
-import java.net.HttpURLConnection;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,8 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Applies changes of `spec.inheritedMetadata` and `spec.pvcMetadata` to existing PVCs and EndpointSlices, which are
 /// not written with server-side apply.
-record MetadataReconciler(KubernetesClient client, SetEventSources sources, OperatorMetrics metrics) {
-    private static final JsonMapper JSON = new JsonMapper();
+record MetadataReconciler(OperatorEnvironment env, SetEventSources sources) {
 
     /// Updates the user-defined metadata of the set's PVCs and EndpointSlices.
     ///
@@ -57,7 +51,8 @@ record MetadataReconciler(KubernetesClient client, SetEventSources sources, Oper
                     .flatMap(metadata -> write(
                             slice,
                             sources.slices,
-                            () -> client.resource(
+                            () -> env.client()
+                                    .resource(
                                             slice.edit().withMetadata(metadata).build())
                                     .lockResourceVersion(metadata.getResourceVersion())
                                     .update()))
@@ -71,10 +66,7 @@ record MetadataReconciler(KubernetesClient client, SetEventSources sources, Oper
                 "resourceVersion", metadata.getResourceVersion(),
                 "labels", mergePatch(pvc.getMetadata().getLabels(), metadata.getLabels()),
                 "annotations", mergePatch(pvc.getMetadata().getAnnotations(), metadata.getAnnotations()));
-        return client.resource(pvc)
-                .patch(
-                        PatchContext.of(PatchType.JSON_MERGE),
-                        JSON.valueToTree(Map.of("metadata", changes)).toString());
+        return env.patch(pvc, Map.of("metadata", changes));
     }
 
     /// Builds the JSON merge patch that turns `from` into `to`. A null value removes a key.
@@ -92,17 +84,12 @@ record MetadataReconciler(KubernetesClient client, SetEventSources sources, Oper
             T cached, InformerEventSource<T, RedisReplicaSet> cache, Supplier<T> request) {
         try {
             cache.handleRecentResourceUpdate(ResourceID.fromResource(cached), request.get(), cached);
-            metrics.wrote(cached.getKind().toLowerCase(Locale.ROOT));
+            env.metrics().wrote(cached.getKind().toLowerCase(Locale.ROOT));
             return Optional.empty();
         } catch (KubernetesClientException refused) {
             // Do not report a conflict or a missing object: the informer will deliver the change, and a later reconcile
             // retries.
-            boolean isStale = refused.getCode() == HttpURLConnection.HTTP_CONFLICT
-                    || refused.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
-            return isStale
-                    ? Optional.empty()
-                    : Optional.of(Obstacle.of(cached.getKind() + " "
-                            + cached.getMetadata().getName() + ": " + ApiErrors.messageOf(refused)));
+            return ApiErrors.isStale(refused) ? Optional.empty() : Optional.of(ApiErrors.obstacle(cached, refused));
         }
     }
 }

@@ -1,10 +1,7 @@
 package io.redisreplicaset.operator.reconcile.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import io.redisreplicaset.operator.text.Digests;
 import java.util.Map;
 
 /// Detects drift between a Kubernetes object and its desired state. Pure.
@@ -18,12 +15,7 @@ final class ObjectDrift {
 
     /// Hashes the JSON of the desired state.
     static String hash(String json) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(json.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest).substring(0, HEX_DIGITS);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JVM does not support SHA-256", e);
-        }
+        return Digests.sha256(json).substring(0, HEX_DIGITS);
     }
 
     /// Whether `actual` contains every desired field with the same value. List elements are compared in order.

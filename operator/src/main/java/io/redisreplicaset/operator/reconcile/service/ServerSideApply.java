@@ -1,13 +1,12 @@
 package io.redisreplicaset.operator.reconcile.service;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.Annotations;
 import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.util.LinkedHashMap;
@@ -26,8 +25,6 @@ public record ServerSideApply(KubernetesClient client, OperatorMetrics metrics) 
     /// The annotation that holds a hash of the last applied state.
     static final String APPLIED = RedisReplicaSet.GROUP + "/applied";
 
-    private static final JsonMapper JSON = new JsonMapper();
-
     /// @throws IllegalStateException if the object exists but does not belong to the set
     public <T extends HasMetadata> void apply(T wanted, InformerEventSource<T, ?> cache, HasMetadata set) {
         String json = client.getKubernetesSerialization().asJson(wanted);
@@ -41,10 +38,7 @@ public record ServerSideApply(KubernetesClient client, OperatorMetrics metrics) 
         if (present.isPresent() && isAsApplied(json, hash, present.get())) {
             return;
         }
-        Map<String, String> annotations = new LinkedHashMap<>();
-        if (wanted.getMetadata().getAnnotations() != null) {
-            annotations.putAll(wanted.getMetadata().getAnnotations());
-        }
+        Map<String, String> annotations = new LinkedHashMap<>(Annotations.of(wanted));
         annotations.put(APPLIED, hash);
         wanted.getMetadata().setAnnotations(annotations);
         T applied = client.resource(wanted)
@@ -60,18 +54,12 @@ public record ServerSideApply(KubernetesClient client, OperatorMetrics metrics) 
     }
 
     private boolean isAsApplied(String wanted, String hash, HasMetadata present) {
-        Map<String, String> annotations = present.getMetadata().getAnnotations();
-        return annotations != null
-                && hash.equals(annotations.get(APPLIED))
+        return hash.equals(Annotations.of(present).get(APPLIED))
                 && ObjectDrift.isSubset(
                         tree(wanted), tree(client.getKubernetesSerialization().asJson(present)));
     }
 
-    private static JsonNode tree(String json) {
-        try {
-            return JSON.readTree(json);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot parse the JSON that the Kubernetes client produced", e);
-        }
+    private JsonNode tree(String json) {
+        return client.getKubernetesSerialization().unmarshal(json, JsonNode.class);
     }
 }

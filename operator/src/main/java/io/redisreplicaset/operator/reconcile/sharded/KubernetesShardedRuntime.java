@@ -1,8 +1,6 @@
 package io.redisreplicaset.operator.reconcile.sharded;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
@@ -10,9 +8,11 @@ import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetSpec;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.backup.ShardedBackups;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.page.SetJournal;
+import io.redisreplicaset.operator.reconcile.backup.BackupScheduleReconciler;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.SetStore;
 import io.redisreplicaset.operator.reconcile.secret.NamedSecrets;
@@ -21,6 +21,7 @@ import io.redisreplicaset.operator.shardcoordinator.ShardedSetRuntime;
 import io.redisreplicaset.operator.sharding.ShardingIntent;
 import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.topology.model.Action;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -31,21 +32,24 @@ import java.util.stream.Stream;
 
 /// Connects the coordinator of one sharded set to Kubernetes.
 final class KubernetesShardedRuntime implements ShardedSetRuntime {
+    /// The longest delay before a failed write of a backup is retried, or an overdue backup is reported.
+    private static final Duration MAX_WAIT = Duration.ofMinutes(1);
+
     private final ShardedContext cluster;
     private final OperatorEnvironment env;
     private final SharedObjects shared;
-    private final ShardedSetBackups backups;
+    private final BackupScheduleReconciler<RedisShardedSet> backups;
     private final SetStore<RedisShardedSetSpec, RedisShardedSetStatus, RedisShardedSet> store;
     private final SetJournal journal = new SetJournal();
     private Optional<Refusal> refusal = Optional.empty();
+    private List<Obstacle> backupFailures = List.of();
 
-    KubernetesShardedRuntime(
-            RedisShardedSet set, ShardedContext cluster, SharedObjects shared, ShardedSetBackups backups) {
+    KubernetesShardedRuntime(RedisShardedSet set, ShardedContext cluster, SharedObjects shared) {
 
         this.cluster = cluster;
         this.env = cluster.env();
         this.shared = shared;
-        this.backups = backups;
+        this.backups = new BackupScheduleReconciler<>(env, cluster.backups());
         this.store = new SetStore<>(env, set, RedisShardedSet::new, RedisShardedSetStatus.class);
     }
 
@@ -64,6 +68,15 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
                             emit(Action.emit(Reason.SPEC_REJECTED, why.finding().message())));
         }
         refusal = latest;
+    }
+
+    /// Creates and expires backups, unless the set is paused or invalid. Returns when to call it again.
+    Instant scheduleBackups(RedisShardedSet set, boolean isValid) {
+        backupFailures = List.of();
+        Duration wait = isValid && !set.getSpec().template().paused()
+                ? backups.reconcile(set, MAX_WAIT, latest -> backupFailures = latest)
+                : MAX_WAIT;
+        return env.steadyClock().instant().plus(wait);
     }
 
     SetJournal journal() {
@@ -89,18 +102,18 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
 
     @Override
     public List<Obstacle> failures() {
-        return Stream.concat(shared.failures().stream(), backups.failures().stream())
+        return Stream.concat(shared.failures().stream(), backupFailures.stream())
                 .toList();
     }
 
     @Override
     public ShardingIntent intent(ShardingIntent fromSpec) {
-        return backups.intent(resource(), fromSpec);
+        return ShardedBackups.intent(fromSpec, backups.backupsOf(resource()));
     }
 
     @Override
     public List<SetCondition> conditions() {
-        return backups.conditions(resource());
+        return backups.condition(resource()).stream().toList();
     }
 
     @Override
@@ -161,9 +174,7 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
         // The latest resource differs from `read` at most by this reconcile's own status update.
         String version = resource().getMetadata().getResourceVersion();
         var metadata = Map.of("resourceVersion", version, "annotations", Collections.singletonMap(annotation, null));
-        String patch = env.client().getKubernetesSerialization().asJson(Map.of("metadata", metadata));
-        var target = env.client().resource(resource());
-        env.writeUnlessConflict("annotation", () -> target.patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+        env.writeUnlessConflict("annotation", () -> env.patch(resource(), Map.of("metadata", metadata)));
         store.read();
     }
 

@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.reconcile.sharded;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -82,27 +81,19 @@ record ShardStore(OperatorEnvironment env, InformerEventSource<RedisReplicaSet, 
                 Map.of(Labels.SHARDED_SET, parent.getMetadata().getName());
         Optional<Obstacle> obstacle = present.isPresent()
                 ? creation.obstacle(present.get())
-                : creation.obstacle(list(parent, PersistentVolumeClaim.class, ofShard));
+                : creation.obstacle(env.list(parent, PersistentVolumeClaim.class, ofShard));
         if (index == 0) {
-            obstacle = obstacle.or(() -> creation.earlierFirstShard(list(parent, RedisReplicaSet.class, ofAll)))
-                    .or(() -> creation.earlierFirstShard(list(parent, PersistentVolumeClaim.class, ofAll)));
+            obstacle = obstacle.or(() -> creation.earlierFirstShard(env.list(parent, RedisReplicaSet.class, ofAll)))
+                    .or(() -> creation.earlierFirstShard(env.list(parent, PersistentVolumeClaim.class, ofAll)));
         }
         if (present.isEmpty() && of(parent).isEmpty()) {
-            obstacle = obstacle.or(() -> creation.unfinishedRestore(list(parent, PersistentVolumeClaim.class, ofAll)));
+            obstacle =
+                    obstacle.or(() -> creation.unfinishedRestore(env.list(parent, PersistentVolumeClaim.class, ofAll)));
         }
         if (obstacle.isPresent()) {
             throw new ObstacleException(obstacle.get());
         }
         return present;
-    }
-
-    private <T extends HasMetadata> List<T> list(RedisShardedSet parent, Class<T> kind, Map<String, String> labels) {
-        return env.client()
-                .resources(kind)
-                .inNamespace(parent.getMetadata().getNamespace())
-                .withLabels(labels)
-                .list()
-                .getItems();
     }
 
     /// Creates the shard's replica set, or becomes the owner of the existing one.

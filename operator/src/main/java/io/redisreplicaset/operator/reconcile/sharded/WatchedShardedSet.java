@@ -19,7 +19,6 @@ final class WatchedShardedSet implements AutoCloseable {
     private final SetReference reference;
     private final Runnable wake;
     private final SharedObjects shared;
-    private final ShardedSetBackups backups;
     private final KubernetesShardedRuntime runtime;
     private volatile @Nullable ShardedSetCoordinator coordinator;
 
@@ -28,8 +27,7 @@ final class WatchedShardedSet implements AutoCloseable {
         this.reference = SetReference.of(set);
         this.wake = wake;
         this.shared = new SharedObjects(cluster);
-        this.backups = new ShardedSetBackups(cluster);
-        this.runtime = new KubernetesShardedRuntime(set, cluster, shared, backups);
+        this.runtime = new KubernetesShardedRuntime(set, cluster, shared);
     }
 
     boolean isFor(RedisShardedSet set) {
@@ -47,7 +45,7 @@ final class WatchedShardedSet implements AutoCloseable {
         }
         List<Problem> problems = ShardedSetRules.problems(set, null);
         Instant next = shared.reconcile(set, problems.isEmpty());
-        next = Collections.min(List.of(next, backups.reconcile(set, problems.isEmpty())));
+        next = Collections.min(List.of(next, runtime.scheduleBackups(set, problems.isEmpty())));
         boolean hasShards = !cluster.shards().of(set).isEmpty();
         Optional<Refusal> refusal = Refusal.of(problems, hasShards ? List.of() : shared.failures());
         runtime.refuse(refusal);

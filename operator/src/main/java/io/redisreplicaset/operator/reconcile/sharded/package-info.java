@@ -8,7 +8,6 @@
 /// | `KubernetesShardedRuntime` | the coordinator's runtime on Kubernetes |
 /// | `ShardStore` | creates, adopts, updates and deletes the shards' RedisReplicaSets |
 /// | `SharedObjects` | the entry Service and the Secrets |
-/// | `ShardedSetBackups` | the backup schedule, retention and the `BackedUp` condition |
 /// | `Refusal` | shows in the status why a spec is not applied |
 @NullMarked
 package io.redisreplicaset.operator.reconcile.sharded;

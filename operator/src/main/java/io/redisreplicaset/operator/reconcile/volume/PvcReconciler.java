@@ -63,14 +63,8 @@ public final class PvcReconciler {
             return Optional.empty();
         }
         String setName = set.getMetadata().getName();
-        MemberPvcs present = new MemberPvcs(
-                setName,
-                env.client()
-                        .persistentVolumeClaims()
-                        .inNamespace(set.getMetadata().getNamespace())
-                        .withLabels(Labels.selector(setName))
-                        .list()
-                        .getItems());
+        MemberPvcs present =
+                new MemberPvcs(setName, env.list(set, PersistentVolumeClaim.class, Labels.selector(setName)));
         PvcName name = present.current(ordinal);
         if (present.named(name.toString()).isEmpty()) {
             create(set, name, present);
@@ -103,8 +97,7 @@ public final class PvcReconciler {
                 .flatMap(Optional::stream)
                 .filter(PvcReconciler::isBound)
                 .map(pvc -> Math.min(
-                        bytes(pvc.getSpec().getResources().getRequests()),
-                        bytes(pvc.getStatus().getCapacity())))
+                        PvcRequest.requestedBytes(pvc), bytes(pvc.getStatus().getCapacity())))
                 .min(Comparator.naturalOrder());
     }
 
@@ -194,7 +187,7 @@ public final class PvcReconciler {
                     .ifPresent(existingPvc -> volumes.add(new VolumePlan.Volume(
                             existingPvc.getMetadata().getName(),
                             view.record().isMaster(node),
-                            bytes(existingPvc.getSpec().getResources().getRequests()),
+                            PvcRequest.requestedBytes(existingPvc),
                             bytes(existingPvc.getStatus().getCapacity()),
                             view.fresh(node)
                                     .map(status -> status.disk().space())
@@ -212,24 +205,23 @@ public final class PvcReconciler {
         return current(set, ordinal)
                 .filter(PvcReconciler::isBound)
                 .map(pvc -> Math.max(
-                        bytes(pvc.getSpec().getResources().getRequests()),
-                        bytes(pvc.getStatus().getCapacity())));
+                        PvcRequest.requestedBytes(pvc), bytes(pvc.getStatus().getCapacity())));
     }
 
     private static boolean hasOwnRequest(PersistentVolumeClaim pvc) {
-        return String.valueOf(bytes(pvc.getSpec().getResources().getRequests()))
+        return String.valueOf(PvcRequest.requestedBytes(pvc))
                 .equals(pvc.getMetadata().getAnnotations().get(RESIZED_TO));
     }
 
     private static long bytes(Map<String, Quantity> amounts) {
-        return VolumePlan.bytes(amounts.get(STORAGE));
+        return PvcRequest.bytes(amounts.get(STORAGE));
     }
 
     /// Changes the PVC's storage request to the planned size.
     ///
     /// @return the error message if the API server rejected the change
     List<Obstacle> grow(RedisReplicaSet set, VolumePlan.Growth growth) {
-        String bytes = String.valueOf(VolumePlan.bytes(new Quantity(growth.size())));
+        String bytes = String.valueOf(PvcRequest.bytes(new Quantity(growth.size())));
         Map<String, Object> patch = Map.of(
                 "metadata", Map.of("annotations", Map.of(RESIZED_TO, bytes)),
                 "spec", Map.of("resources", Map.of("requests", Map.of(STORAGE, growth.size()))));
@@ -248,11 +240,7 @@ public final class PvcReconciler {
             return false;
         }
         try {
-            PersistentVolumeClaim patched = env.client()
-                    .resource(actual)
-                    .patch(
-                            PatchContext.of(PatchType.JSON_MERGE),
-                            env.client().getKubernetesSerialization().asJson(patch));
+            PersistentVolumeClaim patched = env.patch(actual, patch);
             env.metrics().wrote("persistentvolumeclaim");
             sources.pvcs.handleRecentResourceUpdate(ResourceID.fromResource(patched), patched, actual);
             return true;

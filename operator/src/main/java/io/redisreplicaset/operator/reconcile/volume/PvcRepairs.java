@@ -37,7 +37,7 @@ final class PvcRepairs {
                 .filter(pvc -> isUnprovisioned(set, pvc) && PvcRequest.isOutdated(set, pvc))
                 .forEach(pvc -> repairs.add(new Repair.DeletePvc(pvc)));
         pods.stream()
-                .filter(PvcRepairs::isPending)
+                .filter(PodNodes::isPending)
                 .forEach(pod -> NodeVolumes.mountedBy(pod)
                         .flatMap(name -> PvcName.parse(pvcs.set(), name))
                         .flatMap(name -> forPendingPod(set, pod, name, pvcs))
@@ -58,12 +58,6 @@ final class PvcRepairs {
                 && pod.getSpec().getNodeName() != null
                 && PodNodes.address(pod).isEmpty();
         return isDeadlocked ? Optional.of(new Repair.DeletePod(pod, name.toString())) : Optional.empty();
-    }
-
-    private static boolean isPending(Pod pod) {
-        return !pod.isMarkedForDeletion()
-                && pod.getStatus() != null
-                && "Pending".equals(pod.getStatus().getPhase());
     }
 
     /// Whether the PVC is still waiting for a dynamically provisioned volume, and so is safe to delete. A PVC with

@@ -16,6 +16,12 @@ import java.util.Optional;
 /// A data node replies with its status, which triggers the next decision. After a timeout its status becomes
 /// [Observation.Unknown]. A rejection yields a [RejectedCommand] and a fresh status.
 public sealed interface Action {
+    /// A command to a data node.
+    sealed interface NodeRequest extends Action {}
+
+    /// A change to the pods, processes or routing.
+    sealed interface PlatformRequest extends Action {}
+
     /// Saves the failover state by compare-and-swap on `expectedVersion`, and emits `events` if that succeeds.
     /// After a conflict, the next decision uses the newer stored state. Each decision contains at most one such
     /// action.
@@ -37,31 +43,31 @@ public sealed interface Action {
     /// Requests the data node's vote, as in Raft. The node records on disk that it voted for this operator process, and
     /// from then on refuses epochs older than `epoch`. The request may also be rejected, or time out after
     /// [Deadlines#COMMAND] and leave the node's status unknown.
-    record Fence(String node, long epoch) implements Action {}
+    record Fence(String node, long epoch) implements NodeRequest {}
 
     /// Promotes the data node to master for `epoch`, the election number. The node either confirms or rejects this.
     /// If it does not reply, its status becomes unknown and it may have been promoted.
     ///
     /// @param isUnproven whether the node belongs to a shard and may lack a committed slot record
     record Promote(String node, long epoch, int writeQuorum, List<String> voters, boolean isUnproven)
-            implements Action {
+            implements NodeRequest {
         public Promote {
             voters = List.copyOf(voters);
         }
     }
 
     /// Instructs the data node to replicate from `upstream`.
-    record Follow(String node, long epoch, String upstream, Address address) implements Action {}
+    record Follow(String node, long epoch, String upstream, Address address) implements NodeRequest {}
 
     /// Tells a data node which node is about to become master, so that it can open TLS connections there in
     /// advance. This is only an optimization that shortens the pause in writes.
-    record Expect(String node, Address master) implements Action {}
+    record Expect(String node, Address master) implements NodeRequest {}
 
     /// Pauses writes on the master for at most `millis`; 0 resumes them.
-    record Pause(String node, long millis) implements Action {}
+    record Pause(String node, long millis) implements NodeRequest {}
 
     /// Sets the complete list of peers with which the data node exchanges heartbeats.
-    record Peers(String node, List<Peer> peers) implements Action {
+    record Peers(String node, List<Peer> peers) implements NodeRequest {
         public Peers {
             peers = List.copyOf(peers);
         }
@@ -70,21 +76,21 @@ public sealed interface Action {
     record Peer(String name, Address address) {}
 
     /// Polls the data node. Afterwards its status is newer than this action, or unknown.
-    record PollStatus(String node) implements Action {}
+    record PollStatus(String node) implements NodeRequest {}
 
     /// Sets the data node's role label, by which clients are routed. A missing node is not an error.
-    record Label(String node, NodeRole role) implements Action {}
+    record Label(String node, NodeRole role) implements PlatformRequest {}
 
     /// Points the master Service at this data node, unless a later election (a higher `epoch`) has already updated
     /// the Service. Used only where the operator manages the endpoint itself: see [ObservedSet#endpoint].
-    record RouteClients(String node, long epoch) implements Action {}
+    record RouteClients(String node, long epoch) implements PlatformRequest {}
 
     /// Creates the data node unless it exists. In a persistent set it reuses its previous disk, if any.
-    record CreateNode(String node, String revision) implements Action {}
+    record CreateNode(String node, String revision) implements PlatformRequest {}
 
     /// Shuts the data node down gracefully and deletes it. Its disk is kept if the set is persistent and still needs
     /// the node.
-    record DeleteNode(String node, String why) implements Action {}
+    record DeleteNode(String node, String why) implements PlatformRequest {}
 
     /// Reports an event to the log, Events, conditions and metrics. Recent duplicates may be aggregated.
     record Emit(Reason reason, String message, Optional<String> node) implements Action {}

@@ -42,10 +42,6 @@ public record Activity(Work work, long busyMillis, long stalledMillis, String st
         return new Activity(work, millis, 0, "");
     }
 
-    public static Activity stalled(long millis, String reason) {
-        return new Activity(Work.NONE, 0, millis, reason);
-    }
-
     /// Whether the data node has been running one command or script for at least 100 ms.
     public boolean isOccupied() {
         return work != Work.NONE;

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.topology.model;
 import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.NodeRole;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,7 +96,7 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
     }
 
     private boolean appliesCurrentEpoch(NodeStatus status) {
-        long epoch = record.master().map(MasterRecord::epoch).orElse(0L);
+        long epoch = record.masterEpoch();
         return status.role() == NodeRole.REPLICA
                 && status.historyEpoch() == epoch
                 && !busyNodes().isBusyOrStalled(status);
@@ -143,5 +144,17 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
         List<ObservedNode> wanted = new ArrayList<>(observed.nodes());
         wanted.removeIf(node -> !intent.wants(node.name()));
         return wanted;
+    }
+
+    public boolean isUpToDate(ObservedNode node) {
+        return node.revision().equals(intent.revision());
+    }
+
+    public boolean isUpToDate(String name) {
+        return observed.node(name).filter(this::isUpToDate).isPresent();
+    }
+
+    public boolean hasBeenReady(ObservedNode node, Duration time) {
+        return node.readySince().filter(since -> !since.plus(time).isAfter(now)).isPresent();
     }
 }

@@ -14,11 +14,6 @@ public record DataLoss(long epoch, String how, Instant at, long replicatedLossEp
     /// The start of `how` for a loss that the user has approved.
     public static final String APPROVED = "allow-data-loss";
 
-    /// A loss that may include writes that a majority had.
-    public DataLoss(long epoch, String how, Instant at) {
-        this(epoch, how, at, epoch);
-    }
-
     /// The Events that report a loss, whether an election, a sharded set or a restore found it.
     public static List<Action.Emit> events(String how, boolean isReplicated) {
         Action.Emit lost = Action.emit(Reason.DATA_LOST, "Acknowledged writes may be lost: " + how);

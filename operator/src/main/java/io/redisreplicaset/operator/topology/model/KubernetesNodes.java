@@ -10,16 +10,12 @@ import java.util.Optional;
 /// @param leaving why the Kubernetes node appears to be draining, such as `host-1 is cordoned`
 /// @param names the Kubernetes node's name, if the pod is scheduled
 public record KubernetesNodes(Map<String, String> zones, Map<String, String> leaving, Map<String, String> names) {
-    public static final KubernetesNodes UNKNOWN = new KubernetesNodes(Map.of(), Map.of());
+    public static final KubernetesNodes UNKNOWN = new KubernetesNodes(Map.of(), Map.of(), Map.of());
 
     public KubernetesNodes {
         zones = Map.copyOf(zones);
         leaving = Map.copyOf(leaving);
         names = Map.copyOf(names);
-    }
-
-    public KubernetesNodes(Map<String, String> zones, Map<String, String> leaving) {
-        this(zones, leaving, Map.of());
     }
 
     public Optional<String> zoneOf(String node) {

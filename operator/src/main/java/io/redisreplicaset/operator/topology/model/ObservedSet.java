@@ -21,11 +21,6 @@ public record ObservedSet(List<ObservedNode> nodes, Optional<MasterEndpoint> end
         this(nodes, endpoint, KubernetesNodes.UNKNOWN);
     }
 
-    /// Creates an observation for a runtime that routes clients by the role label.
-    public ObservedSet(List<ObservedNode> nodes) {
-        this(nodes, Optional.empty());
-    }
-
     public ObservedSet on(KubernetesNodes known) {
         return new ObservedSet(nodes, endpoint, known);
     }

@@ -88,6 +88,11 @@ public record SetIntent(
                 namespace);
     }
 
+    /// Whether the data node is neither scaled away nor fenced.
+    public boolean isInService(String name) {
+        return wants(name) && !fences(name);
+    }
+
     public boolean fences(String name) {
         return maintenance.fencedNodes().contains(name);
     }

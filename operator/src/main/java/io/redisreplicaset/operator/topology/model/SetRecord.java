@@ -95,6 +95,11 @@ public record SetRecord(
         return lastDataLoss.map(DataLoss::replicatedLossEpoch).orElse(0L);
     }
 
+    /// Returns 0 if there is no master yet.
+    public long masterEpoch() {
+        return master.map(MasterRecord::epoch).orElse(0L);
+    }
+
     public boolean isMaster(String name) {
         return master.filter(known -> known.node().name().equals(name)).isPresent();
     }

@@ -32,15 +32,14 @@ public final class BrokenNodes {
     }
 
     static boolean isReplaced(ClusterView view, ObservedNode node) {
-        if (isUpToDate(view, node) || node.deleting() || view.record().attempt().isPresent()) {
+        if (view.isUpToDate(node) || node.deleting() || view.record().attempt().isPresent()) {
             return false;
         }
         if (CanaryStart.isNew(view)) {
             return node.failure().isPresent() || node.address().isEmpty();
         }
         return isDown(view, node)
-                && view.intent().wants(node.name())
-                && !view.intent().fences(node.name())
+                && view.intent().isInService(node.name())
                 && view.intent().maintenance().rolloutGates().hold().isEmpty()
                 && (node.address().isEmpty() || !newSpecFails(view));
     }
@@ -55,10 +54,6 @@ public final class BrokenNodes {
     /// A pod that has run may run again, so it keeps its spec while the new one fails elsewhere.
     private static boolean newSpecFails(ClusterView view) {
         return view.wantedNodes().stream()
-                .anyMatch(node -> isUpToDate(view, node) && node.failure().isPresent());
-    }
-
-    private static boolean isUpToDate(ClusterView view, ObservedNode node) {
-        return node.revision().equals(view.intent().revision());
+                .anyMatch(node -> view.isUpToDate(node) && node.failure().isPresent());
     }
 }

@@ -44,16 +44,9 @@ public final class PreferredMaster {
         return status.priorityRank() < master.priorityRank()
                 && status.hasHealthyDisk()
                 && !status.hasFailedToApply()
-                && SwitchoverTargets.isInService(view, target)
+                && view.intent().isInService(target.name())
                 && !view.observed().hosts().isLeaving(target.name())
-                && (isUpToDate(view, target.name()) || !isUpToDate(view, nameOfMaster(view)));
-    }
-
-    private static boolean isUpToDate(ClusterView view, String name) {
-        return view.observed()
-                .node(name)
-                .filter(node -> node.revision().equals(view.intent().revision()))
-                .isPresent();
+                && (view.isUpToDate(target.name()) || !view.isUpToDate(nameOfMaster(view)));
     }
 
     private static String nameOfMaster(ClusterView view) {

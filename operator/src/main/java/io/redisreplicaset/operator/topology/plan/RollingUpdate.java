@@ -74,7 +74,7 @@ final class RollingUpdate {
     /// update cannot proceed while they are unhealthy, and the new revision may fix them.
     private static List<ObservedNode> outdated(ClusterView view) {
         return view.wantedNodes().stream()
-                .filter(node -> !node.revision().equals(view.intent().revision()))
+                .filter(node -> !view.isUpToDate(node))
                 .sorted(Comparator.comparing(
                                 (ObservedNode node) -> node.failure().isEmpty())
                         .thenComparing(node -> failure(view, node).isEmpty())
@@ -129,9 +129,9 @@ final class RollingUpdate {
         if (voter.isPresent() && losesItsDisk) {
             EpochChangeRequest.ChangeVoters request =
                     VoterPlan.without(view, voter.get(), node.name() + " is replaced and loses its disk");
-            boolean canBeCommitted =
-                    view.holders(request.group()) >= request.group().writeQuorum();
-            return new Plan(List.of(), canBeCommitted ? Optional.of(request) : Optional.empty());
+            return new Plan(
+                    List.of(),
+                    VoterPlan.canBeCommitted(view, request.group()) ? Optional.of(request) : Optional.empty());
         }
         return new Plan(List.of(delete(view, node)), Optional.empty());
     }
@@ -165,13 +165,11 @@ final class RollingUpdate {
 
     private static Plan replaceOnlyNode(ClusterView view, ObservedNode only) {
         if (!view.intent().persistent()) {
-            return new Plan(
-                    List.of(Action.emit(
-                            Reason.ROLLING_UPDATE_HALTED,
-                            only.name() + " is the only node and has no persistent disk: replacing it would lose its"
-                                    + " data. Scale up, or delete it by hand",
-                            only.name())),
-                    Optional.empty());
+            return emitting(
+                    Reason.ROLLING_UPDATE_HALTED,
+                    only.name() + " is the only node and has no persistent disk: replacing it would lose its"
+                            + " data. Scale up, or delete it by hand",
+                    only.name());
         }
         return only.deleting()
                 ? new Plan(List.of(), Optional.empty())
@@ -221,10 +219,7 @@ final class RollingUpdate {
         if (node.isEmpty() || status.isEmpty() || node.get().deleting()) {
             return false;
         }
-        boolean isStable = node.get()
-                .readySince()
-                .filter(since -> !since.plus(pace(view).stabilization()).isAfter(view.now()))
-                .isPresent();
+        boolean isStable = view.hasBeenReady(node.get(), pace(view).stabilization());
         boolean isMaster = view.record().isMaster(name) && status.get().role() == NodeRole.MASTER;
         return (isStable || isUnreadyByItsSpec(view, node.get(), status.get()))
                 && !pace(view).lags(view, status.get())
@@ -242,7 +237,7 @@ final class RollingUpdate {
                 && node.failure().isPresent()
                 && status.intact()
                 && !status.awaitsSave()
-                && !node.revision().equals(view.intent().revision());
+                && !view.isUpToDate(node);
     }
 
     private static Plan waitOrHalt(ClusterView view) {
@@ -252,7 +247,7 @@ final class RollingUpdate {
                     .plus(Deadlines.UPDATE_STEP)
                     .plus(pace(view).stabilization())
                     .minus(Deadlines.STABLE);
-            boolean isNew = node.revision().equals(view.intent().revision());
+            boolean isNew = view.isUpToDate(node);
             Optional<String> failure = failure(view, node);
             if (isNew && node.refusesToRun()) {
                 actions.add(Action.emit(

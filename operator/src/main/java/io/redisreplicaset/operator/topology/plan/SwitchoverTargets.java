@@ -3,7 +3,6 @@ package io.redisreplicaset.operator.topology.plan;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
-import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.Voter;
 import java.util.Comparator;
@@ -24,7 +23,7 @@ public final class SwitchoverTargets {
     public static List<Voter> all(ClusterView view) {
         return view.record().config().voters().stream()
                 .filter(voter -> !view.record().isMaster(voter.name()))
-                .filter(voter -> isInService(view, voter) || isStopgap(view, voter))
+                .filter(voter -> view.intent().isInService(voter.name()) || isStopgap(view, voter))
                 .filter(voter -> view.observed()
                         .disk(voter)
                         .filter(node -> !node.deleting())
@@ -36,10 +35,6 @@ public final class SwitchoverTargets {
                                 && status.canPromise())
                         .isPresent())
                 .toList();
-    }
-
-    static boolean isInService(ClusterView view, Voter voter) {
-        return view.intent().wants(voter.name()) && !view.intent().fences(voter.name());
     }
 
     private static boolean isStopgap(ClusterView view, Voter voter) {
@@ -73,15 +68,11 @@ public final class SwitchoverTargets {
                                 !view.fresh(voter).orElseThrow().hasHealthyDisk())
                         .thenComparing(voter -> !view.isSynced(view.fresh(voter).orElseThrow()))
                         .thenComparing(isUrgent(view) ? preference : INDIFFERENT)
-                        .thenComparing(voter -> !isInService(view, voter))
+                        .thenComparing(voter -> !view.intent().isInService(voter.name()))
                         .thenComparing(voter -> view.fresh(voter).orElseThrow().hasFailedToApply())
                         .thenComparing(voter -> view.observed().hosts().isLeaving(voter.name()))
                         .thenComparing(voter -> view.fresh(voter).orElseThrow().isLastResort())
-                        .thenComparing(voter -> !view.observed()
-                                .node(voter.name())
-                                .orElseThrow()
-                                .revision()
-                                .equals(view.intent().revision()))
+                        .thenComparing(voter -> !view.isUpToDate(voter.name()))
                         .thenComparing(preference)
                         .thenComparingInt(
                                 voter -> view.fresh(voter).orElseThrow().priority())
@@ -105,8 +96,7 @@ public final class SwitchoverTargets {
     private static boolean isWarm(ClusterView view, Voter voter) {
         return view.observed()
                 .node(voter.name())
-                .flatMap(ObservedNode::readySince)
-                .filter(since -> !since.plus(Deadlines.WARM).isAfter(view.now()))
+                .filter(node -> view.hasBeenReady(node, Deadlines.WARM))
                 .isPresent();
     }
 }

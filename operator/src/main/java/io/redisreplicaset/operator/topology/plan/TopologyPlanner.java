@@ -7,7 +7,6 @@ import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.KubernetesNodes;
-import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.SetIntent;
@@ -122,7 +121,7 @@ public final class TopologyPlanner {
 
     private static List<Action> follows(ClusterView view, Upstreams upstreams) {
         List<Action> actions = new ArrayList<>();
-        long epoch = view.record().master().map(MasterRecord::epoch).orElse(0L);
+        long epoch = view.record().masterEpoch();
         for (Map.Entry<String, ObservedNode> entry : upstreams.byName().entrySet()) {
             ObservedNode node = view.observed().node(entry.getKey()).orElseThrow();
             Optional<NodeStatus> status = view.fresh(node);
@@ -238,7 +237,7 @@ public final class TopologyPlanner {
     /// Likewise if such an election chose a target, which may have become master unnoticed.
     private static Optional<EpochChangeRequest> renewal(ClusterView view) {
         SetRecord record = view.record();
-        long epoch = record.master().map(MasterRecord::epoch).orElse(0L);
+        long epoch = record.masterEpoch();
         return view.observed().nodes().stream()
                 .filter(node -> view.fresh(node)
                         .filter(status -> status.promisedEpoch() > epoch)
@@ -285,15 +284,12 @@ public final class TopologyPlanner {
                         .anyMatch(target -> target.name().equals(name)))
                 // Do not promote a replica that is scaled down, taken out of service, or has `replica-priority 0`. That
                 // would trigger another switchover at once.
-                .filter(name -> view.intent().wants(name) && !view.intent().fences(name))
+                .filter(view.intent()::isInService)
                 .filter(name ->
                         view.fresh(name).filter(NodeStatus::isLastResort).isEmpty() || allAreLastResorts(view))
                 // Do not promote a replica with an outdated pod. The rolling update would move the master away from it
                 // again, causing a loop.
-                .filter(name -> view.observed()
-                        .node(name)
-                        .filter(node -> node.revision().equals(view.intent().revision()))
-                        .isPresent())
+                .filter(view::isUpToDate)
                 .map(name -> new EpochChangeRequest.Switchover(Optional.of(name), "asked for by switchover-to"));
     }
 
@@ -329,14 +325,12 @@ public final class TopologyPlanner {
         if (!hosts.isLeaving(master.name())) {
             return Optional.empty();
         }
-        String revision = view.intent().revision();
         return SwitchoverTargets.best(view)
                 .filter(target -> !hosts.isLeaving(target.name()))
                 .filter(target ->
                         view.fresh(target).filter(NodeStatus::hasHealthyDisk).isPresent())
                 .flatMap(view.observed()::disk)
-                .filter(target ->
-                        target.revision().equals(revision) || !master.revision().equals(revision))
+                .filter(target -> view.isUpToDate(target) || !view.isUpToDate(master))
                 .map(_ -> new EpochChangeRequest.Switchover(
                         Optional.empty(),
                         master.name() + " must leave its Kubernetes node: "

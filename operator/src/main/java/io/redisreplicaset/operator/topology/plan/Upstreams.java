@@ -203,9 +203,7 @@ final class Upstreams {
     }
 
     private boolean isInService(ObservedNode node) {
-        return view.intent().wants(node.name())
-                && !node.deleting()
-                && !view.intent().fences(node.name());
+        return view.intent().isInService(node.name()) && !node.deleting();
     }
 
     private boolean canRelayTo(ObservedNode candidate, ObservedNode node) {
@@ -217,10 +215,7 @@ final class Upstreams {
         if (status.isEmpty() || !isInService(candidate) || candidate.address().isEmpty() || isCutOff(candidate)) {
             return false;
         }
-        boolean isStable = candidate
-                .readySince()
-                .filter(since -> !since.plus(Deadlines.STABLE).isAfter(view.now()))
-                .isPresent();
-        return follows(node, candidate) || (view.isSynced(status.get()) && isStable);
+        return follows(node, candidate)
+                || (view.isSynced(status.get()) && view.hasBeenReady(candidate, Deadlines.STABLE));
     }
 }

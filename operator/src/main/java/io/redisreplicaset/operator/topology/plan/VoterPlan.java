@@ -48,7 +48,7 @@ final class VoterPlan {
                 && view.holders(config) == config.size();
     }
 
-    private static boolean canBeCommitted(ClusterView view, VoterGroup group) {
+    static boolean canBeCommitted(ClusterView view, VoterGroup group) {
         return view.holders(group) >= group.writeQuorum();
     }
 

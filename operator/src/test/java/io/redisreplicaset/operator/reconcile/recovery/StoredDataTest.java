@@ -8,9 +8,9 @@ import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.desired.DesiredObjects;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.NodePods;
-import io.redisreplicaset.operator.desired.NodeVolumes;
 import io.redisreplicaset.operator.desired.SetIdentity;
 import io.redisreplicaset.operator.desired.TlsSetup;
 import java.util.List;
@@ -118,7 +118,7 @@ final class StoredDataTest {
         RedisReplicaSet deleted = set("persistence: {enabled: true, size: 1Gi, reclaimPolicy: Delete}");
         deleted.getMetadata().setUid("old");
 
-        assertThat(inheritance(vault, List.of(NodeVolumes.pvc(deleted, 0).orElseThrow())))
+        assertThat(inheritance(vault, List.of(DesiredObjects.pvc(deleted, 0).orElseThrow())))
                 .isEqualTo(new RetainedVolumes.Garbage(List.of("data-s-0")));
     }
 
@@ -167,7 +167,7 @@ final class StoredDataTest {
     }
 
     private static PersistentVolumeClaim pvc(String setId, int ordinal) {
-        return NodeVolumes.pvc(earlier(setId), ordinal).orElseThrow();
+        return DesiredObjects.pvc(earlier(setId), ordinal).orElseThrow();
     }
 
     private static Pod pod(String setId, int ordinal) {

@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.desired.ShardSets;
 import io.redisreplicaset.operator.desired.TlsSecret;
 import io.redisreplicaset.operator.failure.Obstacle;
@@ -40,7 +41,7 @@ final class TlsSecretsTest {
     }
 
     private TlsSecrets runningWithMine() {
-        api.stored.put("mine", TlsSecret.holding(THEIRS, "mine", mine.files()));
+        api.stored.put("mine", NodeSecret.holding(THEIRS, "mine", mine.files()));
         return readByANewOperator(THEIRS, NOW);
     }
 
@@ -127,7 +128,7 @@ final class TlsSecretsTest {
     @Test
     void a_corrupted_secret_is_not_deployed_and_a_new_operator_can_still_connect_to_the_nodes() {
         runningWithMine();
-        api.stored.put("mine", TlsSecret.holding(THEIRS, "mine", Map.of("tls.crt", "oops")));
+        api.stored.put("mine", NodeSecret.holding(THEIRS, "mine", Map.of("tls.crt", "oops")));
 
         TlsSecrets secrets = readByANewOperator(THEIRS, NOW);
 
@@ -150,7 +151,7 @@ final class TlsSecretsTest {
 
     @Test
     void an_unowned_secret_with_the_same_name_is_not_modified() {
-        Secret foreign = TlsSecret.holding(OWN, "cache-tls-ca", Map.of());
+        Secret foreign = NodeSecret.holding(OWN, "cache-tls-ca", Map.of());
         foreign.getMetadata().setOwnerReferences(List.of());
         foreign.getMetadata().setLabels(Map.of());
         api.stored.put("cache-tls-ca", foreign);

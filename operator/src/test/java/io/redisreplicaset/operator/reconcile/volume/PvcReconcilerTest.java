@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.desired.DesiredObjects;
 import io.redisreplicaset.operator.desired.Labels;
-import io.redisreplicaset.operator.desired.NodeVolumes;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +26,7 @@ final class PvcReconcilerTest {
     void the_pvc_of_an_adopted_set_gets_the_label_of_its_sharded_set() {
         var shard = SpecYaml.set("cache", "{persistence: {enabled: true, size: 1Gi}, shard: {of: orders, index: 0}}");
 
-        assertThat(PvcReconciler.difference(NodeVolumes.pvc(shard, 0).orElseThrow(), pvcWith("size: 1Gi")))
+        assertThat(PvcReconciler.difference(DesiredObjects.pvc(shard, 0).orElseThrow(), pvcWith("size: 1Gi")))
                 .containsEntry("metadata", Map.of("labels", Map.of(Labels.SHARDED_SET, "orders")));
     }
 
@@ -35,15 +35,15 @@ final class PvcReconcilerTest {
         String spec = "persistence: {enabled: true, size: 1Gi}, shard: {of: orders, index: 0}";
         var restoring = SpecYaml.set("cache", "{" + spec + ", bootstrap: {fromBackup: {name: b}}}");
         var restored = SpecYaml.set("cache", "{" + spec + "}");
-        PersistentVolumeClaim marked = NodeVolumes.pvc(restoring, 0).orElseThrow();
+        PersistentVolumeClaim marked = DesiredObjects.pvc(restoring, 0).orElseThrow();
 
         assertThat(PvcReconciler.difference(marked, marked)).isEmpty();
-        assertThat(PvcReconciler.difference(NodeVolumes.pvc(restored, 0).orElseThrow(), marked))
+        assertThat(PvcReconciler.difference(DesiredObjects.pvc(restored, 0).orElseThrow(), marked))
                 .hasToString("{metadata={annotations={redisreplicaset.io/unfinished-restore=null}}}");
     }
 
     private static PersistentVolumeClaim pvcWith(String persistence) {
-        return NodeVolumes.pvc(SpecYaml.set("cache", "persistence: {enabled: true, " + persistence + "}"), 0)
+        return DesiredObjects.pvc(SpecYaml.set("cache", "persistence: {enabled: true, " + persistence + "}"), 0)
                 .orElseThrow();
     }
 }

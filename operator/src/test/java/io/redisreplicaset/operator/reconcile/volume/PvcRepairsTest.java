@@ -9,8 +9,8 @@ import io.fabric8.kubernetes.api.model.TypedLocalObjectReference;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.desired.DesiredObjects;
 import io.redisreplicaset.operator.desired.NodePods;
-import io.redisreplicaset.operator.desired.NodeVolumes;
 import io.redisreplicaset.operator.desired.PvcName;
 import io.redisreplicaset.operator.desired.PvcRequest;
 import io.redisreplicaset.operator.desired.TlsSetup;
@@ -29,7 +29,7 @@ final class PvcRepairsTest {
 
     private static PersistentVolumeClaim pvc(String persistence, String phase) {
         RedisReplicaSet set = set(persistence);
-        return NodeVolumes.pvc(set, 0)
+        return DesiredObjects.pvc(set, 0)
                 .orElseThrow()
                 .edit()
                 .editMetadata()

@@ -29,7 +29,7 @@ final class TreeLayoutTest {
             known.put(SetFixture.name(i), zones.substring(i, i + 1));
         }
         known.values().removeIf("?"::equals);
-        set.hosts = new KubernetesNodes(known, Map.of());
+        set.hosts = new KubernetesNodes(known, Map.of(), Map.of());
         IntStream.of(silent).forEach(ordinal -> set.with(ordinal, NodeFixture::silent));
         ClusterView view = set.view();
         return new Upstreams(view, view.observed().nodes().getFirst())

@@ -1,0 +1,19 @@
+package io.redisreplicaset.operator.desired;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/// Reads annotations, whose map is null if a manifest has an empty `annotations:`.
+public final class Annotations {
+    private Annotations() {}
+
+    public static Map<String, String> of(HasMetadata object) {
+        return Objects.requireNonNullElse(object.getMetadata().getAnnotations(), Map.of());
+    }
+
+    public static Optional<String> get(HasMetadata object, String name) {
+        return Optional.ofNullable(of(object).get(name));
+    }
+}

@@ -1,0 +1,48 @@
+package io.redisreplicaset.operator.desired;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Looks up parts of a pod, which may have sidecars and no status yet.
+public final class PodFields {
+    private PodFields() {}
+
+    static Optional<Container> nodeContainer(Pod pod) {
+        return pod.getSpec().getContainers().stream()
+                .filter(container -> NodeContainer.NAME.equals(container.getName()))
+                .findFirst();
+    }
+
+    public static List<String> nodeArguments(Pod pod) {
+        return nodeContainer(pod).map(Container::getArgs).orElse(List.of());
+    }
+
+    public static Stream<PodCondition> conditions(Pod pod, String status) {
+        return Stream.ofNullable(pod.getStatus())
+                .flatMap(present -> present.getConditions().stream())
+                .filter(condition -> status.equals(condition.getStatus()));
+    }
+
+    public static Optional<PodCondition> condition(Pod pod, String type, String status) {
+        return conditions(pod, status)
+                .filter(each -> type.equals(each.getType()))
+                .findFirst();
+    }
+
+    public static boolean schedulerMessageContains(Pod pod, String words) {
+        return condition(pod, "PodScheduled", "False")
+                .map(PodCondition::getMessage)
+                .filter(message -> message.contains(words))
+                .isPresent();
+    }
+
+    public static boolean hasFinishedInit(Pod pod, String container) {
+        return Stream.ofNullable(pod.getStatus())
+                .flatMap(status -> status.getInitContainerStatuses().stream())
+                .anyMatch(status -> container.equals(status.getName()) && Boolean.TRUE.equals(status.getReady()));
+    }
+}
