@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.backup.ShardedBackups;
 import io.redisreplicaset.operator.failure.Obstacle;
+import io.redisreplicaset.operator.failure.ObstacleException;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.page.SetJournal;
 import io.redisreplicaset.operator.reconcile.backup.BackupScheduleReconciler;
@@ -155,7 +156,8 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
 
     private void requireValidSpec() {
         if (refusal.isPresent()) {
-            throw new IllegalStateException("the spec is invalid: see the condition Accepted");
+            throw new ObstacleException(
+                    new Obstacle(Obstacle.Cause.OBJECT_INVALID, "the spec is invalid: see the condition Accepted"));
         }
     }
 
