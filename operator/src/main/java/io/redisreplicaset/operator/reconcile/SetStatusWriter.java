@@ -14,6 +14,7 @@ import io.redisreplicaset.operator.reconcile.kube.SetStore;
 import io.redisreplicaset.operator.resource.HealthReport;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetReference;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,8 @@ import java.util.function.UnaryOperator;
 /// reconcile and the [FailoverGuard] use it concurrently.
 final class SetStatusWriter {
     private static final String RECONCILING = "reconciling";
+    /// A step may have no result for ever, as during an election that waits for the user.
+    static final Duration MAX_INCONCLUSIVE = Duration.ofSeconds(30);
 
     final SetStore<RedisReplicaSetSpec, RedisReplicaSetStatus, RedisReplicaSet> store;
     final Obstacles obstacles;
@@ -31,6 +34,8 @@ final class SetStatusWriter {
     private volatile Optional<SpecRejection> rejection = Optional.empty();
     /// A new leader knows no obstacles, so those in the status stay until it has run every step that could find them.
     private volatile boolean keepsStoredObstacles = true;
+
+    private volatile Optional<Instant> firstReconcileAt = Optional.empty();
 
     SetStatusWriter(RedisReplicaSet set, OperatorEnvironment env, Runnable wake) {
         this.env = env;
@@ -117,7 +122,11 @@ final class SetStatusWriter {
     /// @param isConclusive false if a step has put off the work that would find its obstacles
     void reconcileSucceeded(boolean isConclusive) {
         obstacles.source(RECONCILING).end(List.of());
-        if (keepsStoredObstacles && isConclusive && !obstacles.awaitsFirstResult()) {
+        Instant now = env.steadyClock().instant();
+        Instant first = firstReconcileAt.orElse(now);
+        firstReconcileAt = Optional.of(first);
+        boolean isOverdue = now.isAfter(first.plus(MAX_INCONCLUSIVE));
+        if (keepsStoredObstacles && (isOverdue || (isConclusive && !obstacles.awaitsFirstResult()))) {
             keepsStoredObstacles = false;
             stored().getStatus().problem(ConditionType.OBSTRUCTED).ifPresent(_ -> wake.run());
         }
@@ -127,6 +136,7 @@ final class SetStatusWriter {
     void standBy() {
         obstacles.clear();
         keepsStoredObstacles = true;
+        firstReconcileAt = Optional.empty();
     }
 
     /// Drops all obstacles, because no operator works on the set.

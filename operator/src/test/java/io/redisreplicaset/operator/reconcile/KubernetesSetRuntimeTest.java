@@ -34,6 +34,7 @@ final class KubernetesSetRuntimeTest {
     private final EventRecorder recorder = new EventRecorder(client, "operator", metrics, CLOCK);
 
     private RedisReplicaSet onServer = atEpoch(1);
+    private Instant steadyNow = CLOCK.instant();
 
     /// The wall clock is read while a status is built, which is when the guard interferes.
     private final KubernetesSetRuntime runtime = runtime(() -> {
@@ -101,6 +102,20 @@ final class KubernetesSetRuntimeTest {
         assertThat(onServer.getStatus().holds(ConditionType.STALLED)).isFalse();
     }
 
+    @Test
+    void a_new_leader_drops_a_stored_obstacle_after_30_seconds_even_if_an_election_stays_open() {
+
+        SetStatusWriter writer = runtime(CLOCK).parts().status;
+        writer.reconcileFailed(onServer, new IllegalStateException("exceeded quota"));
+        writer.standBy();
+        writer.reconcileSucceeded(false);
+
+        steadyNow = steadyNow.plus(SetStatusWriter.MAX_INCONCLUSIVE).plusSeconds(1);
+        writer.reconcileSucceeded(false);
+
+        assertThat(nextStatus(writer).holds(ConditionType.OBSTRUCTED)).isFalse();
+    }
+
     private RedisReplicaSetStatus nextStatus(SetStatusWriter writer) {
         writer.report(onServer, Phase.RUNNING, status -> status);
         return onServer.getStatus();
@@ -124,7 +139,7 @@ final class KubernetesSetRuntimeTest {
         SetEvents events = new SetEvents(recorder, metrics, CLOCK);
         KubernetesNodeEventSource hosts = new KubernetesNodeEventSource(client, _ -> {});
         ReconcileContext cluster = new ReconcileContext(
-                new OperatorEnvironment(client, events, metrics, CLOCK, wallClock),
+                new OperatorEnvironment(client, events, metrics, () -> steadyNow, wallClock),
                 null,
                 null,
                 null,

@@ -231,7 +231,7 @@ public final class PlacementReconciler {
         return ". It is re-created on a new volume. PVC " + pvc + " is kept: delete it when it is no longer needed";
     }
 
-    /// Returns when a pod may next be replaced or moved, or a failed API write retried, but no later than `latest`.
+    /// Returns when a pod may next be replaced or moved, but no later than `latest`.
     public Instant nextReconcileAt(Instant latest) {
         return nextChange.isBefore(latest) ? nextChange : latest;
     }

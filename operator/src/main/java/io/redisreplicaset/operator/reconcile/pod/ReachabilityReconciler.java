@@ -82,8 +82,7 @@ public final class ReachabilityReconciler {
         return changes;
     }
 
-    /// Returns when to reconcile next: when a silent data node's timeout expires, or a failed API write is due for
-    /// a retry. Never later than `latest`.
+    /// Returns when to reconcile next: when a silent data node's timeout expires. Never later than `latest`.
     public Instant nextReconcileAt(Instant latest) {
         return nextChange.isBefore(latest) ? nextChange : latest;
     }
