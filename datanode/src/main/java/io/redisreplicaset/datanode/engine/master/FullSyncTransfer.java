@@ -18,6 +18,8 @@ final class FullSyncTransfer {
     /// The time for sending in one event-loop iteration. TLS takes 40 ms per MiB until the JIT has compiled it.
     private static final long SLICE_NANOS = 500_000;
 
+    private static final long MAX_PAUSE_NANOS = 50_000_000;
+
     private final Environment env;
     private final NodeStats stats;
     private final ReplicaPeer replica;
@@ -28,6 +30,7 @@ final class FullSyncTransfer {
 
     private boolean isBegun;
     private boolean isOutOfTime;
+    private long resumeNanos;
 
     FullSyncTransfer(
             Environment env, NodeStats stats, ReplicaPeer replica, SnapshotTail tail, boolean isSentWhileWritten) {
@@ -51,11 +54,16 @@ final class FullSyncTransfer {
         return tail.isComplete();
     }
 
-    /// Sends the available RDB bytes until the connection is full or the time slice is over.
+    /// Sends the available RDB bytes until the connection is full or the time slice is over. Clients get back the time
+    /// by which a slice overran, because one event-loop iteration reads only a small part of a pipeline.
     ///
     /// @return whether the whole RDB has been sent
     boolean sendAvailable() {
-        long deadline = env.clock().nanos() + SLICE_NANOS;
+        long nowNanos = env.clock().nanos();
+        if (isOutOfTime && nowNanos - resumeNanos < 0) {
+            return false;
+        }
+        long deadline = nowNanos + SLICE_NANOS;
         isOutOfTime = false;
         while (!isOutOfTime && mayBegin() && replica.output().canTakeMore()) {
             ByteBuf block = tail.next();
@@ -65,7 +73,9 @@ final class FullSyncTransfer {
             begin();
             write(block);
             replica.output().flush();
-            isOutOfTime = env.clock().nanos() - deadline > 0;
+            long overrunNanos = env.clock().nanos() - deadline;
+            isOutOfTime = overrunNanos > 0;
+            resumeNanos = deadline + overrunNanos + Math.min(overrunNanos, MAX_PAUSE_NANOS);
         }
         boolean isSent = isBegun && tail.isConsumed();
         if (isSent && mark != null) {
@@ -75,9 +85,9 @@ final class FullSyncTransfer {
         return isSent;
     }
 
-    /// Whether [#sendAvailable] must run again at once.
-    boolean isOutOfTime() {
-        return isOutOfTime;
+    /// The time until [#sendAvailable] must run again; `Long.MAX_VALUE` while it waits for the connection or the RDB.
+    long nanosUntilNextRun() {
+        return isOutOfTime ? Math.max(0, resumeNanos - env.clock().nanos()) : Long.MAX_VALUE;
     }
 
     private boolean mayBegin() {

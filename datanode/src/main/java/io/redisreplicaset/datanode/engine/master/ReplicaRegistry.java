@@ -190,15 +190,14 @@ public final class ReplicaRegistry {
     /// How long the event loop may sleep. Returns 0 if writes ran after the last send to the replicas ([#pump]), so
     /// that they are sent without delay.
     public long nanosUntilNextRun() {
+        long nanos = backPressure.nanosUntilNextRun();
         for (int i = 0; i < attached.size(); i++) {
             FullSyncTransfer transfer = attached.get(i).transfer();
-            if (transfer != null && transfer.isOutOfTime()) {
-                return 0;
+            if (transfer != null) {
+                nanos = Math.min(nanos, transfer.nanosUntilNextRun());
             }
         }
-        return !attached.isEmpty() && pumpedOffset != writePath.stream().offset()
-                ? 0
-                : backPressure.nanosUntilNextRun();
+        return !attached.isEmpty() && pumpedOffset != writePath.stream().offset() ? 0 : nanos;
     }
 
     /// Tracks the last offset with hash field TTLs, and disconnects replicas that may not support them. Those would
