@@ -153,7 +153,7 @@ final class ObstaclesIT {
 
     @Test
     void an_obstacle_stays_in_every_status_that_a_restarted_operator_writes(@TempDir Path disks) throws IOException {
-        try (OperatedNamespace here = OperatedNamespace.open(client, "restarted", disks)) {
+        try (OperatedNamespace here = OperatedNamespace.open(client, "kept-obstacle", disks)) {
             OperatedSet cache = here.set();
             cache.create("{replicas: 1}");
             cache.awaitRunning();
@@ -173,7 +173,7 @@ final class ObstaclesIT {
                 written.add(status);
                 return status.masterEpoch() > epoch && status.holds(ConditionType.READY);
             });
-            try (OperatorProcess _ = OperatedNamespace.startOperator(client, "restarted", as -> as)) {
+            try (OperatorProcess _ = OperatedNamespace.startOperator(client, "kept-obstacle", as -> as)) {
                 assertThat(elected).succeedsWithin(TIMEOUT);
                 assertThat(written).allSatisfy(status -> {
                     assertThat(status.problem(ConditionType.OBSTRUCTED).map(SetCondition::reason))
