@@ -10,6 +10,7 @@ final class FakeOutput implements ReplicaOutput {
     private final ByteArrayOutputStream taken = new ByteArrayOutputStream();
     boolean isFull;
     boolean delaysSmallPackets;
+    Runnable onFlush = () -> {};
 
     /// Returns and clears the bytes written since the last call.
     byte[] take() {
@@ -35,7 +36,9 @@ final class FakeOutput implements ReplicaOutput {
     }
 
     @Override
-    public void flush() {}
+    public void flush() {
+        onFlush.run();
+    }
 
     @Override
     public long pendingBytes() {

@@ -390,4 +390,20 @@ final class ReplicaSnapshotsTest {
         assertThat(before.delaysSmallPackets).isFalse();
         assertThat(after.delaysSmallPackets).isTrue();
     }
+
+    @Test
+    void after_a_slow_block_an_rdb_transfer_leaves_the_main_thread_to_clients_for_as_long() {
+        node.settings.set(Directives.RDB_COMPRESSION, false);
+        node.set(0, "large", "x".repeat(500_000));
+        ReplicaPeer replica = replica(false);
+        ((FakeOutput) replica.output()).onFlush = () -> node.clock.advanceMillis(10);
+        runIterations(10);
+        assertThat(taken(replica).length).isBetween(1, 200_000);
+        assertThat(registry.nanosUntilNextRun()).isBetween(9_000_000L, 10_000_000L);
+
+        node.clock.advanceMillis(10);
+        runIterations(1);
+
+        assertThat(taken(replica)).isNotEmpty();
+    }
 }
