@@ -17,7 +17,7 @@ final class AbsentDataHolder {
 
     /// Returns `step`, unless it aborts such a bootstrap.
     static FailoverStep awaitedIn(FailoverStep step, Attempt open, ClusterView view) {
-        if (!isOnlyRecordOfData(open, view) || !closesAttempt(step) || Election.dataLossIsAllowed(view)) {
+        if (!isOnlyRecordOfData(open, view) || !closesAttempt(step) || DataLossElection.isApproved(view)) {
             return step;
         }
         Voter holder = open.target().orElseThrow();

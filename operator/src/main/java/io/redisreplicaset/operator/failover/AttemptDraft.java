@@ -73,7 +73,7 @@ record AttemptDraft(
     /// outrank the new one.
     private static boolean mayDismissPermitHolders(ClusterView view, CoordinatorState memory) {
         return (view.intent().selfElection() || view.record().permitLimit() > 0)
-                && (Election.dataLossIsAllowed(view)
+                && (DataLossElection.isApproved(view)
                         || memory.outage().dueLoss(view).isPresent());
     }
 }

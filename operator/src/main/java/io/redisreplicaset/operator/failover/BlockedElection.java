@@ -91,7 +91,7 @@ final class BlockedElection {
 
     private static String ignoredApproval(ClusterView view) {
         OptionalLong named = view.intent().allowDataLoss();
-        return named.isEmpty() || Election.dataLossIsAllowed(view)
+        return named.isEmpty() || DataLossElection.isApproved(view)
                 ? ""
                 : ". allow-data-loss is ignored: expected " + view.record().epoch() + ", got " + named.getAsLong();
     }

@@ -115,7 +115,7 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
     private Optional<String> approvedNewVolumes() {
         boolean isEmpty = !view.intent().isRestored()
                 && promisers.stream().noneMatch(candidate -> candidate.status().hasHistory());
-        return Election.dataLossIsAllowed(view) && isEmpty
+        return DataLossElection.isApproved(view) && isEmpty
                 ? Optional.of("it starts empty on new volumes")
                 : Optional.empty();
     }
@@ -124,7 +124,7 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
     private Optional<String> approvedEmptyStart() {
         return promisers.stream()
                 .filter(candidate ->
-                        Election.dataLossIsAllowed(view) && !candidate.status().intact())
+                        DataLossElection.isApproved(view) && !candidate.status().intact())
                 .findFirst()
                 .map(BootstrapElection::describeEmpty);
     }

@@ -50,6 +50,11 @@ final class CandidateOrder implements Comparator<CandidateOrder.Candidate> {
                             .isPresent());
         }
 
+        /// An empty data node fits every lineage.
+        boolean isOfLineage(long rootEpoch) {
+            return status.rootEpoch() == 0 || status.rootEpoch() == rootEpoch;
+        }
+
         /// Returns the candidate as it will be after voting. The vote request (FENCE) kills a running script
         /// that has not written anything, so such a node will no longer be busy.
         Candidate onceFenced(ClusterView view) {

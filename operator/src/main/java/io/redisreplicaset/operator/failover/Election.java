@@ -5,7 +5,6 @@ import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.failover.CandidateOrder.Candidate;
 import io.redisreplicaset.operator.failover.ElectionResult.VotersBefore;
 import io.redisreplicaset.operator.topology.model.ClusterView;
-import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.operator.topology.model.HistoryPosition;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
@@ -24,7 +23,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Evaluates one election: which nodes to ask for a vote, whether enough have voted, and which node wins. A node that
+/// Evaluates one election: whether enough of its [Electorate] have voted, and which node wins. A node that
 /// votes stops accepting writes, and permanently rejects the masters of earlier elections.
 ///
 /// Each election is evaluated twice. First, a forecast assumes that every available node votes, so that writes are not
@@ -37,6 +36,7 @@ final class Election {
     private final Optional<VoterGroup> wantedVoters;
     private final boolean bootstrapWaitOver;
     private final Optional<LossCountdown> dueLoss;
+    private final Electorate electorate;
     /// The list of voting nodes, recovered from the nodes' own data because the replica set's status was lost or
     /// outdated. Empty in the normal case, and again once a majority of them has confirmed a new master.
     private final Optional<LatestMarker> unrecorded;
@@ -63,51 +63,25 @@ final class Election {
         this.preferred = preferred;
         this.wantedVoters = wantedVoters;
         this.bootstrapWaitOver = bootstrapWaitOver;
-    }
-
-    /// Whether the user has approved data loss with the `allow-data-loss` annotation. The annotation names an epoch,
-    /// and is valid only until a later election chooses a master. [RecycledVolumes] need none.
-    static boolean dataLossIsAllowed(ClusterView view) {
-        if (RecycledVolumes.needsNoApproval(view)) {
-            return true;
-        }
-        SetRecord record = view.record();
-        return view.intent().allowDataLoss().isPresent()
-                && view.intent().allowDataLoss().getAsLong() >= record.targetedEpoch()
-                && view.intent().allowDataLoss().getAsLong() <= record.epoch();
+        this.electorate = Electorate.of(this.view, kind, preferred, dueLoss.isPresent());
     }
 
     private boolean mayLoseData(Map<String, Candidate> promisers) {
-        return (dataLossIsAllowed(view) && kind != FailoverKind.VOTERS)
+        return (DataLossElection.isApproved(view) && kind != FailoverKind.VOTERS)
                 || dueLoss.filter(countdown -> countdown.approves(new LossPolicy(view, promisers)))
                         .isPresent();
     }
 
     /// Returns the data nodes that are asked to vote in this election.
     List<ObservedNode> electorate() {
-        List<ObservedNode> nodes = view.observed().nodes();
-        if (kind == FailoverKind.VOTERS && !view.record().hasOpenPermit()) {
-            // Changing the list of voting nodes needs only the master's vote, because a master that has not restarted
-            // holds every committed write. Under a permit, only the others know whether it has a successor.
-            return nodes.stream()
-                    .filter(node -> preferred
-                            .filter(voter -> voter.name().equals(node.name()))
-                            .isPresent())
-                    .toList();
-        }
-        boolean asksAll = kind == FailoverKind.BOOTSTRAP || dataLossIsAllowed(view) || dueLoss.isPresent();
-        Set<String> names = view.record().voters().stream().map(Voter::name).collect(Collectors.toSet());
-        return nodes.stream()
-                .filter(node ->
-                        names.contains(node.name()) || (asksAll && view.intent().wants(node.name())))
-                .toList();
+        return electorate.nodes();
     }
 
     /// Predicts the election result before any vote is requested, assuming that every node able to vote does so.
     ElectionResult forecast() {
-        ElectionResult result = evaluate(this::canPromise, true);
+        ElectionResult result = evaluate(electorate.expected(_ -> true));
         return result instanceof ElectionResult.Lacking(String why, boolean isRisk)
-                ? new ElectionResult.Lacking(why + unableToPromise(), isRisk)
+                ? new ElectionResult.Lacking(why + electorate.unableToPromise(), isRisk)
                 : result;
     }
 
@@ -117,33 +91,14 @@ final class Election {
     ///
     /// @param isCounted selects the nodes whose votes to count
     Optional<String> lackingPromises(Predicate<ObservedNode> isCounted) {
-        Map<String, Candidate> voters = promisers(isCounted, this::canPromise, true);
+        Map<String, Candidate> voters = electorate.expected(isCounted);
         voters.keySet().removeIf(id -> !view.record().isVoter(id));
         if (kind == FailoverKind.VOTERS
                 && view.record().hasOpenPermit()
                 && voters.values().stream().noneMatch(this::mayWin)) {
-            return Optional.of("the master must vote" + unableToPromise());
+            return Optional.of("the master must vote" + electorate.unableToPromise());
         }
-        return rule(voters).lacking(view.record().groups()).map(lacking -> lacking + unableToPromise());
-    }
-
-    /// Lists the nodes that are reachable but cannot vote, because of a long command or a disk error. The text is
-    /// appended to the message about missing votes.
-    private String unableToPromise() {
-        return electorate().stream()
-                .flatMap(node -> view
-                        .fresh(node)
-                        .filter(status -> !canPromise(status))
-                        .map(status -> status.canPromise()
-                                ? "; " + node.name() + " cannot vote until its command finishes"
-                                : "; the disk of " + node.name() + " cannot store a vote: "
-                                        + status.disk().error())
-                        .stream())
-                .collect(Collectors.joining());
-    }
-
-    private boolean canPromise(NodeStatus status) {
-        return status.canPromise() && !view.busyNodes().cannotPromise(status);
+        return rule(voters).lacking(view.record().groups()).map(lacking -> lacking + electorate.unableToPromise());
     }
 
     /// Counts the votes that were actually cast, and returns the result. A vote counts only if it is for this `epoch`
@@ -155,32 +110,17 @@ final class Election {
                 .filter(promised -> promised > epoch)
                 .max(Comparator.naturalOrder());
         return later.<ElectionResult>map(ElectionResult.Superseded::new)
-                .orElseGet(() -> evaluate(status -> status.hasPromised(epoch, coordinator), false));
+                .orElseGet(() -> evaluate(electorate.promised(epoch, coordinator)));
     }
 
-    private Map<String, Candidate> promisers(
-            Predicate<ObservedNode> isCounted, Predicate<NodeStatus> hasPromised, boolean isForecast) {
-        Map<String, Candidate> promisers = new LinkedHashMap<>();
-        for (ObservedNode node : electorate().stream().filter(isCounted).toList()) {
-            Optional<NodeStatus> status =
-                    isForecast ? view.fresh(node) : node.status().known();
-            status.filter(hasPromised)
-                    .map(known -> Candidate.of(view, node, known))
-                    .map(candidate -> isForecast ? candidate.onceFenced(view) : candidate)
-                    .ifPresent(candidate -> promisers.put(candidate.voter().nodeId(), candidate));
-        }
-        return promisers;
-    }
-
-    private ElectionResult evaluate(Predicate<NodeStatus> hasPromised, boolean isForecast) {
-        Map<String, Candidate> promisers = promisers(_ -> true, hasPromised, isForecast);
+    private ElectionResult evaluate(Map<String, Candidate> promisers) {
         BootstrapElection start = new BootstrapElection(view, preferred, inOrder(promisers.values()));
         if (kind == FailoverKind.BOOTSTRAP && view.intent().disks() == StorageKind.RESTORED_VOLUMES) {
             return start.restored();
         }
         return waitForAll(promisers.size())
                 .or(() -> start.risk()
-                        .filter(_ -> !dataLossIsAllowed(view))
+                        .filter(_ -> !DataLossElection.isApproved(view))
                         .map(risk -> new ElectionResult.Lacking(risk, true)))
                 .orElseGet(() -> view.record().groups().isEmpty() || discardsVoters(promisers.keySet())
                         ? start.result()
@@ -231,7 +171,8 @@ final class Election {
         if (lacking.isPresent()) {
             return mayLoseData(promisers)
                     ? electWithDataLoss(promisers, lacking.get())
-                    : new ElectionResult.Lacking(lacking.get(), noVoterIsPending(groups) || allDesiredCanPromise());
+                    : new ElectionResult.Lacking(
+                            lacking.get(), electorate.noVoterIsPending() || allDesiredCanPromise());
         }
         return isRecoveryGroup() && !newVotersHoldAll(voters)
                 ? new ElectionResult.Lacking("the new voters have not caught up with the master", false)
@@ -347,18 +288,6 @@ final class Election {
                 .anyMatch(status -> !view.record().isVoter(status.nodeId()) && status.hasHistory());
     }
 
-    /// Whether it is pointless to wait for more votes. True if each voting node is either available already, has
-    /// lost its disk, or has been stuck in a command beyond `busyTimeoutMillis`.
-    private boolean noVoterIsPending(List<VoterGroup> groups) {
-        return groups.stream()
-                .flatMap(group -> group.voters().stream())
-                .allMatch(voter -> view.isGone(voter)
-                        || view.fresh(voter)
-                                .filter(status ->
-                                        canPromise(status) || view.busyNodes().isOverdue(status))
-                                .isPresent());
-    }
-
     /// Whether every pod in the spec is able to vote. Applies only if the list of voters had to be recovered from
     /// the nodes' data. Any voter that is still missing was then scaled away or has lost its disk, so waiting is
     /// pointless.
@@ -370,8 +299,9 @@ final class Election {
     }
 
     private ElectionResult choose(Map<String, Candidate> eligible, Map<String, Candidate> voters) {
-        List<Candidate> own =
-                eligible.values().stream().filter(this::isOwnLineage).toList();
+        List<Candidate> own = eligible.values().stream()
+                .filter(candidate -> candidate.isOfLineage(rootEpoch()))
+                .toList();
         Optional<HistoryPosition> max = own.stream().map(Candidate::position).max(Comparator.naturalOrder());
         if (max.isEmpty()) {
             return new ElectionResult.Lacking(
@@ -453,13 +383,8 @@ final class Election {
         return isRecoveryGroup() ? VotersBefore.ARE_DISMISSED : VotersBefore.ARE_ASKED;
     }
 
-    private boolean isOwnLineage(Candidate candidate) {
-        long root = candidate.status().rootEpoch();
-        return root == 0
-                || root
-                        == unrecorded
-                                .map(LatestMarker::rootEpoch)
-                                .orElse(view.record().rootEpoch());
+    private long rootEpoch() {
+        return unrecorded.map(LatestMarker::rootEpoch).orElse(view.record().rootEpoch());
     }
 
     /// Chooses which nodes have voting rights under the new master. If a change of that list is unfinished, the
@@ -482,40 +407,7 @@ final class Election {
     }
 
     private ElectionResult electWithDataLoss(Map<String, Candidate> promisers, String risk) {
-        boolean isRecycled = RecycledVolumes.isFirstElection(view);
-        boolean isByPolicy = !dataLossIsAllowed(view);
-        String approval = isByPolicy ? LossPolicy.FIELD : DataLoss.APPROVED;
-        long value = isByPolicy
-                ? view.intent().acceptDataLossAfter().orElseThrow().toSeconds()
-                : view.intent().allowDataLoss().orElse(0);
-        PossibleLoss loss = isRecycled
-                ? RecycledVolumes.loss()
-                : PossibleLoss.ofReplicatedData(approval + ": " + value + "; " + risk);
-        List<Candidate> all = inOrder(promisers.values());
-        return all.stream()
-                .filter(candidate -> !candidate.isBusy())
-                .min(Comparator.comparing((Candidate candidate) -> !isOwnLineage(candidate))
-                        .thenComparing(new CandidateOrder(preferred)))
-                .<ElectionResult>map(winner -> new ElectionResult.Won(
-                        winner.voter(),
-                        view.intent()
-                                .groupOf(all.stream()
-                                        .filter(candidate -> !candidate.isBusy() && canSync(candidate, winner))
-                                        .map(Candidate::voter)
-                                        .toList()),
-                        winner.rootEpoch(view.record()),
-                        VotersBefore.ARE_DISMISSED,
-                        "holds " + winner.position().inWords() + ", the most recent among the reachable nodes"
-                                + (isRecycled ? "" : "; by " + approval),
-                        Optional.of(loss),
-                        List.of()))
-                .orElseGet(() -> new ElectionResult.Lacking("no reachable node can be promoted", false));
-    }
-
-    /// A master never overwrites a data set that began before its own. As a voter, such a replica could keep every
-    /// write from committing.
-    private boolean canSync(Candidate replica, Candidate master) {
-        return !replica.status().hasHistory() || replica.status().rootEpoch() >= master.rootEpoch(view.record());
+        return new DataLossElection(view, rootEpoch(), preferred, inOrder(promisers.values())).result(risk);
     }
 
     private static List<Candidate> inOrder(Collection<Candidate> candidates) {

@@ -22,7 +22,7 @@ final class StoppedMaster {
     static ElectionResult awaitedIn(ElectionResult result, ClusterView view, CoordinatorState memory) {
         boolean waits = result instanceof ElectionResult.Won won
                 && view.intent().persistent()
-                && !Election.dataLossIsAllowed(view)
+                && !DataLossElection.isApproved(view)
                 && memory.outage()
                         .dueLoss(view)
                         .filter(countdown -> countdown.approves(LossPolicy.forecast(view)))

@@ -30,11 +30,12 @@
 /// - [PermitGrant]: lets the voters elect without the operator. [SelfElectedMaster]: adopts their winner.
 /// - [MissedSwitchovers]: target rotation and backoff after failed switchovers.
 /// - [MasterHealth]: failure detection. [Election], [ElectionRule], [CandidateOrder]: selection of the next master.
-///   [ElectionResult]: the outcome.
+///   [Electorate]: the nodes that vote. [ElectionResult]: the outcome.
 /// - [LastWriters]: what the last master's promise proves. [PossibleLoss]: the report if a loss cannot be ruled out.
 ///   [StoppedMaster]: the wait that may avoid one. [BlockedElection]: the advice if no election can be held.
 ///   [AbsentDataHolder]: the wait that keeps a bootstrap from forgetting data.
 /// - [LossPolicy], [LossCountdown]: whether and when a loss is accepted without the annotation.
+///   [DataLossElection]: the election after a loss was accepted.
 /// - [BootstrapElection]: the bootstrap election. [LatestMarker]: recovers the voters if the record was lost.
 ///   [LostDisks]: detects that a cache has lost all its disks.
 ///   [RecycledVolumes]: the first election of a shard without slots, on old volumes.

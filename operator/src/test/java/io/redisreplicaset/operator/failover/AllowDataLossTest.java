@@ -72,10 +72,11 @@ final class AllowDataLossTest {
         fresh.volumes = StorageKind.RECYCLED_VOLUMES;
         running.volumes = StorageKind.RECYCLED_VOLUMES;
 
-        assertThat(Election.dataLossIsAllowed(fresh.view())).isTrue();
-        assertThat(Election.dataLossIsAllowed(fresh.with(2, NodeFixture::silent).view()))
+        assertThat(DataLossElection.isApproved(fresh.view())).isTrue();
+        assertThat(DataLossElection.isApproved(
+                        fresh.with(2, NodeFixture::silent).view()))
                 .isFalse();
-        assertThat(Election.dataLossIsAllowed(running.view())).isFalse();
+        assertThat(DataLossElection.isApproved(running.view())).isFalse();
     }
 
     @Test
@@ -109,11 +110,11 @@ final class AllowDataLossTest {
         set.record(record -> record.withMaster(new MasterRecord(set.voter(0), 5), 1));
 
         set.allowDataLoss = OptionalLong.of(4);
-        assertThat(Election.dataLossIsAllowed(set.view())).isFalse();
+        assertThat(DataLossElection.isApproved(set.view())).isFalse();
         set.allowDataLoss = OptionalLong.of(6);
-        assertThat(Election.dataLossIsAllowed(set.view())).isFalse();
+        assertThat(DataLossElection.isApproved(set.view())).isFalse();
         set.allowDataLoss = OptionalLong.of(5);
-        assertThat(Election.dataLossIsAllowed(set.view())).isTrue();
+        assertThat(DataLossElection.isApproved(set.view())).isTrue();
     }
 
     @Test

@@ -399,6 +399,36 @@ final class SelfElectionSimTest {
     }
 
     @Test
+    void an_approval_re_elects_a_fenced_master_whose_other_voters_have_both_lost_data() {
+        Schedule at = permitted(3);
+        at.writeWithout("n-0");
+        at.immediatelyWhen(() -> !at.node("n-0").isMaster(), () -> at.kill("n-1"), () -> at.loseDisk("n-2"));
+        at.until(() -> at.coordinator("alpha").phaseReason().contains("allow-data-loss="));
+
+        at.sim()
+                .changeIntent(
+                        intent -> IntentChange.allowDataLoss(intent, record(at).epoch()));
+        at.awaitConvergence();
+
+        assertThat(record(at).isMaster("n-0")).isTrue();
+    }
+
+    @Test
+    void a_change_of_voters_waits_for_killed_replicas_to_become_intact() {
+        Schedule at = permitted(3);
+        at.cut("n-0", "n-1", "n-2");
+        at.kill("n-1");
+        at.kill("n-2");
+        at.sim().changeIntent(intent -> IntentChange.selfElection(intent, false));
+        at.advance(10_000);
+
+        at.healAll();
+        at.awaitConvergence();
+
+        assertThat(record(at).lastDataLoss()).isEmpty();
+    }
+
+    @Test
     void the_master_is_not_fenced_for_a_change_of_voters_whose_other_voter_has_just_died() {
         Schedule at = permitted(3);
         at.immediatelyWhen(() -> at.isAt(FailoverStage.FENCING), at.pod("n-1")::freeze, () -> at.loseDisk("n-2"));
