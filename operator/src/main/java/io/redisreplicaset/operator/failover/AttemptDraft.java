@@ -59,7 +59,7 @@ record AttemptDraft(
         if (leftOut > 0) {
             all.add(Action.emit(
                     Reason.EPOCHS_SKIPPED,
-                    "Continuing with epoch " + attempt.epoch() + ": a data node that does not answer may know epochs"
+                    "Continuing with epoch " + attempt.epoch() + ": a data node may know epochs"
                             + " that the status does not, so " + leftOut + " are skipped. No action is needed"));
         }
         return new FailoverStep(

@@ -76,7 +76,7 @@ final class NodeProcess {
         return running != null && running.equals(ready) && running.isAlive();
     }
 
-    /// Returns why the node is not running; empty once it is ready.
+    /// Returns why the node is not running; empty once it has been ready again.
     Optional<NodeFailure> lastFailure() {
         return isReady() ? Optional.empty() : lastFailure;
     }
@@ -204,6 +204,9 @@ final class NodeProcess {
                 failures = answer ? 0 : failures + 1;
                 ready = answer || (wasReady && failures < ReadinessProbe.FAILURES) ? asked : null;
                 boolean isReady = isReady();
+                if (isReady && !wasReady) {
+                    lastFailure = Optional.empty();
+                }
                 if (isReady != wasReady) {
                     onChange.run();
                 }
