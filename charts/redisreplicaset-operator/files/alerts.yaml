@@ -175,7 +175,7 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: No operator pod is the leader, so no set can fail over.
+          summary: No operator pod is the leader, so only sets with selfElection can fail over.
           runbook_url: RUNBOOK.md#rrsnooperator
       - alert: RrsDataLost
         expr: sum(increase(rrs_operator_events_total{reason="ReplicatedDataLost"}[15m])) > 0
