@@ -120,7 +120,7 @@ public record HeartbeatAnswer(
                 reported);
     }
 
-    boolean isOfSelfElectedMaster() {
+    public boolean isOfSelfElectedMaster() {
         return isOfMaster()
                 && ballot.filter(shown -> shown.candidate().equals(nodeId)).isPresent();
     }

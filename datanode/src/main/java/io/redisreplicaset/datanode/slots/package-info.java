@@ -34,6 +34,7 @@
 /// | `OutgrownCopy` | a lower bound for that memory, from a failed copy |
 /// | [RoutingMap] | the addresses and slots of all shards |
 /// | [Routes], [ElectedMaster] | that map with the self-elected masters; the announcement of one |
+/// | [UnannouncedMaster] | when a replica announces its master |
 /// | `SlotSyntax` | parsing that the text forms share |
 @NullMarked
 package io.redisreplicaset.datanode.slots;

@@ -47,6 +47,25 @@ final class ShardElectionIT {
         }
     }
 
+    @Test
+    void a_replica_redirects_to_a_winner_that_cannot_announce_itself(@TempDir Path directory) throws IOException {
+        try (ShardedSet set = ShardedSet.start(directory, 1, 3, "--replicaset-durability", "quorum")) {
+            set.assign("0-16383");
+            set.awaitReplicas(SOURCE);
+            survivors(set, SOURCE).forEach(set::pushMapWithout);
+
+            killMasterUnderPermit(set, SOURCE);
+
+            await().atMost(Server.TIMEOUT.multipliedBy(3)).pollInSameThread().untilAsserted(() -> {
+                set.awaitSelfElection(SOURCE);
+                assertThat(survivors(set, SOURCE))
+                        .map(node -> call(node, "SET {b} v"))
+                        .containsExactlyInAnyOrder(
+                                "OK", "-MOVED 3300 " + set.master(SOURCE).address());
+            });
+        }
+    }
+
     private static void killMasterUnderPermit(ShardedSet set, int shard) {
         set.master(shard).process().killAtOnce();
         for (Member node : survivors(set, shard)) {

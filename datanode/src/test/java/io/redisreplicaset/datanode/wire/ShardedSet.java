@@ -141,7 +141,17 @@ final class ShardedSet implements AutoCloseable {
         pushMap();
     }
 
+    /// Gives `node` a map from before it joined.
+    void pushMapWithout(Member node) {
+        slots(node, "MAP", sealedMap(each -> each.equals(node) ? "f".repeat(40) : each.nodeId()));
+    }
+
     private void pushMap(Function<Member, String> nodeId) {
+        String sealed = sealedMap(nodeId);
+        shards.forEach(set -> set.all().forEach(node -> slots(node, "MAP", sealed)));
+    }
+
+    private String sealedMap(Function<Member, String> nodeId) {
         List<String> lines = new ArrayList<>(List.of("slots " + owners));
         lines.add("password " + Base64.getEncoder().encodeToString(Ascii.bytes(LINK_PASSWORD)));
         masters.forEach((shard, master) -> {
@@ -153,8 +163,7 @@ final class ShardedSet implements AutoCloseable {
             }
         });
         lines.add("id " + lines.hashCode());
-        String sealed = Seals.of(NodeProcess.SET_PASSWORD, String.join("\n", lines));
-        shards.forEach(set -> set.all().forEach(node -> slots(node, "MAP", sealed)));
+        return Seals.of(NodeProcess.SET_PASSWORD, String.join("\n", lines));
     }
 
     int ownerOf(int slot) {

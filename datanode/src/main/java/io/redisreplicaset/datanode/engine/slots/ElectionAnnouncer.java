@@ -23,14 +23,14 @@ final class ElectionAnnouncer {
     }
 
     /// Does nothing if the last announcement is less than a period old. A link carries one request at a time.
-    void announce(ElectedMaster self, List<RoutingMap.Node> recipients, long nowNanos) {
+    void announce(ElectedMaster master, List<RoutingMap.Node> recipients, long nowNanos) {
         if (nowNanos < nextNanos) {
             return;
         }
         nextNanos = nowNanos + PERIOD_NANOS;
         links.values().forEach(link -> link.checkDeadline(nowNanos));
         keepLinksTo(recipients);
-        byte[][] request = Stream.concat(Stream.of("REPLICASET", "ELECTED"), self.words().stream())
+        byte[][] request = Stream.concat(Stream.of("REPLICASET", "ELECTED"), master.words().stream())
                 .map(Ascii::bytes)
                 .toArray(byte[][]::new);
         for (RoutingMap.Node recipient : recipients) {

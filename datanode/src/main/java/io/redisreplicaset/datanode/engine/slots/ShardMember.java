@@ -26,6 +26,7 @@ import io.redisreplicaset.datanode.slots.SlotMessage;
 import io.redisreplicaset.datanode.slots.SlotRecord;
 import io.redisreplicaset.datanode.slots.SlotReport;
 import io.redisreplicaset.datanode.slots.SlotSet;
+import io.redisreplicaset.datanode.slots.UnannouncedMaster;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ public final class ShardMember implements ShardControl, EventLoopTask, InfoSourc
     private final ShardStream stream;
     private final MasterLinks links;
     private final Routes routes = new Routes();
+    private final UnannouncedMaster unannounced = new UnannouncedMaster();
     private final ElectionAnnouncer announcer;
     private final MigrationLog log;
     private final SlotSaves saves;
@@ -130,6 +132,11 @@ public final class ShardMember implements ShardControl, EventLoopTask, InfoSourc
     @Override
     public void peerAnswered(HeartbeatAnswer answer) {
         saves.peerAnswered(answer);
+        if (answer.isOfSelfElectedMaster() && answer.committedEpoch() == answer.epoch()) {
+            unannounced.heard(
+                    new ElectedMaster(cluster.shard(), answer.epoch(), answer.nodeId(), false),
+                    parts.env().clock().nanos());
+        }
     }
 
     /// A fenced master keeps its session, because it may resume its epoch.
@@ -159,7 +166,9 @@ public final class ShardMember implements ShardControl, EventLoopTask, InfoSourc
         if (in.is(1, "slots")) {
             runForOperator(in);
         } else if (in.is(1, "elected")) {
-            learn(parse(ElectedMaster::parse, words(in, 2)));
+            ElectedMaster master = parse(ElectedMaster::parse, words(in, 2));
+            unannounced.received(master, parts.env().clock().nanos());
+            learn(master);
             in.reply().ok();
         } else if (session == null) {
             throw new ErrorReply(LinkInbox.NOT_MASTER);
@@ -269,19 +278,27 @@ public final class ShardMember implements ShardControl, EventLoopTask, InfoSourc
         }
     }
 
-    /// Waits for the marker's commit, so that clients are not sent to a winner that cannot serve them.
     private void announceElection(long nowNanos) {
-        Optional<NodeMembership> winner = parts.member()
-                .membership()
-                .filter(node -> node.isSelfElected() || nowNanos - promotedNanos >= MAP_WAIT_NANOS);
-        if (session == null || winner.isEmpty() || stream.committedOffset() == 0) {
+        Optional<ElectedMaster> master = ownAnnouncement(nowNanos).or(() -> unannounced.due(nowNanos));
+        if (master.isEmpty()) {
             announcer.stop();
             return;
         }
-        ElectedMaster self = new ElectedMaster(
-                cluster.shard(), winner.get().upstreamEpoch(), cluster.nodeId(), keepsService(winner.get(), nowNanos));
-        learn(self);
-        announcer.announce(self, routes.recipientsOf(self), nowNanos);
+        learn(master.get());
+        List<RoutingMap.Node> others = routes.recipientsOf(master.get()).stream()
+                .filter(node -> !node.nodeId().equals(cluster.nodeId()))
+                .toList();
+        announcer.announce(master.get(), others, nowNanos);
+    }
+
+    /// Waits for the marker's commit, so that clients are not sent to a winner that cannot serve them.
+    private Optional<ElectedMaster> ownAnnouncement(long nowNanos) {
+        return parts.member()
+                .membership()
+                .filter(_ -> session != null && stream.committedOffset() > 0)
+                .filter(node -> node.isSelfElected() || nowNanos - promotedNanos >= MAP_WAIT_NANOS)
+                .map(node -> new ElectedMaster(
+                        cluster.shard(), node.upstreamEpoch(), cluster.nodeId(), keepsService(node, nowNanos)));
     }
 
     /// The operator moves the Service when it promotes. After a self-election it works while the old master proxies.
