@@ -33,7 +33,7 @@ final class MasterlessState {
         this.memory = memory;
     }
 
-    FailoverStep failOver(String why, long silentMillis) {
+    FailoverStep failOver(String verdict, long silentMillis) {
         if (isStillWaking()) {
             return waitWithoutMaster(
                     Phase.CREATING, Attempt.WAKING, view.now().plus(Deadlines.COMMAND_RETRY), List.of());
@@ -45,6 +45,7 @@ final class MasterlessState {
                     view.now().plus(Deadlines.COMMAND_RETRY),
                     List.of());
         }
+        String why = verdict + SelfElectedMaster.noteOnLostWinner(view);
         if (!mayFailOver()) {
             String disabled = why + "; failover is disabled. Restore the master, or set spec.failover.enabled to true";
             return waitWithoutMaster(

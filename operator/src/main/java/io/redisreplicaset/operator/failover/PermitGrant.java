@@ -73,11 +73,11 @@ final class PermitGrant {
                 .toList();
     }
 
-    /// Returns a note for the status if too few replicas can hold the open permit to replace the master.
+    /// Returns a note for the status if too few replicas can hold a permit to replace the master.
     static Optional<String> obstacle(ClusterView view) {
         VoterGroup voters = view.record().config();
         if (!view.record().hasOpenPermit()) {
-            return Optional.empty();
+            return obstacleInSpec(view.intent());
         }
         List<String> unable = voters.voters().stream()
                 .filter(voter -> !view.record().isMaster(voter.name()))
@@ -90,6 +90,12 @@ final class PermitGrant {
                 ? Optional.empty()
                 : Optional.of("self-election is unavailable: the durability or release of " + String.join(", ", unable)
                         + " differs from the master's");
+    }
+
+    private static Optional<String> obstacleInSpec(SetIntent intent) {
+        return intent.wantsPermit() && intent.replicas() < MIN_VOTERS
+                ? Optional.of("self-election is unavailable: it needs at least " + MIN_VOTERS + " replicas")
+                : Optional.empty();
     }
 
     private static Optional<NodeStatus> committedMaster(ClusterView view) {

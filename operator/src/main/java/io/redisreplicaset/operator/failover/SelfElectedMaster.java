@@ -35,6 +35,18 @@ final class SelfElectedMaster {
                 .map(status -> adopt(view, status, memory));
     }
 
+    /// Returns what a failover's reason must add if a self-elected master has failed before its adoption, or else "".
+    static String noteOnLostWinner(ClusterView view) {
+        return view.observed().nodes().stream()
+                .flatMap(node -> view.fresh(node).stream())
+                .map(NodeStatus::historyEpoch)
+                .filter(epoch -> view.record().hasOpenPermit() && isLent(epoch, view.record()))
+                .max(Comparator.naturalOrder())
+                .map(epoch ->
+                        "; the master that was elected in epoch " + epoch + " without the operator is unavailable")
+                .orElse("");
+    }
+
     /// Whether a data node hears a self-elected master that has yet to answer. An election would depose it.
     static boolean isAwaited(ClusterView view, CoordinatorState memory) {
         Duration timeout = view.intent().detectionTimeout();
@@ -80,18 +92,21 @@ final class SelfElectedMaster {
         long totalMillis = Math.max(LastFailover.UNKNOWN, status.timing().heardMasterMillis() - servingMillis);
         Optional<String> from = record.master().map(master -> master.node().name());
         boolean isMeasured = totalMillis >= 0 && status.timing().heardMasterEpoch() >= record.masterEpoch();
+        String reason = status.timing().heardMasterEpoch() > record.masterEpoch()
+                ? REASON + ", more than once; the times are those of the last election"
+                : REASON;
 
         SetRecord next = record.withMaster(new MasterRecord(winner, status.epoch()), record.rootEpoch())
                 .withLastFailover(new LastFailover(
                         from,
                         winner.name(),
-                        REASON,
+                        reason,
                         LastFailover.UNKNOWN,
                         isMeasured ? totalMillis : LastFailover.UNKNOWN,
                         electedAt));
         String words = winner.name() + " is master of epoch " + status.epoch() + ", "
                 + (isMeasured ? totalMillis + " ms" : "an unknown time")
-                + " after the previous master was last seen alive: " + REASON;
+                + " after the previous master was last seen alive: " + reason;
         List<Action.Emit> events =
                 new ArrayList<>(List.of(Action.emit(Reason.FAILOVER_COMPLETED, words, winner.name())));
         // Only an intact voter can win, and an intact master has all its writes.

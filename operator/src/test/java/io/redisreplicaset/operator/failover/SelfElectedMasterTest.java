@@ -70,6 +70,37 @@ final class SelfElectedMasterTest {
     }
 
     @Test
+    void the_report_says_if_another_master_served_in_between() {
+        SetFixture set = wonBy(0, 3).with(0, node -> node.timing = new NodeStatus.Timing(2, 6_000, 100));
+
+        assertThat(StepUnderTest.of(set)
+                        .requireSaved()
+                        .lastFailover()
+                        .orElseThrow()
+                        .reason())
+                .contains("more than once");
+    }
+
+    @Test
+    void a_failover_names_the_self_election_whose_winner_is_gone() {
+        SetFixture set = permitted()
+                .with(1, NodeFixture::silent)
+                .with(0, node -> node.asReplicaIn(2, 1))
+                .with(2, node -> node.asReplicaIn(2, 1).historyEpoch = 2);
+
+        assertThat(StepUnderTest.of(set).requireSaved().attempt().orElseThrow().reason())
+                .contains("elected in epoch 2 without the operator");
+    }
+
+    @Test
+    void the_status_says_when_a_set_is_too_small_to_elect() {
+        SetFixture set = SetFixture.running(2);
+        set.selfElection = true;
+
+        assertThat(StepUnderTest.of(set).step().phaseReason()).contains("self-election is unavailable", "3 replicas");
+    }
+
+    @Test
     void hibernation_adopts_the_winner_before_it_stops_any_data_node() {
         SetFixture set = wonBy(1, 2).without(0);
         set.hibernated = true;
