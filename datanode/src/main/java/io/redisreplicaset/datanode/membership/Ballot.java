@@ -6,8 +6,10 @@ import java.util.Optional;
 ///
 /// @param priority `replica-priority`
 /// @param candidate the node ID of the candidate that has its promise on disk; empty if the operator has it, or none
-public record Ballot(Stance stance, long historyEpoch, long priority, String candidate) {
+/// @param grant present if the sender is a master whose permit is not suspended
+public record Ballot(Stance stance, long historyEpoch, long priority, String candidate, Optional<Grant> grant) {
     private static final int WORDS = 4;
+    private static final int WORDS_WITH_GRANT = 6;
     private static final String NO_CANDIDATE = "-";
 
     public enum Stance {
@@ -25,8 +27,16 @@ public record Ballot(Stance stance, long historyEpoch, long priority, String can
         }
     }
 
+    /// The terms of a master's [Permit], for the voters that the operator has not reached.
+    public record Grant(long limit, String durability) {}
+
+    public Ballot(Stance stance, long historyEpoch, long priority, String candidate) {
+        this(stance, historyEpoch, priority, candidate, Optional.empty());
+    }
+
     public String text() {
-        return stance + " " + historyEpoch + " " + priority + " " + (candidate.isEmpty() ? NO_CANDIDATE : candidate);
+        return stance + " " + historyEpoch + " " + priority + " " + (candidate.isEmpty() ? NO_CANDIDATE : candidate)
+                + grant.map(terms -> " " + terms.limit + " " + terms.durability).orElse("");
     }
 
     /// Parses [#text]. A ballot that this release does not understand counts as none, and further words are ignored.
@@ -40,7 +50,10 @@ public record Ballot(Stance stance, long historyEpoch, long priority, String can
                     Stance.valueOf(words[0]),
                     Long.parseLong(words[1]),
                     Long.parseLong(words[2]),
-                    words[3].equals(NO_CANDIDATE) ? "" : words[3]));
+                    words[3].equals(NO_CANDIDATE) ? "" : words[3],
+                    words.length < WORDS_WITH_GRANT
+                            ? Optional.empty()
+                            : Optional.of(new Grant(Long.parseLong(words[4]), words[5]))));
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }

@@ -8,8 +8,8 @@ import java.util.Optional;
 /// It runs the ordinary `FOLLOW`, which a coordinator's delayed message could run at any time, so promises and the
 /// [FullSyncGuard] apply unchanged. It first waits long enough for a working coordinator to act.
 ///
-/// Discarding acknowledged writes is left to the coordinator: the user may have paused the set to rescue them, which a
-/// cut-off data node cannot know. A data node that may hold such writes only proxies its clients.
+/// Without a permit, discarding acknowledged writes is left to the coordinator: the user may have paused the set to
+/// rescue them, which a cut-off data node cannot know. A data node that may hold such writes only proxies its clients.
 public final class MasterFinder {
     private static final int DELAY_DETECTION_TIMEOUTS = 3;
     private static final long MIN_DELAY_NANOS = 6_000_000_000L;
@@ -56,9 +56,16 @@ public final class MasterFinder {
         return hasWaited(answer.epoch(), nowNanos) ? follow(peer, answer.epoch()) : List.of();
     }
 
+    /// A master that passes on its permit shows that the set is not paused, and once its marker is committed, no
+    /// election can bring back the writes that it lacks.
+    private boolean mayDiscardWritesFor(HeartbeatAnswer master) {
+        return (node.permits.grantOf(master).isPresent() && master.committedEpoch() == master.epoch())
+                || hasAcceptedElectionOf(master);
+    }
+
     /// Below a permit's limit there are only self-elections, which keep every write that a quorum acknowledged. In
     /// `Async`, a voter has accepted the loss with its vote, and the winner cannot serve without it.
-    private boolean mayDiscardWritesFor(HeartbeatAnswer master) {
+    private boolean hasAcceptedElectionOf(HeartbeatAnswer master) {
         return permitCovering(master).filter(permit -> !permit.isSuspended()).isPresent()
                 && (node.config.holdsReplies()
                         || node.promises.isPromisedOnDisk(master.epoch(), PromiseStore.CANDIDATE + master.nodeId()));

@@ -140,6 +140,7 @@ public final class NodeMembership {
             node.history.learnAncestry(answer.epoch(), answer.ancestry());
             node.history.onMasterOffset(answer.epoch(), answer.offset(), askedAtNanos);
             effects.addAll(node.history.checkIntact());
+            effects.addAll(node.permits.masterAnswered(answer));
         }
         effects.addAll(replica.peerAnswered(askedAtNanos, answer, nowNanos));
         if (!node.promises.isTooFarAhead(answer.committedEpoch())) {

@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.membership;
 
 import java.util.List;
+import java.util.Optional;
 
 /// The operator's permission for `voters` to elect one of themselves in an epoch below `limit`. The operator's own
 /// next epoch is above `limit`, so its `FENCE` revokes the permit.
@@ -31,6 +32,10 @@ public record Permit(long limit, String durability, List<String> voters, boolean
 
     int majority() {
         return voters.size() / 2 + 1;
+    }
+
+    Optional<Ballot.Grant> asGrant() {
+        return isSuspended ? Optional.empty() : Optional.of(new Ballot.Grant(limit, durability));
     }
 
     Permit suspended() {

@@ -12,6 +12,9 @@ public final class Permits {
     private final LocalHistory history;
     private Optional<Permit> latest = Optional.empty();
 
+    /// Whether `SUSPEND` has come after the last grant, even if there was no permit to suspend.
+    private boolean isSuspended;
+
     Permits(MembershipConfig config, PromiseStore promises, LocalHistory history) {
         this.config = config;
         this.promises = promises;
@@ -38,22 +41,41 @@ public final class Permits {
         return keep(new Permit(limit, durability, history.voters(), false));
     }
 
-    /// Stops voting until the next grant.
+    /// Takes the permit that the master passes on, as if the operator's `PERMIT` had arrived late.
+    List<Effect> masterAnswered(HeartbeatAnswer master) {
+        return grantOf(master)
+                .filter(terms -> terms.limit() > limit()
+                        && history.voters().contains(promises.meta().nodeId()))
+                .map(terms -> grant(config.setId(), master.epoch(), terms.limit(), terms.durability()))
+                .map(outcome -> outcome instanceof Accepted(List<Effect> effects) ? effects : List.<Effect>of())
+                .orElse(List.of());
+    }
+
+    /// Returns empty if `master` has no permit, or if either side knows that the set is paused.
+    Optional<Ballot.Grant> grantOf(HeartbeatAnswer master) {
+        return master.ballot().flatMap(Ballot::grant).filter(_ -> !isSuspended);
+    }
+
+    /// Stops voting until the operator's next grant.
     public Outcome suspend(String setId) {
-        return config.refusalOf(setId)
-                .<Outcome>map(refused -> refused)
-                .or(() -> latest.map(permit -> keep(permit.suspended())))
-                .orElseGet(() -> new Accepted(List.of()));
+        Optional<Refused> refusal = config.refusalOf(setId);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        isSuspended = true;
+        return latest.map(permit -> keep(permit.suspended())).orElseGet(() -> new Accepted(List.of()));
     }
 
     private Outcome keep(Permit permit) {
         latest = Optional.of(permit);
+        isSuspended = permit.isSuspended();
         return new Accepted(List.of(new Effect.SavePermit(permit)));
     }
 
     /// Takes over the permit of an earlier process on the same disk.
     public void restore(Permit saved) {
         latest = Optional.of(saved.durability().equals(config.durability()) ? saved : saved.suspended());
+        isSuspended = saved.isSuspended();
     }
 
     /// The last permit, even if it is revoked.

@@ -94,7 +94,8 @@ public final class SelfElection {
                         stance(permit, nowNanos),
                         node.history.epoch(),
                         conditions.priority(),
-                        node.promises.candidate()));
+                        node.promises.candidate(),
+                        node.isMaster() ? permit.asGrant() : Optional.empty()));
     }
 
     private Stance stance(Permit permit, long nowNanos) {

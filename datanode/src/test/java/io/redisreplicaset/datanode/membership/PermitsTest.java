@@ -109,6 +109,42 @@ final class PermitsTest {
     }
 
     @Test
+    void a_voter_takes_the_permit_of_the_master_of_its_own_epoch_and_durability() {
+        at.execute(at.node.resign(at.now));
+
+        hear("cache-1", ONE, "replica", 1, 0, "CONTENT 1 100 - 101 async");
+        hear("cache-1", ONE, "master", 1, 0, "SERVING 1 100 - 101 quorum");
+        hear("cache-1", ONE, "master", 1, 0, "SERVING 1 100 - " + Long.MAX_VALUE + " async");
+        assertThat(permits.latest()).isEmpty();
+
+        hear("cache-1", ONE, "master", 1, 0, "SERVING 1 100 - 101 async");
+        at.fence(102);
+        hear("cache-1", ONE, "master", 1, 0, "SERVING 1 100 - 201 async");
+        assertThat(permits.latest()).contains(new Permit(101, "async", THREE_VOTERS, false));
+    }
+
+    @Test
+    void a_master_that_has_missed_a_pause_gives_no_vote_to_a_suspended_voter() {
+        at.execute(at.node.resign(at.now));
+        at.accept(permits.suspend(SET));
+
+        hear("cache-1", ONE, "master", 1, 0, "SERVING 1 100 - 101 async");
+
+        assertThat(permits.latest()).isEmpty();
+    }
+
+    @Test
+    void a_master_passes_on_its_permit_unless_that_is_suspended() {
+        at.accept(permits.grant(SET, 1, 101, "async"));
+        assertThat(at.node.heartbeatAnswer(at.now).ballot().orElseThrow().text())
+                .endsWith(" - 101 async");
+
+        at.accept(permits.suspend(SET));
+        assertThat(at.node.heartbeatAnswer(at.now).ballot().orElseThrow().text())
+                .endsWith(" -");
+    }
+
+    @Test
     void a_busy_voter_gives_no_pre_vote() {
         var ballot = new Ballot(Ballot.Stance.WILLING, 1, 100, "");
         var busy = new HeartbeatAnswer(NodeUnderTest.ONE, "cache-1", 1, "replica", 1, 0, 500, 0);

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -308,6 +309,48 @@ final class SelfElectionSimTest {
         at.awaitConvergence();
         awaitPermits(at);
         assertThat(record(at).failovers()).isZero();
+    }
+
+    /// Cuts off `n-0` with a write that no replica gets.
+    private static String replaceDivergedMaster(Schedule at) {
+        isolate(at, "n-0");
+        at.clientOf("n-0").write();
+        at.advance(10_000);
+        return awaitSuccessor(at, "n-0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ASYNC, true", "ASYNC, false", "QUORUM, true", "QUORUM, false", "QUORUM_FSYNC, true"})
+    void a_replaced_master_rejoins_without_the_operator_and_votes_at_the_next_failure(
+            Durability durability, boolean operatorReplacesIt) {
+        Schedule at = permitted(SimSettings.of(3, durability));
+        if (!operatorReplacesIt) {
+            at.coordinator("alpha").crash();
+        }
+        String second = replaceDivergedMaster(at);
+        at.coordinator("alpha").crash();
+
+        at.healAll();
+        at.advance(15_000);
+        assertThat(at.node("n-0").upstream().isUp()).isTrue();
+
+        isolate(at, second);
+        awaitSuccessor(at, second);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_replaced_master_keeps_its_writes_if_a_pause_has_reached_it_or_its_successor(boolean reachesSuccessor) {
+        Schedule at = permitted(SimSettings.of(3, Durability.ASYNC));
+        String second = replaceDivergedMaster(at);
+        at.coordinator("alpha").crash();
+
+        NodeProcess reached = at.node(reachesSuccessor ? second : "n-0");
+        reached.applyOutcome(reached.membership().permits().suspend(Sim.SET_ID));
+        at.healAll();
+        at.advance(30_000);
+
+        assertThat(at.node("n-0").data().end().epoch()).isEqualTo(1);
     }
 
     @Test
