@@ -6,7 +6,7 @@ import java.util.Optional;
 ///
 /// @param priority `replica-priority`
 /// @param candidate the node ID of the candidate that has its promise on disk; empty if the operator has it, or none
-/// @param grant present if the sender is a master whose permit is not suspended
+/// @param grant present if the sender is a master, and neither it nor a peer that it hears is suspended
 public record Ballot(Stance stance, long historyEpoch, long priority, String candidate, Optional<Grant> grant) {
     private static final int WORDS = 4;
     private static final int WORDS_WITH_GRANT = 6;
@@ -17,6 +17,8 @@ public record Ballot(Stance stance, long historyEpoch, long priority, String can
         SERVING,
         /// Any other master, or a data node that cannot vote.
         ABSTAINING,
+        /// A data node that does not vote because its permit is suspended.
+        SUSPENDED,
         /// An intact voter that has recently heard a master.
         CONTENT,
         /// An intact voter that wants an election: the pre-vote.

@@ -56,8 +56,8 @@ public final class MasterFinder {
         return hasWaited(answer.epoch(), nowNanos) ? follow(peer, answer.epoch()) : List.of();
     }
 
-    /// A master that passes on its permit shows that the set is not paused, and once its marker is committed, no
-    /// election can bring back the writes that it lacks.
+    /// A master that passes on its permit knows of no pause. Once its marker is committed, no safe election can bring
+    /// back the writes that it lacks.
     private boolean mayDiscardWritesFor(HeartbeatAnswer master) {
         return (node.permits.grantOf(master).isPresent() && master.committedEpoch() == master.epoch())
                 || hasAcceptedElectionOf(master);

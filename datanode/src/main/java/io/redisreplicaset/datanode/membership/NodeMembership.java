@@ -246,8 +246,8 @@ public final class NodeMembership {
                 Math.max(node.epoch(), node.promises.promisedEpoch()), node.upstream(), node.peers.statuses(nowNanos));
     }
 
-    /// Whether that peer answers and knows of this master's epoch, so that it proxies its clients here.
-    public boolean isProxiedBy(String peerNodeId, long nowNanos) {
+    /// Whether that peer answers and knows of this data node's epoch, so that its clients reach that master.
+    public boolean leadsToMaster(String peerNodeId, long nowNanos) {
         return node.peers.answersSince(nowNanos - node.config.detectionTimeoutNanos()).stream()
                 .anyMatch(peer -> peer.nodeId().equals(peerNodeId) && peer.committedEpoch() == node.epoch());
     }

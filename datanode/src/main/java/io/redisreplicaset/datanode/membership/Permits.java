@@ -5,7 +5,7 @@ import io.redisreplicaset.datanode.membership.Outcome.Refused;
 import java.util.List;
 import java.util.Optional;
 
-/// Holds this data node's [Permit], and handles `REPLICASET PERMIT`. Losing the permit only removes a vote.
+/// Holds this data node's [Permit], and handles `REPLICASET PERMIT`. Losing the permit is safe.
 public final class Permits {
     private final MembershipConfig config;
     private final PromiseStore promises;

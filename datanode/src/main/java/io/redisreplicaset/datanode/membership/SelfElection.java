@@ -95,7 +95,19 @@ public final class SelfElection {
                         node.history.epoch(),
                         conditions.priority(),
                         node.promises.candidate(),
-                        node.isMaster() ? permit.asGrant() : Optional.empty()));
+                        node.isMaster() && !hearsSuspendedPeer(nowNanos) ? permit.asGrant() : Optional.empty()));
+    }
+
+    /// A pause may have reached a majority, but not the master.
+    private boolean hearsSuspendedPeer(long nowNanos) {
+        for (HeartbeatAnswer peer : node.peers.answersSince(nowNanos - timeoutNanos)) {
+            if (peer.ballot()
+                    .filter(ballot -> ballot.stance() == Stance.SUSPENDED)
+                    .isPresent()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Stance stance(Permit permit, long nowNanos) {
@@ -103,8 +115,10 @@ public final class SelfElection {
             long contactNanos = node.peers.majorityContactNanos(permit.voters(), node.nodeId());
             return contactNanos >= nowNanos - timeoutNanos ? Stance.SERVING : Stance.ABSTAINING;
         }
-        boolean canVote = !permit.isSuspended()
-                && conditions.canChangeRole()
+        if (permit.isSuspended()) {
+            return Stance.SUSPENDED;
+        }
+        boolean canVote = conditions.canChangeRole()
                 && !node.promises.hasStopped()
                 && node.history.isIntact()
                 && node.history.voters().equals(permit.voters());

@@ -14,11 +14,12 @@ public final class UnannouncedMaster {
 
     /// Call when the winner answers a heartbeat, once its marker is committed.
     public void heard(ElectedMaster winner, long nowNanos) {
-        if (master.filter(known -> known.epoch() >= winner.epoch()).isEmpty()) {
-            master = Optional.of(winner);
+        long knownEpoch = master.map(ElectedMaster::epoch).orElse(0L);
+        if (winner.epoch() > knownEpoch) {
             unannouncedSinceNanos = nowNanos;
         }
-        if (master.equals(Optional.of(winner))) {
+        if (winner.epoch() >= knownEpoch) {
+            master = Optional.of(winner);
             heardNanos = nowNanos;
         }
     }

@@ -48,8 +48,8 @@ final class ShardElectionIT {
     }
 
     @Test
-    void a_replica_redirects_to_a_winner_that_cannot_announce_itself(@TempDir Path directory) throws IOException {
-        try (ShardedSet set = ShardedSet.start(directory, 1, 3, "--replicaset-durability", "quorum")) {
+    void another_shard_redirects_to_a_winner_that_cannot_announce_itself(@TempDir Path directory) throws IOException {
+        try (ShardedSet set = ShardedSet.start(directory, 2, 3, "--replicaset-durability", "quorum")) {
             set.assign("0-16383");
             set.awaitReplicas(SOURCE);
             survivors(set, SOURCE).forEach(set::pushMapWithout);
@@ -58,10 +58,9 @@ final class ShardElectionIT {
 
             await().atMost(Server.TIMEOUT.multipliedBy(3)).pollInSameThread().untilAsserted(() -> {
                 set.awaitSelfElection(SOURCE);
-                assertThat(survivors(set, SOURCE))
-                        .map(node -> call(node, "SET {b} v"))
-                        .containsExactlyInAnyOrder(
-                                "OK", "-MOVED 3300 " + set.master(SOURCE).address());
+                assertThat(call(set.master(SOURCE), "SET {b} v")).isEqualTo("OK");
+                assertThat(call(set.master(TARGET), "SET {b} v"))
+                        .isEqualTo("-MOVED 3300 " + set.master(SOURCE).address());
             });
         }
     }

@@ -339,13 +339,13 @@ final class SelfElectionSimTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void a_replaced_master_keeps_its_writes_if_a_pause_has_reached_it_or_its_successor(boolean reachesSuccessor) {
+    @ValueSource(strings = {"n-0", "n-1", "n-2"})
+    void a_replaced_master_keeps_its_writes_if_a_pause_has_reached_any_voter(String voter) {
         Schedule at = permitted(SimSettings.of(3, Durability.ASYNC));
-        String second = replaceDivergedMaster(at);
+        replaceDivergedMaster(at);
         at.coordinator("alpha").crash();
 
-        NodeProcess reached = at.node(reachesSuccessor ? second : "n-0");
+        NodeProcess reached = at.node(voter);
         reached.applyOutcome(reached.membership().permits().suspend(Sim.SET_ID));
         at.healAll();
         at.advance(30_000);

@@ -133,9 +133,9 @@ public final class ShardMember implements ShardControl, EventLoopTask, InfoSourc
     public void peerAnswered(HeartbeatAnswer answer) {
         saves.peerAnswered(answer);
         if (answer.isOfSelfElectedMaster() && answer.committedEpoch() == answer.epoch()) {
+            long now = parts.env().clock().nanos();
             unannounced.heard(
-                    new ElectedMaster(cluster.shard(), answer.epoch(), answer.nodeId(), false),
-                    parts.env().clock().nanos());
+                    new ElectedMaster(cluster.shard(), answer.epoch(), answer.nodeId(), serviceStillWorks(now)), now);
         }
     }
 
@@ -298,16 +298,18 @@ public final class ShardMember implements ShardControl, EventLoopTask, InfoSourc
                 .filter(_ -> session != null && stream.committedOffset() > 0)
                 .filter(node -> node.isSelfElected() || nowNanos - promotedNanos >= MAP_WAIT_NANOS)
                 .map(node -> new ElectedMaster(
-                        cluster.shard(), node.upstreamEpoch(), cluster.nodeId(), keepsService(node, nowNanos)));
+                        cluster.shard(),
+                        node.upstreamEpoch(),
+                        cluster.nodeId(),
+                        !node.isSelfElected() || serviceStillWorks(nowNanos)));
     }
 
-    /// The operator moves the Service when it promotes. After a self-election it works while the old master proxies.
-    private boolean keepsService(NodeMembership winner, long nowNanos) {
-        return !winner.isSelfElected()
-                || routes.pushedMaster(cluster.shard())
-                        .filter(old ->
-                                old.nodeId().equals(winner.nodeId()) || winner.isProxiedBy(old.nodeId(), nowNanos))
-                        .isPresent();
+    /// Only the operator moves the Service. After a self-election it works while the old master proxies.
+    private boolean serviceStillWorks(long nowNanos) {
+        NodeMembership self = parts.member().membership().orElseThrow();
+        return routes.pushedMaster(cluster.shard())
+                .filter(old -> old.nodeId().equals(self.nodeId()) || self.leadsToMaster(old.nodeId(), nowNanos))
+                .isPresent();
     }
 
     @Override
