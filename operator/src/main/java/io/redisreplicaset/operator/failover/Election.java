@@ -345,7 +345,7 @@ final class Election {
                 "is the best of " + eligible.size() + " that voted, with "
                         + best.get().position().inWords(),
                 writers.lossWithSuccessor()
-                        .or(() -> uncovered.isEmpty() && !(isAsync && writers.mayHaveUnrecordedMaster())
+                        .or(() -> uncovered.isEmpty() && !(isAsync && writers.mayHaveUnrecordedMaster(best.get()))
                                 ? Optional.empty()
                                 : possibleLoss(best.get(), voters)),
                 uncovered.stream()

@@ -47,8 +47,9 @@ record LastWriters(ClusterView view, Map<String, Candidate> promisers) {
     }
 
     /// Whether the voters may have elected a master that was never recorded, so that no loss was reported for it.
-    boolean mayHaveUnrecordedMaster() {
-        return view.record().hasOpenPermit() && !view.permitSeemsUnused();
+    boolean mayHaveUnrecordedMaster(Candidate winner) {
+        return (view.record().hasOpenPermit() && !view.permitSeemsUnused())
+                || view.record().mayBeSelfElected(winner.status().historyEpoch());
     }
 
     /// Present if the master has outlived the disks of a majority under a permit, and all other voters have promised.

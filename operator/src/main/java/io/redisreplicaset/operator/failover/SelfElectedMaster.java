@@ -30,7 +30,7 @@ final class SelfElectedMaster {
         }
         return record.config().voters().stream()
                 .flatMap(voter -> view.fresh(voter).stream())
-                .filter(status -> status.isSelfElected() && isLent(status.epoch(), record))
+                .filter(status -> status.isSelfElected() && record.mayBeSelfElected(status.epoch()))
                 .max(Comparator.comparingLong(NodeStatus::epoch))
                 .map(status -> adopt(view, status, memory));
     }
@@ -40,7 +40,7 @@ final class SelfElectedMaster {
         return view.observed().nodes().stream()
                 .flatMap(node -> view.fresh(node).stream())
                 .map(NodeStatus::historyEpoch)
-                .filter(epoch -> view.record().hasOpenPermit() && isLent(epoch, view.record()))
+                .filter(epoch -> view.record().hasOpenPermit() && view.record().mayBeSelfElected(epoch))
                 .max(Comparator.naturalOrder())
                 .map(epoch ->
                         "; the master that was elected in epoch " + epoch + " without the operator is unavailable")
@@ -74,12 +74,8 @@ final class SelfElectedMaster {
 
     private static boolean hearsWinner(ClusterView view, NodeStatus status) {
         NodeStatus.Timing heard = status.timing();
-        return isLent(heard.heardMasterEpoch(), view.record())
+        return view.record().mayBeSelfElected(heard.heardMasterEpoch())
                 && heard.heardMasterMillis() < view.intent().detectionTimeout().toMillis();
-    }
-
-    private static boolean isLent(long epoch, SetRecord record) {
-        return epoch > record.masterEpoch() && epoch < record.permitLimit();
     }
 
     private static FailoverStep adopt(ClusterView view, NodeStatus status, CoordinatorState memory) {

@@ -234,4 +234,18 @@ final class PossibleLossTest {
         assertThat(StepUnderTest.of(set, waiting.step().memory()).requireSaved().attempt())
                 .isEmpty();
     }
+
+    @Test
+    void a_self_elected_master_that_was_never_recorded_may_lack_writes_even_after_its_permit_was_closed() {
+        SetFixture set =
+                restartedCleanly().record(record -> record.withPermit(101).withPossibleMastersUpTo(102));
+        set.node(2).holds(2, 150);
+        for (int i = 0; i < 3; i++) {
+            set.node(i).promised(103);
+        }
+        set.record(record ->
+                record.withAttempt(Optional.of(set.attempt(103, FailoverKind.FAILOVER, FailoverStage.FENCING))));
+
+        assertThat(StepUnderTest.of(set).events()).containsExactly(Reason.DATA_LOST, Reason.FAILOVER_TARGET_SELECTED);
+    }
 }

@@ -69,6 +69,12 @@ public record SetRecord(
         return permitLimit == targetedEpoch && permitLimit > masterEpoch();
     }
 
+    /// Whether the voters may have elected a master in this epoch that was never recorded, even if the permit is
+    /// closed.
+    public boolean mayBeSelfElected(long laterEpoch) {
+        return laterEpoch > masterEpoch() && laterEpoch < permitLimit;
+    }
+
     /// Returns a copy that lends the epochs below `limit` to the voters.
     public SetRecord withPermit(long limit) {
         return withPossibleMastersUpTo(limit).with(next -> next.permitLimit = limit);
