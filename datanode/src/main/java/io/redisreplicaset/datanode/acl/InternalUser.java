@@ -22,8 +22,8 @@ public enum InternalUser {
     /// The user for other data nodes. They may replicate, acknowledge offsets and transfer client sessions.
     NODE("replicaset:node", Set.of("replicaset", "replconf", "psync"), Set.of("heartbeat", "client", "carry")),
 
-    /// The user for backup jobs. A job downloads an RDB snapshot as a replica would, but has no vote in elections.
-    BACKUP("replicaset:backup", Set.of("replicaset", "replconf", "sync"), Set.of("status", "cut")),
+    /// The user for backup jobs and archivers. They read the data as a replica would, but have no vote in elections.
+    BACKUP("replicaset:backup", Set.of("replicaset", "replconf", "sync", "psync"), Set.of("status", "cut")),
 
     /// The user for the data nodes of other shards. Its password comes from the routing map.
     SHARD("replicaset:shard", Set.of("replicaset"), Set.of("migration", "import", "publish", "elected"));

@@ -128,11 +128,24 @@ public final class SourceSide {
         if (stage().filter(SourceStage::needsSource).isPresent()) {
             return new Refused("ERR This set follows a source itself");
         }
-        boolean hasYielded = stage().equals(Optional.of(SourceStage.YIELDED));
-        if (!hasYielded && !isFollowed) {
+        if (!hasYielded() && !isFollowed) {
             return new Refused("ERR No other set follows this one");
         }
-        return new Accepted(hasYielded ? List.of() : enter(SourceStage.YIELDED, Optional.empty()));
+        return new Accepted(hasYielded() ? List.of() : enter(SourceStage.YIELDED, Optional.empty()));
+    }
+
+    /// Whether this is the master of a set that another one has taken over from, or is about to.
+    public boolean hasYielded() {
+        return node.isMaster() && stage().equals(Optional.of(SourceStage.YIELDED));
+    }
+
+    /// Starts to follow the set that took over, which had this set's data at `position` of its stream.
+    public List<Effect> failBack(SourcePosition position) {
+        // A client blocked in BLPOP would otherwise pop an element that the source has pushed.
+        List<Effect> effects = new ArrayList<>(
+                List.of(new Effect.DropClients(SourceStage.FOLLOWING.refusal().orElseThrow())));
+        effects.addAll(reached(position));
+        return effects;
     }
 
     // ---- Handling events from the replication link to the external server

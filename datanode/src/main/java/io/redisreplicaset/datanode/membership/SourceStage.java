@@ -13,6 +13,7 @@ import java.util.Optional;
 ///    │  └───── END ──── CUT_OVER ◄────────────────────────┘ cut-over
 ///    │ YIELD               │ YIELD
 ///    └──────► YIELDED ◄────┘           From any stage, with user approval: BEGIN, and a forced cut-over
+///                └──► FOLLOWING      in a failback, without a full sync
 /// ```
 public enum SourceStage {
     /// The import is waiting for the first full sync from the external server, which will replace any existing data.

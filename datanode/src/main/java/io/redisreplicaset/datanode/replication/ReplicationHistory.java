@@ -62,6 +62,14 @@ public record ReplicationHistory(ReplicationId id, List<Fork> forks) {
         return upstreamId.equals(id) ? this : promotedAt(offset, upstreamId);
     }
 
+    /// The first offset at which the stream of an earlier id may differ from this one; empty for any other id.
+    public Optional<Long> forkOf(ReplicationId earlier) {
+        return forks.stream()
+                .filter(each -> each.id().equals(earlier))
+                .map(Fork::offset)
+                .findFirst();
+    }
+
     /// Decides whether the backlog can serve `request` with a partial sync.
     public PsyncVerdict decide(PsyncRequest request, Optional<BacklogRange> backlog) {
         return switch (request) {
@@ -72,12 +80,11 @@ public record ReplicationHistory(ReplicationId id, List<Fork> forks) {
 
     private PsyncVerdict decidePartialSync(ReplicationId wanted, long from, Optional<BacklogRange> backlog) {
         if (!wanted.equals(id)) {
-            Optional<Fork> fork =
-                    forks.stream().filter(each -> each.id().equals(wanted)).findFirst();
+            Optional<Long> fork = forkOf(wanted);
             if (fork.isEmpty()) {
                 return new FullSync(Reason.UNKNOWN_HISTORY);
             }
-            if (from > fork.get().offset()) {
+            if (from > fork.get()) {
                 return new FullSync(Reason.PAST_THE_FORK);
             }
         }

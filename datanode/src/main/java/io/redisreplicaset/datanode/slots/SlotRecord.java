@@ -40,6 +40,11 @@ public record SlotRecord(
         return new SlotRecord(shard, 0, true, false, SlotOwners.UNASSIGNED, SlotSet.EMPTY, Optional.empty());
     }
 
+    /// Whether the shard takes part in a migration, or has yet to delete the keys of an unrelated copy.
+    public boolean isMigrating() {
+        return pending.isPresent() || !clearing.isEmpty();
+    }
+
     public static SlotRecord parse(String text) {
         List<String> words = SlotSyntax.split("slot record", text, " ", 8);
         Optional<Pending> pending = words.get(6).equals(SlotSyntax.NONE)

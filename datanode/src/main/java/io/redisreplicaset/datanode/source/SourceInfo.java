@@ -17,6 +17,7 @@ import java.util.Optional;
 /// @param isClosed whether an import has blocked the server's writes. For Redis, this is known only after the extra
 ///     CONFIG GET and INFO queries in [#SURVEY]
 /// @param scripts whether Lua scripts can write despite that block; known only after the same queries
+/// @param takeover the last safe cut-over to that replica set
 public record SourceInfo(
         boolean isMaster,
         SourcePosition end,
@@ -24,7 +25,8 @@ public record SourceInfo(
         boolean isSet,
         boolean hasYielded,
         boolean isClosed,
-        Scripts scripts) {
+        Scripts scripts,
+        Optional<Takeover> takeover) {
     static final String FENCE_SETTING = "min-replicas-to-write";
     static final String FENCE_VALUE = "1000000";
 
@@ -65,7 +67,8 @@ public record SourceInfo(
                 fields.containsKey("set_id"),
                 yields && "1".equals(fields.get("source_settled")),
                 yields || FENCE_VALUE.equals(fields.get(FENCE_SETTING)),
-                scripts(fields));
+                scripts(fields),
+                Takeover.parse(fields.getOrDefault("source_takeover", "")));
     }
 
     private static Scripts scripts(Map<String, String> fields) {

@@ -7,6 +7,7 @@
 /// | [SourceInfo] | the source's parsed INFO |
 /// | [FullSyncPolicy] | whether a full sync may replace the replica set's data |
 /// | [SourceLag] | replication lag behind the source |
+/// | [Takeover] | where a set that yielded can follow its successor |
 /// | [Cutover] | the steps that move writes from the source to the replica set |
 @NullMarked
 package io.redisreplicaset.datanode.source;

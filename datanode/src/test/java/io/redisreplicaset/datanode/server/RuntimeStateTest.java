@@ -41,7 +41,7 @@ final class RuntimeStateTest {
     private List<String> records(ClientUnderTest replica) {
         node.advance(200);
         return RequestText.lines(replica.receivedBytes().getBytes(ISO_8859_1)).stream()
-                .filter(line -> line.startsWith(RECORD))
+                .filter(line -> line.startsWith(RECORD) && !line.startsWith(RECORD + "time "))
                 .map(line -> line.substring(RECORD.length()))
                 .toList();
     }

@@ -44,7 +44,14 @@ final class CutoverTest {
 
     private SourceInfo info(ReplicationId id, long offset) {
         return new SourceInfo(
-                isMaster, new SourcePosition(id, offset), Optional.empty(), isSet, hasYielded, isClosed, scripts);
+                isMaster,
+                new SourcePosition(id, offset),
+                Optional.empty(),
+                isSet,
+                hasYielded,
+                isClosed,
+                scripts,
+                Optional.empty());
     }
 
     private void untilPaused() {

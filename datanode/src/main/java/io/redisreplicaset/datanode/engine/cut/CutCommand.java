@@ -73,6 +73,7 @@ public final class CutCommand implements EventLoopTask {
         MapWriter fields = new MapWriter(reply);
         fields.integer("epoch", state.epoch());
         fields.integer("offset", replication.offset());
+        fields.text("replid", replication.replicationId());
         fields.field("record").bulk(state.record().toString());
         fields.end();
     }

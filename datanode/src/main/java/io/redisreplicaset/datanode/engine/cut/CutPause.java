@@ -66,7 +66,7 @@ final class CutPause {
         if (record.isAbsent() || !record.isConfirmed() || record.isFrozen()) {
             throw new ErrorReply("TRYAGAIN The owners of the slots are not confirmed");
         }
-        if (record.pending().isPresent() || !record.clearing().isEmpty() || master.hasHiddenKeys()) {
+        if (record.isMigrating() || master.hasHiddenKeys()) {
             throw new ErrorReply("TRYAGAIN A slot migration or its cleanup is running");
         }
         if (!lease.isAvailable(nowNanos)) {

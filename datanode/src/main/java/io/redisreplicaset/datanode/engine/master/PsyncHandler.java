@@ -59,6 +59,10 @@ public final class PsyncHandler {
             throw new ErrorReply("ERR Filtered replica requires EOF capability");
         }
         boolean bySync = in.count() < PSYNC_ARGUMENTS;
+        if (peer.isArchiver()) {
+            resumeArchiver(in, peer, bySync);
+            return;
+        }
         // Skip the check for hash field TTL support if the client uses SYNC or wants only an RDB. Such tools just print
         // or save the data.
         peer.supportsFieldTtls |= bySync || peer.wantsSnapshotOnly;
@@ -95,12 +99,40 @@ public final class PsyncHandler {
                 : new PsyncVerdict.FullSync(PsyncVerdict.Reason.UNKNOWN_HISTORY);
     }
 
+    /// An archiver gets no full sync. It continues where it asks to, else at the fork that it has passed, else at the
+    /// end of the stream. In that last case the reply has the reason.
+    private void resumeArchiver(Invocation in, ReplicaPeer peer, boolean bySync) {
+        if (bySync) {
+            throw new ErrorReply("ERR An archiver must use PSYNC");
+        }
+        if (!membership.isServingMaster()) {
+            throw new ErrorReply("NOTMASTER Only a master that reaches its voters serves an archiver");
+        }
+        peer.supportsFieldTtls = true;
+        PsyncVerdict verdict = judge(in, peer);
+        if (verdict.equals(new PsyncVerdict.FullSync(PsyncVerdict.Reason.PAST_THE_FORK))) {
+            ReplicationId left = new ReplicationId(in.text(1));
+            var atFork = new PsyncRequest.Continue(
+                    left, lineage.history().forkOf(left).orElseThrow());
+            verdict = lineage.judge(atFork, roster.backlog().range());
+        }
+        String reply = "CONTINUE " + lineage.history().id() + " ";
+        switch (verdict) {
+            case PsyncVerdict.Resume(long from) -> stream(peer, from, reply + from);
+            case PsyncVerdict.FullSync(PsyncVerdict.Reason why) ->
+                stream(peer, lineage.offset() + 1, reply + (lineage.offset() + 1) + " " + why.word());
+        }
+    }
+
     private void resume(ReplicaPeer peer, long from) {
+        stats.partialSyncs++;
+        stream(peer, from, peer.supportsPsync2 ? "CONTINUE " + lineage.history().id() : "CONTINUE");
+    }
+
+    private void stream(ReplicaPeer peer, long from, String reply) {
         roster.attach(peer);
         peer.resumes(roster.backlog().readerAt(from), clock.nanos());
-        stats.partialSyncs++;
-        String line = peer.supportsPsync2 ? "+CONTINUE " + lineage.history().id() + "\r\n" : "+CONTINUE\r\n";
-        byte[] bytes = Ascii.bytes(line);
+        byte[] bytes = Ascii.bytes("+" + reply + "\r\n");
         peer.client().connection().send(bytes, 0, bytes.length);
         log.notice("Partial resynchronization with replica " + peer.name() + ": resuming from offset " + from + ", "
                 + (lineage.offset() - from + 1) + " bytes of backlog to send");
@@ -141,7 +173,7 @@ public final class PsyncHandler {
 
     /// Records which replicas have caught up after their full sync.
     public void tick(long nowNanos) {
-        for (ReplicaPeer peer : roster.attached()) {
+        for (ReplicaPeer peer : roster.replicas()) {
             ReplicaSession session = peer.attachedSession();
             stats.fullSyncLog()
                     .observe(identity(peer), session.isOnline(), session.ackedOffset(), lineage.offset(), nowNanos);

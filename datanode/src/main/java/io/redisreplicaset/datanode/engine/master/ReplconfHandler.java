@@ -5,6 +5,7 @@ import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.replication.CommitNotice;
+import io.redisreplicaset.datanode.replication.master.ArchiveFeed;
 import io.redisreplicaset.datanode.replication.master.CommitFeed;
 import io.redisreplicaset.datanode.replication.replica.HandshakeParameters;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -32,7 +33,8 @@ public final class ReplconfHandler {
         GETACK,
         REPLICASET,
         REPLICASET_ACK,
-        REPLICASET_AWAIT;
+        REPLICASET_AWAIT,
+        REPLICASET_ARCHIVE;
 
         private static final Option[] ALL = values();
 
@@ -109,6 +111,14 @@ public final class ReplconfHandler {
                 case REPLICASET_ACK -> {
                     memberAck(in, i, peer, effects);
                     return;
+                }
+                case REPLICASET_ARCHIVE -> {
+                    if (in.client().user().internalUser() != InternalUser.BACKUP) {
+                        throw new ErrorReply("NOPERM REPLCONF replicaset-archive is for the set's archiver");
+                    }
+                    if (!in.client().isReplica()) {
+                        peer.archive = new ArchiveFeed();
+                    }
                 }
                 case REPLICASET_AWAIT -> {
                     if (in.client().isReplica() && in.request().isLong(i + 1)) {

@@ -4,6 +4,7 @@ import io.redisreplicaset.datanode.acl.InternalUser;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.replication.backlog.BacklogReader;
+import io.redisreplicaset.datanode.replication.master.ArchiveFeed;
 import io.redisreplicaset.datanode.replication.master.CatchUpThrottle;
 import io.redisreplicaset.datanode.replication.master.CommitFeed;
 import io.redisreplicaset.datanode.replication.master.OutputLimitWatch;
@@ -34,6 +35,10 @@ public final class ReplicaPeer {
     /// Schedules the notices that tell this replica which offset a quorum has; null if it does not support them.
     @Nullable
     CommitFeed commits;
+
+    /// Paces the stream of an archiver; null for any other replica.
+    @Nullable
+    ArchiveFeed archive;
 
     boolean wantsSnapshotOnly;
     boolean wantsNoKeys;
@@ -177,6 +182,11 @@ public final class ReplicaPeer {
         return isCut || (wantsSnapshotOnly && client.user().internalUser() == InternalUser.BACKUP);
     }
 
+    /// Whether this connection only copies the stream to an archive. It holds no data, so it counts as no replica.
+    boolean isArchiver() {
+        return archive != null;
+    }
+
     /// Whether the connection has taken none of the pending RDB for `timeoutNanos`.
     boolean isStalled(long timeoutNanos, long nowNanos) {
         return output.pendingBytes() > 0 && attachedSession().isSnapshotStalled(timeoutNanos, nowNanos);
@@ -192,6 +202,9 @@ public final class ReplicaPeer {
 
     /// The replica's name in log messages.
     public String name() {
+        if (isArchiver()) {
+            return host() + " (archiver)";
+        }
         if (listeningPort != 0) {
             return host() + ":" + listeningPort;
         }

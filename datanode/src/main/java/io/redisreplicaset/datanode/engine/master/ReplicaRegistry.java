@@ -15,6 +15,7 @@ import io.redisreplicaset.datanode.replication.CommitNotice;
 import io.redisreplicaset.datanode.replication.backlog.Backlog;
 import io.redisreplicaset.datanode.replication.backlog.BacklogReader;
 import io.redisreplicaset.datanode.replication.master.AckLedger;
+import io.redisreplicaset.datanode.replication.master.ArchiveFeed;
 import io.redisreplicaset.datanode.replication.master.CommitFeed;
 import io.redisreplicaset.datanode.replication.master.OutputLimitWatch;
 import io.redisreplicaset.datanode.replication.master.ReplicaSession;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,7 @@ public final class ReplicaRegistry {
     private final WritePath writePath;
     private final MemoryLimits memoryLimits;
     private final ReplicaOutput.Source outputs;
+    private final BooleanSupplier isServingMaster;
     private final Backlog backlog;
     private final ReplicaBackPressure backPressure;
 
@@ -52,6 +55,8 @@ public final class ReplicaRegistry {
 
     /// The replicas whose PSYNC or SYNC was accepted.
     private final List<ReplicaPeer> attached = new ArrayList<>();
+
+    private final List<ReplicaPeer> replicas = new ArrayList<>();
 
     private Consumer<FullSyncTransfer> abandonedTransferListener = fullSync -> {};
     private long emptySinceNanos;
@@ -72,7 +77,9 @@ public final class ReplicaRegistry {
             WritePath writePath,
             MemoryLimits memoryLimits,
             Backlog backlog,
-            ReplicaOutput.Source outputs) {
+            ReplicaOutput.Source outputs,
+            BooleanSupplier isServingMaster) {
+        this.isServingMaster = isServingMaster;
         this.backlog = backlog;
         this.env = env;
         this.stats = stats;
@@ -112,11 +119,19 @@ public final class ReplicaRegistry {
         return attached;
     }
 
+    /// Those of [#attached] that keep a copy of the data, which leaves out archivers.
+    public List<ReplicaPeer> replicas() {
+        return replicas;
+    }
+
     /// Turns the client's connection into a replica connection.
     void attach(ReplicaPeer peer) {
         peer.client().kind(Client.Kind.REPLICA);
         peer.output().delaysSmallPackets(env.settings().isOn(Directives.REPL_DISABLE_TCP_NODELAY));
         attached.add(peer);
+        if (!peer.isArchiver()) {
+            replicas.add(peer);
+        }
     }
 
     public void clientGone(Client client) {
@@ -130,6 +145,7 @@ public final class ReplicaRegistry {
         if (!attached.remove(peer)) {
             return;
         }
+        replicas.remove(peer);
         peer.releaseReader();
         FullSyncTransfer fullSync = peer.transfer();
         if (fullSync != null) {
@@ -174,7 +190,11 @@ public final class ReplicaRegistry {
         trackFieldTtls();
         pumpedOffset = writePath.stream().offset();
         for (int i = 0; i < attached.size(); i++) {
-            pump(attached.get(i), commitOffset);
+            ReplicaPeer peer = attached.get(i);
+            // The time notices of a master that may have a successor would claim that nothing was written.
+            if (!peer.isArchiver() || isServingMaster.getAsBoolean()) {
+                pump(peer, commitOffset);
+            }
         }
     }
 
@@ -184,7 +204,7 @@ public final class ReplicaRegistry {
     ///     master with `Quorum` durability
     public void limitWrites(long commitOffset, long nowNanos) {
         long maxBytes = memoryLimits.use().bufferLimits().outputBytes();
-        backPressure.update(attached, limits(env.settings(), maxBytes), commitOffset, nowNanos);
+        backPressure.update(replicas, limits(env.settings(), maxBytes), commitOffset, nowNanos);
     }
 
     /// How long the event loop may sleep. Returns 0 if writes ran after the last send to the replicas ([#pump]), so
@@ -241,8 +261,7 @@ public final class ReplicaRegistry {
         ReplicaOutput output = peer.output();
         boolean hasWritten = false;
         while (output.canTakeMore()) {
-            ByteBuf slice =
-                    peer.commits == null ? reader.nextUpTo(pumpedOffset) : next(reader, peer.commits, commitOffset);
+            ByteBuf slice = next(peer, reader, commitOffset);
             if (slice == null) {
                 break;
             }
@@ -255,8 +274,23 @@ public final class ReplicaRegistry {
         }
     }
 
-    /// Returns the next bytes to send to a replica. Usually these are replication data. When due, they are a
-    /// message that tells the replica which offset a quorum has acknowledged.
+    /// Returns the next bytes to send: the replication stream, or a notice between two of its commands.
+    private @Nullable ByteBuf next(ReplicaPeer peer, BacklogReader reader, long commitOffset) {
+        if (peer.archive != null) {
+            return next(reader, peer.archive, commitOffset);
+        }
+        return peer.commits == null ? reader.nextUpTo(pumpedOffset) : next(reader, peer.commits, commitOffset);
+    }
+
+    private @Nullable ByteBuf next(BacklogReader reader, ArchiveFeed feed, long commitOffset) {
+        if (feed.beginIfDue(pumpedOffset, env.clock().unixMillis(), env.clock().nanos())) {
+            // The archiver may end a segment here, and resume without the last time record.
+            writePath.propagation().repeatTime();
+        }
+        byte[] notice = feed.finish(reader.nextOffset() - 1);
+        return notice == null ? reader.nextUpTo(feed.limit(commitOffset)) : Unpooled.wrappedBuffer(notice);
+    }
+
     private @Nullable ByteBuf next(BacklogReader reader, CommitFeed commits, long commitOffset) {
         OptionalLong notice =
                 commits.next(reader.nextOffset() - 1, writePath.stream().offset(), commitOffset);
@@ -403,9 +437,9 @@ public final class ReplicaRegistry {
     // ---- Listing replicas, and counting those that are up to date
 
     private Collection<ReplicaSession> sessions() {
-        List<ReplicaSession> sessions = new ArrayList<>(attached.size());
-        for (int i = 0; i < attached.size(); i++) {
-            sessions.add(attached.get(i).attachedSession());
+        List<ReplicaSession> sessions = new ArrayList<>(replicas.size());
+        for (int i = 0; i < replicas.size(); i++) {
+            sessions.add(replicas.get(i).attachedSession());
         }
         return sessions;
     }
@@ -418,7 +452,7 @@ public final class ReplicaRegistry {
     /// The number of replicas that have reported their AOF as fsynced up to `offset`.
     public int syncedTo(long offset) {
         return (int)
-                attached.stream().filter(peer -> peer.syncedOffset >= offset).count();
+                replicas.stream().filter(peer -> peer.syncedOffset >= offset).count();
     }
 
     /// Replicas that count for `min-replicas-to-write`.

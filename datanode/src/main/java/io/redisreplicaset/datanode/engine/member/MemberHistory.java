@@ -8,6 +8,7 @@ import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.Effect;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
+import io.redisreplicaset.datanode.membership.MasterRoute;
 import io.redisreplicaset.datanode.membership.NodeMembership;
 import io.redisreplicaset.datanode.membership.Outcome;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
@@ -54,6 +55,14 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
         return membership != null
                 && membership.role() == Role.MASTER
                 && !membership.source().isRelaying();
+    }
+
+    @Override
+    public boolean isServingMaster() {
+        NodeMembership membership = machine.membershipIfLoaded();
+        return membership != null
+                && membership.role() == Role.MASTER
+                && membership.masterRoute(clock.nanos()) instanceof MasterRoute.Here;
     }
 
     // ---- Accepting and acknowledging data from this node's upstream

@@ -13,6 +13,7 @@ import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.port.InfoSource;
 import io.redisreplicaset.datanode.engine.port.ScriptMember;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
+import io.redisreplicaset.datanode.engine.propagation.TimeRecords;
 import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.engine.replica.LinkReport;
 import io.redisreplicaset.datanode.engine.replication.MemberReplication;
@@ -101,6 +102,7 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         peers = new MemberPeers(env.clock(), env.log(), machine, busy, election);
         command = new ReplicasetCommand(env.clock(), password, machine);
         dataset.runtimeState().enable(this::replicatesRuntimeState);
+        writePath.propagation().recordTimesWith(new TimeRecords(env.clock(), config.setId()));
     }
 
     /// Whether SCRIPT LOAD and changes of `notify-keyspace-events` are treated as replicated writes. This stays
@@ -268,7 +270,7 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
                     .add("scripts_killed", diagnostics.stats().scriptsKilled)
                     .add("stalled_ms", link.stalledMillis())
                     .add("stall_reason", link.stallReason());
-            source().ifPresent(report -> report.describe(lines));
+            Optional.ofNullable(machine.importer()).ifPresent(importer -> importer.describe(lines));
         }
     }
 

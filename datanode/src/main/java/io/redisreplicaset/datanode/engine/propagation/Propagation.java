@@ -41,6 +41,8 @@ public final class Propagation {
     private boolean staysOpen;
     private int changes;
     private @Nullable WriteObserver observer;
+    private @Nullable TimeRecords times;
+    private boolean hasChangedData;
 
     public Propagation(ReplicationStream stream, AofBuffer aofBuffer) {
         this.aofBuffer = aofBuffer;
@@ -52,12 +54,34 @@ public final class Propagation {
         isClosed = condition;
     }
 
+    /// Turns on the time records, which only members write.
+    public void recordTimesWith(TimeRecords records) {
+        times = records;
+    }
+
+    /// Forces a time record before the next write, for a reader that may begin at the present offset.
+    public void repeatTime() {
+        if (times != null) {
+            times.repeat();
+        }
+    }
+
+    /// Whether any key or function has changed since [#watchForChanges], by a client, an upstream or this node itself.
+    public boolean hasChangedData() {
+        return hasChangedData;
+    }
+
+    public void watchForChanges() {
+        hasChangedData = false;
+    }
+
     /// Sets the only observer; null removes it. It does not see the writes of upstream clients.
     public void observeWith(@Nullable WriteObserver wanted) {
         observer = wanted;
     }
 
     public void reportUnreplicatedWrite() {
+        hasChangedData = true;
         if (observer != null) {
             observer.onUnreplicatedWrite();
         }
@@ -83,6 +107,7 @@ public final class Propagation {
     /// Forces a SELECT before the next write, for a new reader of the stream that does not know the current database.
     void forgetDatabase() {
         streamDatabase = NO_DATABASE;
+        repeatTime();
     }
 
     /// The database selected in the replication stream; -1 if the next write will emit a SELECT.
@@ -99,6 +124,9 @@ public final class Propagation {
 
     /// Buffers the command, or its rewritten form, for replication and the AOF.
     public void gather(Invocation in) {
+        hasChangedData = hasChangedData
+                || in.dirty() > 0
+                || (in.changes().areAny() && in.spec().has(CommandFlag.WRITE));
         if (observer != null && !in.client().isUpstream()) {
             show(in, observer);
         }
@@ -160,6 +188,7 @@ public final class Propagation {
     }
 
     public void gather(int database, byte[]... arguments) {
+        hasChangedData = true;
         if (observer != null) {
             observer.onWrite(database, new Rewrite(arguments));
         }
@@ -174,6 +203,7 @@ public final class Propagation {
 
     /// Buffers a command of a slot migration that was applied without the dispatcher.
     public void gatherImported(int database, Request request) {
+        hasChangedData = true;
         if (isOpen()) {
             select(database);
             gathered.add(request);
@@ -212,6 +242,9 @@ public final class Propagation {
             return false;
         }
         boolean isTransaction = changes > 1 && !separately;
+        if (times != null) {
+            times.beforeWrite(stream);
+        }
         opening.appendTo(stream);
         if (isTransaction) {
             stream.append(MULTI, 0, MULTI.length);

@@ -8,6 +8,7 @@
 /// | [ReadBarrier] | makes reads wait for proof that this node is still the master |
 /// | [HeldAnnouncements], [Succession] | a subscriber's held messages at handoff; whether their writes survived |
 /// | [Propagation] | appends writes to the replication stream |
+/// | [TimeRecords] | puts the time of writes into the replication stream |
 /// | [AofBuffer] | buffers writes for the AOF |
 /// | `PropagationBuffer` | buffers the writes of one request until they are propagated |
 /// | [ReplicationLineage] | the data's replication ids |

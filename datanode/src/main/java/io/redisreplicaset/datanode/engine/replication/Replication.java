@@ -114,7 +114,14 @@ public final class Replication
         this.backlog = new Backlog(writePath.stream(), ports.segments());
         this.sizing = new BacklogSizing(env, memoryLimits.use(), writePath.stream(), backlog);
         this.roster = new ReplicaRegistry(
-                env, diagnostics.stats(), dataset.keyspace(), writePath, memoryLimits, backlog, ports.outputs());
+                env,
+                diagnostics.stats(),
+                dataset.keyspace(),
+                writePath,
+                memoryLimits,
+                backlog,
+                ports.outputs(),
+                ports.membership()::isServingMaster);
         this.requests =
                 new PsyncHandler(env.clock(), env.log(), diagnostics.stats(), lineage, roster, ports.membership());
         this.snapshots = new ReplicaSnapshots(
@@ -390,6 +397,10 @@ public final class Replication
         return lineage.offset();
     }
 
+    public String replicationId() {
+        return lineage.history().id().hex();
+    }
+
     @Override
     public int replicasAt(long offset) {
         return roster.holding(offset);
@@ -441,7 +452,7 @@ public final class Replication
     @Override
     public List<ShutdownParticipants.Replica> attached() {
         long now = env.clock().nanos();
-        return roster.attached().stream()
+        return roster.replicas().stream()
                 .map(peer -> new ShutdownParticipants.Replica(
                         peer.name(),
                         peer.attachedSession().ackedOffset(),

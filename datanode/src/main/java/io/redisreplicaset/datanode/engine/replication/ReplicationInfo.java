@@ -69,7 +69,7 @@ final class ReplicationInfo {
         if (!isMaster) {
             upstream(lines, now);
         }
-        lines.add("connected_slaves", roster.attached().size());
+        lines.add("connected_slaves", roster.replicas().size());
         if (settings.getLong(Directives.MIN_REPLICAS_TO_WRITE) > 0
                 && settings.getLong(Directives.MIN_REPLICAS_MAX_LAG_SECONDS) > 0) {
             lines.add("min_slaves_good_slaves", roster.good());
@@ -140,7 +140,7 @@ final class ReplicationInfo {
 
     private void replicas(InfoLines lines, long nowNanos) {
         int number = 0;
-        for (ReplicaPeer peer : roster.attached()) {
+        for (ReplicaPeer peer : roster.replicas()) {
             ReplicaSession session = peer.attachedSession();
             lines.add(
                     "slave" + number++,
@@ -180,7 +180,7 @@ final class ReplicationInfo {
             reply.integer(link.isConnected() ? lineage.offset() : -1);
             return;
         }
-        List<ReplicaPeer> online = roster.attached().stream()
+        List<ReplicaPeer> online = roster.replicas().stream()
                 .filter(peer -> peer.attachedSession().hasSnapshot())
                 .toList();
         reply.array(3);

@@ -168,7 +168,7 @@ final class SetReplication implements MemberReplication {
     @Override
     public Iterable<AttachedReplica> attachedReplicas() {
         List<AttachedReplica> all = new ArrayList<>();
-        for (ReplicaPeer peer : roster.attached()) {
+        for (ReplicaPeer peer : roster.replicas()) {
             ReplicaHello hello = peer.hello;
             all.add(new AttachedReplica(
                     hello == null ? "" : hello.nodeId(),

@@ -6,12 +6,14 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.engine.replica.UpstreamConnection;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.membership.SourceSide;
 import io.redisreplicaset.datanode.membership.SourceStage;
 import io.redisreplicaset.datanode.source.SourceAccess;
+import io.redisreplicaset.datanode.source.Takeover;
 import java.util.Optional;
 
 /// Imports data by replicating from an external Redis server. It runs on the master, once the operator has sent that
@@ -29,6 +31,7 @@ public final class Importer implements EventLoopTask {
     private final SourcePorts.Member member;
     private Optional<SourceConfig> sourceConfig = Optional.empty();
     private Optional<SourceSession> session = Optional.empty();
+    private Optional<Failback> failback = Optional.empty();
     private String outcome = "";
     private long lastOffset;
     private long lastGrownNanos;
@@ -75,6 +78,7 @@ public final class Importer implements EventLoopTask {
 
     void unlink() {
         sourceConfig = Optional.empty();
+        endFailback();
         session.ifPresent(SourceSession::leave);
     }
 
@@ -83,7 +87,13 @@ public final class Importer implements EventLoopTask {
     void resetSession() {
         session.ifPresent(SourceSession::close);
         session = Optional.empty();
+        endFailback();
         outcome = "";
+    }
+
+    private void endFailback() {
+        failback.ifPresent(Failback::close);
+        failback = Optional.empty();
     }
 
     /// Starts the last step of an import, which moves writes from the external Redis server to this replica set. If
@@ -107,6 +117,10 @@ public final class Importer implements EventLoopTask {
         outcome = "forced: writes not yet received from the source are missing, and the source was "
                 + "not closed for writes";
         env.log().warning("Cut over, " + outcome);
+    }
+
+    void recordYield() {
+        dataset.runtimeState().handover().recordYield(env.newId());
     }
 
     /// A short name for the current data set, taken from its replication ID. It changes with each new master and
@@ -141,7 +155,9 @@ public final class Importer implements EventLoopTask {
         }
         SourceSide side = member.side();
         sourceConfig = sourceConfig.filter(known -> known.epoch() == side.masterEpoch()
-                && side.stage().filter(SourceStage::needsSource).isPresent());
+                && (side.stage().filter(SourceStage::needsSource).isPresent()
+                        || yieldId().isPresent()));
+        failBack(side, nowNanos);
         if (session.isEmpty() && side.mayLink()) {
             session = sourceConfig.map(known -> new SourceSession(
                     env,
@@ -162,6 +178,32 @@ public final class Importer implements EventLoopTask {
             outcome = note();
             session = Optional.empty();
         }
+    }
+
+    /// The id of this master's yield; empty unless it can still follow its successor by partial resync.
+    private Optional<String> yieldId() {
+        return dataset.runtimeState()
+                .handover()
+                .yieldId()
+                .filter(_ -> member.side().hasYielded());
+    }
+
+    private void failBack(SourceSide side, long nowNanos) {
+        Optional<String> yieldId = yieldId();
+        if (yieldId.isEmpty() || sourceConfig.isEmpty()) {
+            endFailback();
+            return;
+        }
+        SourceConfig source = sourceConfig.get();
+        if (failback.isEmpty()) {
+            failback = Optional.of(new Failback(env.clock(), yieldId.get(), source.access(), source.connector()));
+        }
+        // A switchover relies on the stream standing still during its pause.
+        failback.get().poll(nowNanos).filter(_ -> !side.isPaused()).ifPresent(position -> {
+            endFailback();
+            env.log().notice("Following " + source.access() + ", which took over at its " + position);
+            member.applyEffects(side.failBack(position));
+        });
     }
 
     /// How long the event loop may sleep. Returns 0 if writes were just imported, so that the next iteration sends
@@ -186,10 +228,29 @@ public final class Importer implements EventLoopTask {
                         side.isStageCommitted(),
                         sourceConfig.map(known -> known.access().token()).orElse(""),
                         session.map(present -> present.link(env.clock().nanos()))
+                                .or(() -> failback.map(asking -> new SourceReport.Link("none", asking.error(), 0, 0)))
                                 .orElse(SourceReport.Link.NONE),
                         session.map(SourceSession::cutoverStage).orElse("none"),
                         session.map(SourceSession::cutoverKind).orElse(""),
-                        note()));
+                        note(),
+                        yieldId().isPresent()));
+    }
+
+    /// Adds the import status to INFO's `replicaset` section. A takeover is shown once it survives a failover, because
+    /// the set that yielded then begins to follow.
+    public void describe(InfoLines lines) {
+        report().ifPresent(report -> report.describe(lines));
+        SourceSide side = member.side();
+        boolean isFinal = side.stage()
+                .map(stage -> !stage.needsSource() && side.isStageCommitted())
+                .orElse(true);
+        if (side.masterEpoch() > 0 && isFinal) {
+            dataset.runtimeState()
+                    .handover()
+                    .takeover()
+                    .flatMap(Takeover::parse)
+                    .ifPresent(takeover -> lines.add("source_takeover", takeover.text()));
+        }
     }
 
     private String note() {

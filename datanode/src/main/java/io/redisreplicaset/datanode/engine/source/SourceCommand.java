@@ -7,6 +7,7 @@ import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.Effect;
 import io.redisreplicaset.datanode.membership.Outcome;
 import io.redisreplicaset.datanode.membership.SourceSide;
+import io.redisreplicaset.datanode.slots.SlotRecord;
 import io.redisreplicaset.datanode.source.SourceAccess;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.nio.charset.StandardCharsets;
@@ -64,7 +65,20 @@ public final class SourceCommand {
     /// when it has imported this one's data and is about to take over.
     public void yieldWrites(Invocation in) {
         boolean isFollowed = in.node().clients().all().stream().anyMatch(each -> each.isReplica() && !each.isControl());
+        boolean hadYielded = member.side().hasYielded();
+        if (!hadYielded && movesSlots()) {
+            throw new ErrorReply("TRYAGAIN A slot migration or its cleanup is running");
+        }
         applyOutcome(member.side().yieldWrites(isFollowed));
+        if (!hadYielded) {
+            importer.recordYield();
+        }
+    }
+
+    /// A shard that has yielded writes no slot record, so it could not finish a migration.
+    private boolean movesSlots() {
+        SlotRecord record = dataset.runtimeState().slotRecord().current();
+        return !record.isAbsent() && (record.isMigrating() || dataset.keyspace().keysIn(record.hidden()) > 0);
     }
 
     private void change(Outcome outcome) {

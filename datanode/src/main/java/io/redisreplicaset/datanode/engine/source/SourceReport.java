@@ -10,6 +10,7 @@ import io.redisreplicaset.datanode.resp.MapWriter;
 /// @param token identifies the connection settings that the node was given; empty if none
 /// @param cutover the progress of moving writes from that server to this replica set, in lower case; or `none`
 /// @param cutoverKind `safe` if that server is closed for writes, `unfenced` if not; empty if no move was requested
+/// @param mayFailBack whether the set has yielded, and can follow its successor by partial resync
 public record SourceReport(
         SourceStage stage,
         boolean isSettled,
@@ -17,7 +18,8 @@ public record SourceReport(
         Link link,
         String cutover,
         String cutoverKind,
-        String cutoverNote) {
+        String cutoverNote,
+        boolean mayFailBack) {
     /// The maximum length of error text shown to users. The text comes from the external Redis server being
     /// imported, which is not trusted.
     private static final int MAX_ERROR_CHARS = 400;
@@ -47,11 +49,12 @@ public record SourceReport(
         text(fields, "cutover", cutover);
         text(fields, "cutoverKind", cutoverKind);
         text(fields, "cutoverNote", cutoverNote);
+        fields.flag("sourceMayFailBack", mayFailBack);
     }
 
     /// Adds the import status to INFO's `replicaset` section. Another replica set that imports from this one
     /// depends on `source_stage` and `source_settled`.
-    public void describe(InfoLines lines) {
+    void describe(InfoLines lines) {
         lines.add("source_stage", stage.word())
                 .add("source_settled", isSettled)
                 .add("source_link", link.state())

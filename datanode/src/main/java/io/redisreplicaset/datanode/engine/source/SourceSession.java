@@ -9,12 +9,14 @@ import io.redisreplicaset.datanode.engine.replica.LinkReport;
 import io.redisreplicaset.datanode.engine.replica.UpstreamConnection;
 import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
 import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.state.HandoverRecords;
 import io.redisreplicaset.datanode.membership.SourcePosition;
 import io.redisreplicaset.datanode.membership.SourceSide;
 import io.redisreplicaset.datanode.source.Cutover;
 import io.redisreplicaset.datanode.source.SourceAccess;
 import io.redisreplicaset.datanode.source.SourceInfo;
 import io.redisreplicaset.datanode.source.SourceLag;
+import io.redisreplicaset.datanode.source.Takeover;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -31,6 +33,7 @@ final class SourceSession implements SourceControlConnection.Listener {
     private final SourcePorts ports;
     private final SourcePorts.Member member;
     private final SourceAccess access;
+    private final HandoverRecords handover;
     private final SourceSink sink;
     private final UpstreamFollower follower;
     private final SourceControlConnection control;
@@ -60,6 +63,7 @@ final class SourceSession implements SourceControlConnection.Listener {
         this.ports = ports;
         this.member = member;
         this.access = access;
+        this.handover = dataset.runtimeState().handover();
         this.sink = new SourceSink(env.log(), dataset, writePath.stream(), ports, member, access, () -> info);
         this.follower = new UpstreamFollower(
                 env, stats, dataset.keyspace(), pressure, clients, ports.applier(), member.history(), connector, sink);
@@ -206,6 +210,7 @@ final class SourceSession implements SourceControlConnection.Listener {
                 cleanupCommands.addAll(attempt.cleanupCommands());
                 leave();
                 member.applyEffects(side.cutOver());
+                recordTakeover();
                 outcome = attempt.outcome(env.clock().nanos());
                 env.log().notice("Cut over from " + access + ": " + outcome);
             }
@@ -213,6 +218,13 @@ final class SourceSession implements SourceControlConnection.Listener {
         if (attempt.stage() == Cutover.Stage.FAILED) {
             cleanupCommands.addAll(attempt.cleanupCommands());
         }
+    }
+
+    /// Lets a source that is a set follow this one from here, if its yield was the last thing that changed the data.
+    private void recordTakeover() {
+        var here = new SourcePosition(
+                ports.lineage().history().id(), writePath.stream().offset());
+        handover.yieldId().ifPresent(id -> handover.recordTakeover(new Takeover(id, here).text()));
     }
 
     // ---- Reporting the status of the link and the cut-over

@@ -6,6 +6,8 @@ import io.redisreplicaset.datanode.script.ScriptSources.Source;
 import io.redisreplicaset.datanode.slots.SlotRecord;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
@@ -33,6 +35,13 @@ public final class RuntimeState {
     private final ScriptSources scripts = new ScriptSources();
     private Optional<EventsOverride> events = Optional.empty();
     private Optional<byte[]> slotRecord = Optional.empty();
+
+    private final Map<String, byte[]> handover = new HashMap<>();
+
+    /// The records of the RDB that this state was read from, for the [HandoverRecords].
+    Map<String, byte[]> handover() {
+        return handover;
+    }
 
     /// The slot record of the RDB that this state was read from, for the [SlotRecordStore].
     Optional<byte[]> slotRecord() {
@@ -62,6 +71,7 @@ public final class RuntimeState {
             case SCRIPT_EVAL -> scripts.add(ScriptEngine.digest(value), new Source(value, false));
             case SCRIPT_FLUSH -> scripts.clear();
             case SlotRecord.NAME -> slotRecord = Optional.of(value);
+            case HandoverRecords.YIELD, HandoverRecords.TAKEOVER -> handover.put(name, value);
             default -> {
                 return false;
             }

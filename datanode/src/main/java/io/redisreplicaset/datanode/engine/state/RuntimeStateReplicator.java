@@ -40,6 +40,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     private final Propagation propagation;
     private final KeyspaceEvents keyspaceEvents;
     private final SlotRecordStore slotRecord;
+    private final HandoverRecords handover;
     private RuntimeState state = new RuntimeState();
     private boolean isMember;
     private BooleanSupplier isMaster = () -> false;
@@ -61,6 +62,11 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         this.propagation = propagation;
         this.keyspaceEvents = keyspaceEvents;
         this.slotRecord = new SlotRecordStore(settings, log);
+        this.handover = new HandoverRecords(propagation);
+    }
+
+    public HandoverRecords handover() {
+        return handover;
     }
 
     public SlotRecordStore slotRecord() {
@@ -278,6 +284,8 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
             if (slotRecord.apply(in.bytes(VALUE))) {
                 in.propagateAnyway();
             }
+        } else if (isMember && handover.apply(name, in.bytes(VALUE))) {
+            in.propagateAnyway();
         } else if (isMember && state.apply(name, in.bytes(VALUE))) {
             followEvents(before);
             if (name.equals(RuntimeState.SCRIPT_FLUSH)) {
@@ -293,6 +301,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     /// come last: a replica looks for the other aux fields only in the first 64 KiB.
     public void write(RdbWriter writer) {
         slotRecord.write(writer);
+        handover.write(writer);
         state.forEachRecord(writer::aux);
     }
 
@@ -303,6 +312,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         if (isMember) {
             Optional<String> before = override();
             state = loaded;
+            handover.replace(loaded.handover());
             followEvents(before);
         }
     }

@@ -9,6 +9,7 @@
 /// | [Functions] | stores the function libraries |
 /// | [PauseGate] | CLIENT PAUSE and the server's own write pauses |
 /// | [RuntimeState], [RuntimeStateReplicator] | `notify-keyspace-events` and loaded scripts; their replication |
+/// | [HandoverRecords] | the records of a yield and a takeover, for a failback |
 /// | [LoadProgress] | the progress of an RDB load |
 /// | [SlotRecordStore] | a shard's slot record in the replication stream, the AOF and RDB files |
 @NullMarked

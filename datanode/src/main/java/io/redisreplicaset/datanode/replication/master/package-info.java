@@ -22,6 +22,7 @@
 /// | [AckLedger] | counts replicas for WAIT and `min-replicas-to-write` |
 /// | [FailoverRequest] | FAILOVER: which replica takes over, and when |
 /// | [CommitFeed] | when a replica is sent the commit offset |
+/// | [ArchiveFeed] | when an archiver is sent the stream, and the time |
 /// | [CommitWindow], [CatchUpThrottle] | how far writes may get ahead of a quorum; of one lagging replica |
 /// | [ProgressWatch] | whether writers wait for a replica at all |
 /// | [OutputLimitWatch] | the replica output buffer limit |

@@ -48,7 +48,8 @@ final class ReplicaSnapshotsTest {
             node.core.writePath(),
             node.core.memoryLimits(),
             Backlogs.inMemory(node.core.writePath().stream()),
-            connection -> outputs.computeIfAbsent(connection, _ -> new FakeOutput()));
+            connection -> outputs.computeIfAbsent(connection, _ -> new FakeOutput()),
+            () -> true);
     private SnapshotsOnDisk disk = new SnapshotsOnDisk(node, directory);
     private ReplicaSnapshots snapshots = new ReplicaSnapshots(
             node.core.env(),

@@ -34,7 +34,8 @@ final class SetReplicationTest {
             Backlogs.inMemory(node.core.writePath().stream()),
             connection -> {
                 throw new IllegalStateException("nobody follows this node");
-            });
+            },
+            () -> true);
     private final UpstreamFollower follower = new UpstreamFollower(
             node.core.env(),
             node.core.diagnostics().stats(),

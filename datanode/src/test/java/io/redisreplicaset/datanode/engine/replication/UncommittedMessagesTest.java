@@ -209,7 +209,9 @@ final class UncommittedMessagesTest {
         write("PUBLISH news hello");
         links.carryAll();
 
-        assertThat(redis.stream()).containsExactly("SELECT 0", "PUBLISH news hello");
+        assertThat(redis.stream())
+                .filteredOn(command -> !command.startsWith("REPLCONF GETACK * replicaset-time "))
+                .containsExactly("SELECT 0", "PUBLISH news hello");
     }
 
     @Test

@@ -176,11 +176,12 @@ public final class HyperLogLogCommands {
     }
 
     /// Whether PFCOUNT may store its estimate in the HyperLogLog's header. Storing it changes the value. So in a
-    /// replica set, a replica does this only when it replays a PFCOUNT from its master.
+    /// replica set, a replica or a read-only master does this only when it replays a PFCOUNT.
     private static boolean mayCacheEstimate(Invocation in) {
         return !in.node().membership().isMember()
                 || in.client().isUpstream()
-                || in.node().replication().producesStream();
+                || (in.node().replication().producesStream()
+                        && in.node().runtimeState().replicatesChanges());
     }
 
     /// Merges the registers of all the request's keys into `values`.
