@@ -41,6 +41,19 @@ groups:
         annotations:
           summary: "A backup, backup deletion or restore is failing. See the {{ $labels.reason }} Events."
           runbook_url: RUNBOOK.md#rrsbackuptrouble
+      - alert: RrsArchiveLagging
+        expr: rrs_operator_set_archive_current == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Recent writes of {{ $labels.namespace }}/{{ $labels.set }} are not in its archive."
+          runbook_url: RUNBOOK.md#rrsarchivelagging
+      - alert: RrsArchiveTrouble
+        expr: sum by (reason) (increase(rrs_operator_events_total{reason=~"ArchiveFailing|ArchiveGap"}[1h])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "An archive has a gap, or a step of its archiver has failed. See the {{ $labels.reason }} Events."
+          runbook_url: RUNBOOK.md#rrsarchivetrouble
       - alert: RrsQuorumLost
         expr: |
           rrs_operator_set_quorum_met == 0

@@ -738,8 +738,24 @@ spec:
               backup:
                 description: "Where backups go, when they are taken, and how many are kept."
                 properties:
+                  archive:
+                    description: "Archives every write to the store, so that a new set can be restored to any time. {} turns it on with the defaults."
+                    properties:
+                      intervalSeconds:
+                        description: "The time between uploads, and between the restore points of a sharded set. Losing the whole cluster loses about this much. Default: 10."
+                        format: int32
+                        maximum: 300
+                        minimum: 1
+                        type: integer
+                      retentionHours:
+                        description: "How far back the set can be restored. Default: 168, which is a week."
+                        format: int32
+                        maximum: 840
+                        minimum: 1
+                        type: integer
+                    type: object
                   jobMetadata:
-                    description: Labels and annotations of new backup Jobs and their pods. They override inheritedMetadata.
+                    description: "Labels and annotations of new backup Jobs and their pods, and of the archiver. They override inheritedMetadata."
                     properties:
                       annotations:
                         additionalProperties:
@@ -867,6 +883,121 @@ spec:
               bootstrap:
                 description: "Initial data of a new set. Ignored once the set has started, and may then be removed."
                 properties:
+                  fromArchive:
+                    description: "The archive to restore into a new set, up to a point in time."
+                    properties:
+                      path:
+                        description: "The original set's status.archive.path, or <prefix>/<namespace>/<set>."
+                        maxLength: 1024
+                        pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                        type: string
+                      store:
+                        description: The bucket or PVC that holds the archive.
+                        properties:
+                          claimName:
+                            description: "A PersistentVolumeClaim in the same namespace, which you create and manage."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                            type: string
+                          s3:
+                            description: A bucket in S3 or an S3-compatible object store.
+                            properties:
+                              bucket:
+                                description: Name of the bucket. It must exist.
+                                maxLength: 63
+                                pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                                type: string
+                              endpoint:
+                                description: "Scheme, host and port of the server. Default: Amazon's for the region."
+                                maxLength: 253
+                                pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$"
+                                type: string
+                              kmsKeyId:
+                                description: "ID, ARN or alias of the KMS key. Default: the AWS managed key of S3."
+                                maxLength: 1024
+                                pattern: "^[A-Za-z0-9][-A-Za-z0-9_.:/]*$"
+                                type: string
+                              prefix:
+                                description: "Key prefix of new backups, for example clusters/prod."
+                                maxLength: 256
+                                pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                                type: string
+                              proxy:
+                                description: "An HTTP proxy for S3 and STS, as http://host:port. Its login is PROXY_USERNAME and PROXY_PASSWORD in the Secret."
+                                maxLength: 253
+                                pattern: "^http://[A-Za-z0-9][-A-Za-z0-9.]*:[0-9]{1,5}/?$"
+                                type: string
+                              region:
+                                description: "The region that requests are signed for. Default: us-east-1."
+                                maxLength: 63
+                                pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                                type: string
+                              secretName:
+                                description: "A Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. It may have AWS_SESSION_TOKEN, and ca.crt for a server whose CA is not a public one. With serviceAccountName it is optional, and its access keys are ignored."
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                                type: string
+                              serverSideEncryption:
+                                description: "Server-side encryption of new backups: AES256, aws:kms or aws:kms:dsse. Default: the bucket's setting."
+                                maxLength: 63
+                                pattern: ^(AES256|aws:kms|aws:kms:dsse)$
+                                type: string
+                              serviceAccountName:
+                                description: "A ServiceAccount of the same namespace whose IAM role, from IRSA or EKS Pod Identity, is used instead of access keys. Backup Jobs and the first pod of a restored set run as it."
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                                type: string
+                              stsEndpoint:
+                                description: "Scheme, host and port of the token service for IRSA. Default: Amazon's regional STS."
+                                maxLength: 253
+                                pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$"
+                                type: string
+                              virtualHosted:
+                                description: "Puts the bucket into the host name instead of the path. Default: false."
+                                type: boolean
+                            required:
+                            - bucket
+                            type: object
+                            x-kubernetes-validations:
+                            - fieldPath: .secretName
+                              message: is required unless serviceAccountName is set
+                              rule: has(self.secretName) || has(self.serviceAccountName)
+                            - fieldPath: .stsEndpoint
+                              message: needs serviceAccountName
+                              rule: '!has(self.stsEndpoint) || has(self.serviceAccountName)'
+                            - fieldPath: .kmsKeyId
+                              message: needs serverSideEncryption aws:kms or aws:kms:dsse
+                              rule: '!has(self.kmsKeyId) || (has(self.serverSideEncryption) && self.serverSideEncryption.startsWith(''aws:kms''))'
+                        type: object
+                        x-kubernetes-validations:
+                        - message: must have either s3 or claimName
+                          rule: has(self.s3) != has(self.claimName)
+                      until:
+                        description: "The point to restore. Default: the latest."
+                        properties:
+                          beforeFlush:
+                            description: "The id of a FLUSHALL or FLUSHDB, from kubectl rrs archive."
+                            maxLength: 40
+                            pattern: "^[0-9]{8}T[0-9]{6}Z-[0-9]+$"
+                            type: string
+                          latest:
+                            description: Restores everything that the archive has.
+                            type: boolean
+                          time:
+                            description: "A time with a zone, such as 2026-12-29T10:41:07Z. No later write is restored."
+                            maxLength: 80
+                            type: string
+                        type: object
+                        x-kubernetes-validations:
+                        - message: "must have exactly one of time, beforeFlush and latest: true"
+                          rule: "[has(self.time), has(self.beforeFlush), has(self.latest) && self.latest].exists_one(x, x)"
+                        - fieldPath: .time
+                          message: "must be a time with a zone, such as 2026-12-29T10:41:07Z, 2026-12-29 11:41:07 +01:00 or 2026-12-29 11:41 Europe/Berlin"
+                          rule: "!has(self.time) || self.time.matches('(?i)^ *@[0-9]|[t_ ][0-9]{1,2}:?[0-9]{2}(:?[0-9]{2}([.,][0-9]+)?)? *(z|utc|gmt|[+-][0-9]|[a-z]+/)')"
+                    required:
+                    - path
+                    - store
+                    type: object
                   fromBackup:
                     description: The backup to restore into a new set. The set has no master until the restore completes.
                     properties:
@@ -970,9 +1101,10 @@ spec:
                     x-kubernetes-validations:
                     - message: "must have either name alone, or store and path"
                       rule: "has(self.name) ? !has(self.store) && !has(self.path) && !has(self.sha256) : has(self.store) && has(self.path)"
-                required:
-                - fromBackup
                 type: object
+                x-kubernetes-validations:
+                - message: must have either fromBackup or fromArchive
+                  rule: has(self.fromBackup) != has(self.fromArchive)
               config:
                 additionalProperties:
                   maxItems: 0
@@ -2633,6 +2765,61 @@ spec:
                 - generation
                 - json
                 type: object
+              archive:
+                description: What can be restored from the archive of spec.backup.archive.
+                properties:
+                  flushes:
+                    description: "The latest flushes, the oldest first."
+                    items:
+                      properties:
+                        command:
+                          description: FLUSHALL or FLUSHDB.
+                          maxLength: 8
+                          type: string
+                        id:
+                          description: The value for spec.bootstrap.fromArchive.until.beforeFlush.
+                          maxLength: 40
+                          type: string
+                        time:
+                          description: When it ran.
+                          format: date-time
+                          type: string
+                      required:
+                      - command
+                      - id
+                      - time
+                      type: object
+                    maxItems: 20
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  lagSeconds:
+                    description: "The age of the latest restorable point, when the archiver was last polled."
+                    format: int64
+                    type: integer
+                  path:
+                    description: "The archive's directory in the store, for spec.bootstrap.fromArchive.path."
+                    maxLength: 1024
+                    type: string
+                  windows:
+                    description: "The latest spans of time to which a set can be restored, the oldest first."
+                    items:
+                      properties:
+                        from:
+                          description: The first restorable time.
+                          format: date-time
+                          type: string
+                        to:
+                          description: The last restorable time.
+                          format: date-time
+                          type: string
+                      required:
+                      - from
+                      - to
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               conditions:
                 description: The conditions of the set.
                 items:
@@ -2665,6 +2852,7 @@ spec:
                       description: Type of the condition.
                       enum:
                       - Accepted
+                      - Archiving
                       - BackedUp
                       - ConfigApplied
                       - DataLossRisk
@@ -3075,6 +3263,10 @@ spec:
                 description: Number of data nodes that exist.
                 format: int32
                 type: integer
+              restoredTo:
+                description: The time of the data that was restored from spec.bootstrap.fromArchive.
+                format: date-time
+                type: string
               revision:
                 description: Revision of the spec that the pods should have.
                 maxLength: 63

@@ -43,12 +43,28 @@ final class ArchitectureTest {
             Map.entry("backup", Set.of("api", "desired", "sharding")),
             Map.entry(
                     "transfer", Set.of("backup", "desired", "failure", "node", "sharding", "tls", "topology", "text")),
+            Map.entry("archive", Set.of("api", "text")),
+            Map.entry(
+                    "archiver",
+                    Set.of(
+                            "api",
+                            "archive",
+                            "backup",
+                            "desired",
+                            "failure",
+                            "node",
+                            "sharding",
+                            "text",
+                            "topology",
+                            "transfer")),
             Map.entry("sharding", Set.of()),
             Map.entry("node", Set.of()),
             Map.entry("failure", Set.of()),
             Map.entry("telemetry", Set.of("api", "topology")),
             Map.entry("text", Set.of()),
-            Map.entry("plugin", Set.of("api", "topology", "failure", "resource", "desired", "source", "text", "tls")),
+            Map.entry(
+                    "plugin",
+                    Set.of("api", "archive", "topology", "failure", "resource", "desired", "source", "text", "tls")),
             Map.entry("page", Set.of("api", "topology")),
             Map.entry("coordinator", Set.of("api", "topology", "failover", "failure", "node", "profile", "source")),
             Map.entry(
@@ -72,6 +88,7 @@ final class ArchitectureTest {
                     "reconcile",
                     Set.of(
                             "api",
+                            "archive",
                             "topology",
                             "failover",
                             "failure",
@@ -123,6 +140,7 @@ final class ArchitectureTest {
                             "plugin",
                             "shardcoordinator",
                             "transfer",
+                            "archiver",
                             "local")));
 
     /// The subpackages of the large packages, lowest first; "" is the package itself. Each may import only those
@@ -157,6 +175,7 @@ final class ArchitectureTest {
         "tls",
         "text",
         "backup",
+        "archive",
         "placement",
         "sharding"
     };

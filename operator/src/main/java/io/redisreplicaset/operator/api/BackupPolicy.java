@@ -37,9 +37,14 @@ public record BackupPolicy(
         Integer timeoutSeconds,
 
         @JsonPropertyDescription(
-                "Labels and annotations of new backup Jobs and their pods. They override inheritedMetadata.")
+                "Labels and annotations of new backup Jobs and their pods, and of the archiver. They override inheritedMetadata.")
         @Nullable
-        MetadataSpec jobMetadata) {
+        MetadataSpec jobMetadata,
+
+        @JsonPropertyDescription("Archives every write to the store, so that a new set can be restored to any time."
+                + " {} turns it on with the defaults.")
+        @Nullable
+        ArchivePolicy archive) {
 
     private static final int DEFAULT_KEEP = 7;
     private static final Duration DEFAULT_TIMEOUT = Duration.ofHours(1);
@@ -48,6 +53,16 @@ public record BackupPolicy(
     public BackupPolicy(
             BackupStore store, @Nullable String schedule, @Nullable Integer keep, @Nullable Integer timeoutSeconds) {
         this(store, schedule, keep, timeoutSeconds, null);
+    }
+
+    /// A policy without `archive`.
+    public BackupPolicy(
+            BackupStore store,
+            @Nullable String schedule,
+            @Nullable Integer keep,
+            @Nullable Integer timeoutSeconds,
+            @Nullable MetadataSpec jobMetadata) {
+        this(store, schedule, keep, timeoutSeconds, jobMetadata, null);
     }
 
     public int kept() {

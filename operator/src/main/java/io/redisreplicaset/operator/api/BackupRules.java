@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.api;
 
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Validates `spec.backup` and `spec.bootstrap`, including their backup stores.
@@ -20,6 +21,7 @@ final class BackupRules {
 
     static final String WORD_REGEX = "^" + WORD + "$";
     static final String PATH_REGEX = "^" + WORD + "(/" + WORD + ")*$";
+    static final String FLUSH_REGEX = "^[0-9]{8}T[0-9]{6}Z-[0-9]+$";
     static final String SHA256_REGEX = "^[0-9a-f]{64}$";
 
     /// A valid S3 endpoint URL. Credentials are not allowed in it, because they would be visible in a pod's arguments.
@@ -53,7 +55,7 @@ final class BackupRules {
         if (spec.bootstrap() == null) {
             return;
         }
-        choice(spec.bootstrap().fromBackup());
+        bootstrap(spec.bootstrap());
         if (spec.persistence().fromVolumeSnapshot() != null) {
             rules.problem("spec.bootstrap", "no value, since the set is restored from a VolumeSnapshot", "a backup");
         }
@@ -68,7 +70,7 @@ final class BackupRules {
             policy(spec.backup());
         }
         if (spec.bootstrap() != null) {
-            choice(spec.bootstrap().fromBackup());
+            bootstrap(spec.bootstrap());
             if (spec.adopt() != null) {
                 rules.problem("spec.bootstrap", "no value, since the set adopts " + spec.adopt(), "a backup");
             }
@@ -82,6 +84,48 @@ final class BackupRules {
         rules.range("spec.backup.keep", policy.kept(), 1, MAX_KEEP);
         int seconds = (int) BackupPolicy.timeout(policy).toSeconds();
         rules.range("spec.backup.timeoutSeconds", seconds, MIN_TIMEOUT_SECONDS, MAX_TIMEOUT_SECONDS);
+        ArchivePolicy archive = policy.archive();
+        if (archive != null) {
+            int interval = (int) archive.interval().toSeconds();
+            rules.range("spec.backup.archive.intervalSeconds", interval, 1, ArchivePolicy.MAX_INTERVAL_SECONDS);
+            int hours = (int) archive.retention().toHours();
+            rules.range("spec.backup.archive.retentionHours", hours, 1, ArchivePolicy.MAX_RETENTION_HOURS);
+        }
+    }
+
+    private void bootstrap(BootstrapSpec bootstrap) {
+        if (bootstrap.fromArchive() == null) {
+            choice(bootstrap.fromBackup());
+        } else if (bootstrap.fromBackup() == null) {
+            choice(bootstrap.fromArchive());
+        } else {
+            rules.problem("spec.bootstrap", "either fromBackup or fromArchive", "both");
+        }
+    }
+
+    private void choice(ArchiveChoice choice) {
+        String field = "spec.bootstrap.fromArchive";
+        store(field + ".store", choice.store());
+        text(field + ".path", Objects.toString(choice.path(), ""), PATH_CHARS, PATH_REGEX, "a relative path");
+        ArchiveChoice.Until until = choice.until();
+        if (until == null) {
+            return;
+        }
+        long given = Stream.of(until.time() != null, until.beforeFlush() != null, Boolean.TRUE.equals(until.latest()))
+                .filter(isGiven -> isGiven)
+                .count();
+        if (given != 1) {
+            rules.problem(field + ".until", "exactly one of time, beforeFlush and latest: true", given + " of them");
+        }
+        if (until.time() != null && choice.time().isEmpty()) {
+            rules.problem(field + ".until.time", TimeSyntax.EXPECTED, "'" + until.time() + "'");
+        }
+        text(
+                field + ".until.beforeFlush",
+                until.beforeFlush(),
+                ArchiveStatus.MAX_FLUSH_ID_CHARS,
+                FLUSH_REGEX,
+                "an id from kubectl rrs archive");
     }
 
     private void choice(@Nullable BackupChoice choice) {

@@ -1,11 +1,34 @@
 package io.redisreplicaset.operator.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.ValidationRule;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/// `spec.bootstrap`: the backup that a new replica set is restored from.
+/// `spec.bootstrap`: the backup or archive that a new set is restored from.
+@JsonInclude(JsonInclude.Include.NON_NULL)
+@ValidationRule(
+        value = "has(self.fromBackup) != has(self.fromArchive)",
+        message = "must have either fromBackup or fromArchive")
 public record BootstrapSpec(
         @JsonPropertyDescription(
-                "The backup to restore into a new set. The set has no master until the restore " + "completes.")
-        @Required
-        BackupChoice fromBackup) {}
+                "The backup to restore into a new set. The set has no master until the restore completes.")
+        @Nullable
+        BackupChoice fromBackup,
+
+        @JsonPropertyDescription("The archive to restore into a new set, up to a point in time.") @Nullable
+        ArchiveChoice fromArchive) {
+    /// Restores a backup.
+    public BootstrapSpec(BackupChoice fromBackup) {
+        this(fromBackup, null);
+    }
+
+    /// Names the backup or archive in messages.
+    public String origin() {
+        if (fromBackup != null) {
+            return Objects.toString(fromBackup.name(), fromBackup.path());
+        }
+        return fromArchive == null ? "nothing" : "the archive " + fromArchive.path();
+    }
+}

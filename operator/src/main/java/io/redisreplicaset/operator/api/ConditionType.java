@@ -54,6 +54,9 @@ public enum ConditionType {
     @JsonProperty("BackedUp")
     BACKED_UP("BackedUp"),
 
+    /// The continuous archive is up to date. Present only with `spec.backup.archive`.
+    @JsonProperty("Archiving")
+    ARCHIVING("Archiving"),
     /// The backup in `spec.bootstrap` has been restored. Present only for replica sets created from a backup.
     @JsonProperty("Restored")
     RESTORED("Restored"),

@@ -88,7 +88,10 @@ public enum Reason {
             "BackupNotRemoved",
             Severity.WARNING,
             "An expired backup could not be deleted; the deletion is retried hourly."),
-    RESTORE_STARTED("RestoreStarted", Severity.NORMAL, "The first node of a new set fetches a backup."),
+    ARCHIVE_CURRENT("ArchiveCurrent", Severity.NORMAL, "The archive has begun to follow the set, or has caught up."),
+    ARCHIVE_FAILING("ArchiveFailing", Severity.WARNING, "The archive lags, or cannot take a base or delete old files."),
+    ARCHIVE_GAP("ArchiveGap", Severity.WARNING, "A new window has begun; the time before it cannot be restored."),
+    RESTORE_STARTED("RestoreStarted", Severity.NORMAL, "The first node of a new set fetches a backup or an archive."),
     RESTORE_BLOCKED(
             "RestoreBlocked", Severity.WARNING, "The backup cannot be restored; the set stays without a master."),
     RESTORE_SKIPPED("RestoreSkipped", Severity.WARNING, "The set found volumes with data, and overwrites none."),

@@ -132,7 +132,15 @@ public record RedisReplicaSetStatus(
         @JsonPropertyDescription("With failover.selfElection: while this equals targetedEpoch, the data nodes may"
                 + " elect a master in any epoch below it.")
         @Nullable
-        Long permitLimit)
+        Long permitLimit,
+
+        @JsonPropertyDescription("What can be restored from the archive of spec.backup.archive.") @Nullable
+        ArchiveStatus archive,
+
+        @JsonPropertyDescription("The time of the data that was restored from spec.bootstrap.fromArchive.")
+        @JsonFormat(shape = JsonFormat.Shape.STRING)
+        @Nullable
+        Instant restoredTo)
         implements SetStatus {
 
     /// The limit of `status.nodes`: twice the maximum replica count, because nodes being removed are listed too.
@@ -212,7 +220,7 @@ public record RedisReplicaSetStatus(
                 null);
     }
 
-    /// Convenience constructor for a status without `permitLimit`.
+    /// Convenience constructor for a status without `permitLimit`, `archive` and `restoredTo`.
     public RedisReplicaSetStatus(
             long observedGeneration,
             @Nullable Phase phase,
@@ -275,6 +283,8 @@ public record RedisReplicaSetStatus(
                 conditions,
                 defaultResources,
                 acceptedSpec,
+                null,
+                null,
                 null);
     }
 

@@ -76,7 +76,8 @@ import org.jspecify.annotations.Nullable;
         message = "a set can restore a backup or adopt a replica set, but not both")
 @ValidationRule(
         value = "!(" + RedisShardedSet.NEVER_STARTED_CEL + ") || !has(oldSelf.spec.bootstrap)"
-                + " || (has(self.spec.bootstrap)"
+                + " || !has(oldSelf.spec.bootstrap.fromBackup)"
+                + " || (has(self.spec.bootstrap) && has(self.spec.bootstrap.fromBackup)"
                 + " && (!has(oldSelf.spec.bootstrap.fromBackup.name) || (has(self.spec.bootstrap.fromBackup.name)"
                 + " && self.spec.bootstrap.fromBackup.name == oldSelf.spec.bootstrap.fromBackup.name))"
                 + " && (!has(oldSelf.spec.bootstrap.fromBackup.path) || (has(self.spec.bootstrap.fromBackup.path)"
@@ -84,6 +85,12 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".spec.bootstrap",
         message = "must keep its name or path until all shards are restored: restore another backup into a set of"
                 + " another name")
+@ValidationRule(
+        value = "!(" + RedisShardedSet.NEVER_STARTED_CEL + ") || !oldSelf.spec.?bootstrap.?fromArchive.hasValue()"
+                + " || (self.spec.?bootstrap.?fromArchive.hasValue() && (!oldSelf.?status.?restoredTo.hasValue()"
+                + " || self.spec.bootstrap.fromArchive.path == oldSelf.spec.bootstrap.fromArchive.path))",
+        fieldPath = ".spec.bootstrap",
+        message = "must keep its archive until all shards are restored: restore another into a set of another name")
 @AdditionalPrinterColumn(name = "SHARDS", jsonPath = ".spec.shards", type = AdditionalPrinterColumn.Type.INTEGER)
 @AdditionalPrinterColumn(name = "READY", jsonPath = ".status.readyShards", type = AdditionalPrinterColumn.Type.INTEGER)
 @AdditionalPrinterColumn(name = "PHASE", jsonPath = ".status.phase", type = AdditionalPrinterColumn.Type.STRING)

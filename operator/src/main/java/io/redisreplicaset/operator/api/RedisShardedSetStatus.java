@@ -9,6 +9,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.model.annotation.LabelSelector;
 import io.fabric8.kubernetes.model.annotation.StatusReplicas;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +78,15 @@ public record RedisShardedSetStatus(
 
         @JsonPropertyDescription("The operator's record of the requests in metadata.annotations. Do not edit it.")
         @Nullable
-        AnnotationsStatus annotations)
+        AnnotationsStatus annotations,
+
+        @JsonPropertyDescription("What can be restored from the archive of spec.backup.archive.") @Nullable
+        ArchiveStatus archive,
+
+        @JsonPropertyDescription("The time of the data that was restored from spec.bootstrap.fromArchive.")
+        @JsonFormat(shape = JsonFormat.Shape.STRING)
+        @Nullable
+        Instant restoredTo)
         implements SetStatus {
 
     /// Enough for a separate entry for every slot.
@@ -97,7 +106,7 @@ public record RedisShardedSetStatus(
                 .toList();
     }
 
-    /// Creates a status without `lastDataLoss`, `spreadsMastersByDefault`, `external` and `annotations`.
+    /// Creates a status without the fields that follow `conditions`.
     public RedisShardedSetStatus(
             long observedGeneration,
             @Nullable Phase phase,
@@ -131,6 +140,8 @@ public record RedisShardedSetStatus(
                 null,
                 false,
                 null,
+                null,
+                null,
                 null);
     }
 
@@ -154,7 +165,9 @@ public record RedisShardedSetStatus(
                 lastDataLoss,
                 spreadsMastersByDefault,
                 external,
-                annotations);
+                annotations,
+                archive,
+                restoredTo);
     }
 
     public RedisShardedSetStatus withExternal(@Nullable ExternalStatus latest) {
@@ -176,6 +189,8 @@ public record RedisShardedSetStatus(
                 lastDataLoss,
                 spreadsMastersByDefault,
                 latest,
-                annotations);
+                annotations,
+                archive,
+                restoredTo);
     }
 }

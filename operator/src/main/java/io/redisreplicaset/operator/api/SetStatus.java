@@ -2,10 +2,14 @@ package io.redisreplicaset.operator.api;
 
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The conditions in the status of a replica set or a sharded set.
 public interface SetStatus {
     List<SetCondition> conditions();
+
+    @Nullable
+    ArchiveStatus archive();
 
     default Optional<SetCondition> condition(ConditionType type) {
         return conditions().stream().filter(each -> each.type() == type).findFirst();

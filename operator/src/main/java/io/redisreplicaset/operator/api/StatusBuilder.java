@@ -34,6 +34,8 @@ public final class StatusBuilder {
     private @Nullable ResourcesSpec defaultResources;
     private @Nullable AcceptedSpecStatus acceptedSpec;
     private @Nullable Long permitLimit;
+    private @Nullable ArchiveStatus archive;
+    private @Nullable Instant restoredTo;
     private int updatedReplicas;
     private List<DataNodeStatus> nodes = List.of();
     private List<SetCondition> conditions = List.of();
@@ -69,6 +71,8 @@ public final class StatusBuilder {
         defaultResources = from.defaultResources();
         acceptedSpec = from.acceptedSpec();
         permitLimit = from.permitLimit();
+        archive = from.archive();
+        restoredTo = from.restoredTo();
         updatedReplicas = from.updatedReplicas();
         nodes = from.nodes();
         conditions = from.conditions();
@@ -106,6 +110,16 @@ public final class StatusBuilder {
 
     public StatusBuilder epoch(long value) {
         epoch = value;
+        return this;
+    }
+
+    public StatusBuilder archive(@Nullable ArchiveStatus value) {
+        archive = value;
+        return this;
+    }
+
+    public StatusBuilder restoredTo(@Nullable Instant value) {
+        restoredTo = value;
         return this;
     }
 
@@ -272,6 +286,8 @@ public final class StatusBuilder {
                 conditions,
                 defaultResources,
                 acceptedSpec,
-                permitLimit);
+                permitLimit,
+                archive,
+                restoredTo);
     }
 }

@@ -20,6 +20,8 @@
 /// | [RedisReplicaSet] | the custom resource |
 /// | [AuthSpec], [PersistenceSpec], [ResourcesSpec] | `spec.auth`, `spec.persistence`, `spec.resources` |
 /// | [BackupPolicy], [BackupStore], [S3Spec] | `spec.backup`; the backup destination; its S3 settings |
+/// | [ArchivePolicy], [ArchiveStatus] | `spec.backup.archive`; `status.archive` |
+/// | [ArchiveChoice], [TimeSyntax] | `spec.bootstrap.fromArchive`; the spellings of its time |
 /// | [BootstrapSpec], [BackupChoice], `BackupRules` | `spec.bootstrap`; the backup to restore; backup validation |
 /// | [RedisReplicaSetBackup], [BackupSpec] | the custom resource for one backup; its spec |
 /// | [BackupSubject] | a set of either kind, as backups see it |

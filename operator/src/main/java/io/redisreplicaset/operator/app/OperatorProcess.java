@@ -82,7 +82,7 @@ final class OperatorProcess implements AutoCloseable {
         var backups = new BackupReconciler(env, settings.operatorImage(), leads);
         backupController = new DeferredController(
                 client, settings.namespaces(), RedisReplicaSetBackup.class, backups, (_, _) -> true);
-        shardedSets = new ShardedSetReconciler(env, reconciler::observeShard, leads);
+        shardedSets = new ShardedSetReconciler(env, settings.operatorImage(), reconciler::observeShard, leads);
         reconciler.onViewChanged(shardedSets::viewChanged);
         shardedController = new DeferredController(
                 client, settings.namespaces(), RedisShardedSet.class, shardedSets, ReconcilePredicate::isChange);

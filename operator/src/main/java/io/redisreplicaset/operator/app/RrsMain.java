@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.app;
 
+import io.redisreplicaset.operator.archiver.ArchiveCommand;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.local.LocalCommand;
 import io.redisreplicaset.operator.plugin.KubectlCommand;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Spec;
             LocalCommand.class,
             OperatorCommand.class,
             TransferCommand.class,
+            ArchiveCommand.class,
             VersionCommand.class,
             HelpCommand.class
         })

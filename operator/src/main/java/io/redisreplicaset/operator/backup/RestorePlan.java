@@ -48,6 +48,7 @@ public sealed interface RestorePlan {
     /// loses `spec.bootstrap`, because other shards of the backup may not have been created yet.
     static boolean needs(RedisReplicaSet set, RedisReplicaSetBackup backup) {
         return choice(set, set.getSpec().shard() == null ? set.getStatus() : RedisReplicaSetStatus.empty())
+                .map(BootstrapSpec::fromBackup)
                 .map(BackupChoice::name)
                 .filter(backup.getMetadata().getName()::equals)
                 .isPresent();
@@ -61,9 +62,13 @@ public sealed interface RestorePlan {
             RedisReplicaSet set,
             RedisReplicaSetStatus status,
             Function<String, Optional<RedisReplicaSetBackup>> backups) {
-        BackupChoice choice = choice(set, status).orElse(null);
+        Optional<BootstrapSpec> bootstrap = choice(set, status);
+        BackupChoice choice = bootstrap.map(BootstrapSpec::fromBackup).orElse(null);
         if (choice == null) {
-            return new Nothing();
+            return bootstrap
+                    .map(BootstrapSpec::fromArchive)
+                    .<RestorePlan>map(archive -> new From(RestoreContainer.Source.of(archive, shard(set))))
+                    .orElseGet(Nothing::new);
         }
         String name = choice.name();
         if (name == null) {
@@ -81,10 +86,17 @@ public sealed interface RestorePlan {
                 : new Waiting("The backup " + name + " is " + phase.word() + ", and not Completed");
     }
 
-    private static Optional<BackupChoice> choice(RedisReplicaSet set, RedisReplicaSetStatus status) {
-        return Optional.ofNullable(set.getSpec().bootstrap())
-                .filter(_ -> isWanted(set) && status.rootEpoch() == 0)
-                .map(BootstrapSpec::fromBackup);
+    private static Optional<BootstrapSpec> choice(RedisReplicaSet set, RedisReplicaSetStatus status) {
+        return Optional.ofNullable(set.getSpec().bootstrap()).filter(_ -> isWanted(set) && status.rootEpoch() == 0);
+    }
+
+    private static Optional<Integer> shard(RedisReplicaSet set) {
+        return Optional.ofNullable(set.getSpec().shard()).map(ShardSpec::index);
+    }
+
+    /// Names what a set was restored from, with the time that the restore of an archive chose.
+    static String origin(BootstrapSpec bootstrap, @Nullable Instant restoredTo) {
+        return bootstrap.origin() + (restoredTo == null ? "" : " as of " + restoredTo);
     }
 
     private static RestorePlan from(
@@ -92,7 +104,7 @@ public sealed interface RestorePlan {
         if (store == null || path == null) {
             return new Waiting("The backup's store or path is missing");
         }
-        Optional<Integer> shard = Optional.ofNullable(set.getSpec().shard()).map(ShardSpec::index);
+        Optional<Integer> shard = shard(set);
         if (BackupNames.isManifest(path) && shard.isEmpty()) {
             return new Waiting(path + " is the backup of a sharded set. Restore it into a RedisShardedSet");
         }

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.backup;
 
-import io.redisreplicaset.operator.api.BackupChoice;
+import io.redisreplicaset.operator.api.ArchiveChoice;
 import io.redisreplicaset.operator.api.BootstrapSpec;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Reason;
@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The progress of a sharded set's restore, which lasts until its first round.
 ///
@@ -20,10 +21,32 @@ import java.util.Optional;
 /// @param shards the replica sets of all existing shards
 /// @param started those whose master has reported its slot record
 public record ShardedRestore(RedisShardedSet set, List<RedisReplicaSet> shards, List<RedisReplicaSet> started) {
-    private Optional<BackupChoice> choice() {
+    private Optional<BootstrapSpec> choice() {
         return Optional.ofNullable(set.getSpec().bootstrap())
-                .filter(_ -> set.getStatus().term() == 0)
-                .map(BootstrapSpec::fromBackup);
+                .filter(_ -> set.getStatus().term() == 0);
+    }
+
+    private Optional<RedisReplicaSet> firstShard() {
+        return shards.stream()
+                .filter(shard -> Objects.requireNonNull(shard.getSpec().shard()).index() == 0)
+                .findFirst();
+    }
+
+    /// The time of the cut that is restored from an archive, once shard 0 has it.
+    public Optional<Instant> restoredTo() {
+        return firstShard()
+                .map(shard -> shard.getStatus().restoredTo())
+                .or(() -> Optional.ofNullable(set.getStatus().restoredTo()));
+    }
+
+    /// Whether a shard must not be created yet, because shard 0 has yet to find the latest cut of an archive.
+    public boolean delays(int index) {
+        return index > 0
+                && choice().map(BootstrapSpec::fromArchive)
+                        .filter(ArchiveChoice::wantsLatest)
+                        .isPresent()
+                && set.getStatus().restoredTo() == null
+                && firstShard().map(RestorePlan::isWanted).orElse(true);
     }
 
     /// Returns why no slots may be assigned, because some shard would not have the backup's data.
@@ -34,8 +57,19 @@ public record ShardedRestore(RedisShardedSet set, List<RedisReplicaSet> shards, 
         return started.stream()
                 .flatMap(shard -> whyNotRestored(shard).stream())
                 .findFirst()
+                .or(this::differentCuts)
                 .map(why -> why + ". Restore into a sharded set with another name than "
                         + set.getMetadata().getName());
+    }
+
+    private Optional<String> differentCuts() {
+        List<Instant> times = shards.stream()
+                .flatMap(shard -> Stream.ofNullable(shard.getStatus().restoredTo()))
+                .distinct()
+                .sorted()
+                .toList();
+        return Optional.of("The shards were restored to different times, " + times)
+                .filter(_ -> times.size() > 1);
     }
 
     private static Optional<String> whyNotRestored(RedisReplicaSet shard) {
@@ -54,7 +88,7 @@ public record ShardedRestore(RedisShardedSet set, List<RedisReplicaSet> shards, 
     /// @param beginsFirstRound whether every shard that may own slots has loaded its data
     public Optional<SetCondition> condition(boolean beginsFirstRound, Instant now) {
         return choice().map(choice -> {
-            String backup = Objects.toString(choice.name(), choice.path());
+            String backup = RestorePlan.origin(choice, restoredTo().orElse(null));
             if (beginsFirstRound) {
                 return started.stream().anyMatch(RestorePlan::isWanted)
                         ? RestorePlan.condition(
@@ -66,8 +100,15 @@ public record ShardedRestore(RedisShardedSet set, List<RedisReplicaSet> shards, 
                     .or(this::blockedShard)
                     .map(why -> RestorePlan.condition(set, Reason.RESTORE_BLOCKED, why, now))
                     .orElseGet(() -> RestorePlan.condition(
-                            set, Reason.RESTORE_STARTED, "The shards are loading " + backup, now));
+                            set, Reason.RESTORE_STARTED, "The shards are loading " + backup + progress(), now));
         });
+    }
+
+    private String progress() {
+        return choice().map(BootstrapSpec::fromArchive).isEmpty()
+                ? ""
+                : "; " + started.size() + " of "
+                        + Math.max(shards.size(), set.getSpec().shards()) + " have finished";
     }
 
     private Optional<String> blockedShard() {

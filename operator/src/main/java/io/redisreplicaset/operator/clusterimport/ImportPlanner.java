@@ -37,7 +37,7 @@ public final class ImportPlanner {
     }
 
     public static ImportPlan plan(ImportView view) {
-        return new ImportPlanner(view).next();
+        return YieldedShards.plan(view).orElseGet(() -> new ImportPlanner(view).next());
     }
 
     private ImportPlan next() {
@@ -145,7 +145,7 @@ public final class ImportPlanner {
         return how.equals(DesiredSource.SAFE) ? Kind.CLOSE : Kind.REREAD;
     }
 
-    private static ImportPlan refuse(ImportPlan plan, String why) {
+    static ImportPlan refuse(ImportPlan plan, String why) {
         return plan.withdrawing(
                 DesiredSource.CUTOVER, Optional.of(Action.emit(Reason.CUTOVER_FAILED, "cutover: " + why)));
     }

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.clusterimport;
 import io.redisreplicaset.operator.api.ClusterSourceStatus;
 import io.redisreplicaset.operator.source.DesiredSource;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,14 +53,13 @@ public record ImportView(
 
     /// Identifies the data of all shards, so that an approval cannot apply to data that the user has not seen.
     Optional<String> dataName() {
-        if (!allFollowers(_ -> true)) {
-            return Optional.empty();
-        }
-        String names = followers().values().stream()
-                .map(shard -> shard.report().dataName())
-                .collect(Collectors.joining());
+        return allFollowers(_ -> true) ? Optional.of(dataName(followers().values())) : Optional.empty();
+    }
+
+    static String dataName(Collection<ImportShard> inOrder) {
+        String names = inOrder.stream().map(shard -> shard.report().dataName()).collect(Collectors.joining());
         UUID digest = UUID.nameUUIDFromBytes(names.getBytes(StandardCharsets.UTF_8));
-        return Optional.of(digest.toString().substring(0, DATA_NAME_CHARS));
+        return digest.toString().substring(0, DATA_NAME_CHARS);
     }
 
     long lagSeconds() {

@@ -17,6 +17,7 @@
 /// | [ImportView], [ImportShard] | the input of one decision; its part about one shard |
 /// | [ImportPlanner], [ImportPlan] | decides the next step; that decision |
 /// | `ImportProgress` | what keeps the shards from following |
+/// | `YieldedShards` | the other side: a sharded set that was the source |
 /// | [SourceRoute] | the address and certificate name by which a node is reached |
 @NullMarked
 package io.redisreplicaset.operator.clusterimport;

@@ -30,7 +30,8 @@ final class SourceReportReader {
                 word(map, "cutover", SourceReport.Cutover.class),
                 map.text("cutoverKind", ""),
                 map.text("cutoverNote", ""),
-                replicationId.substring(0, Math.min(replicationId.length(), DATA_NAME_CHARS)));
+                replicationId.substring(0, Math.min(replicationId.length(), DATA_NAME_CHARS)),
+                map.flag("sourceMayFailBack", false));
     }
 
     /// Rounds the replication lag down to coarse steps, such as 2, 5 or 10 s. Less than 2 s counts as 0, because

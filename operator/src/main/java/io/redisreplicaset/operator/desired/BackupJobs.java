@@ -1,8 +1,6 @@
 package io.redisreplicaset.operator.desired;
 
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
-import io.fabric8.kubernetes.api.model.PodSpecBuilder;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
@@ -14,20 +12,15 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.RedisShardedSet;
-import io.redisreplicaset.operator.api.TlsMode;
-import io.redisreplicaset.operator.api.TlsStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Builds the Jobs of a backup. Each runs once, because the operator does the retries and may choose another data node.
-/// Their pods meet the `restricted` Pod Security Standard and mount no API server token.
+///
 public final class BackupJobs {
     /// The label that names a backup pod's replica set. It differs from the label on data pods, so that Services
     /// and the PDB do not select backup pods.
@@ -42,8 +35,6 @@ public final class BackupJobs {
     /// The TTL of a finished Job, which leaves time to read its log. Also the retry delay of a failed deletion.
     private static final int TTL_SECONDS = 3_600;
 
-    private static final Quantity MEMORY = new Quantity("256Mi");
-
     private BackupJobs() {}
 
     /// Builds the Job that takes and uploads a backup.
@@ -54,7 +45,7 @@ public final class BackupJobs {
         ContainerBuilder container = saveContainer(backup, image);
         String node = Objects.requireNonNull(backup.getStatus().node());
         List<Volume> volumes = new ArrayList<>(List.of(addSource(container, set, node, "")));
-        addTls(container, List.of(set)).ifPresent(volumes::add);
+        TransferPod.addTls(container, List.of(set)).ifPresent(volumes::add);
         return job(backup, Optional.of(set), container, volumes);
     }
 
@@ -69,13 +60,13 @@ public final class BackupJobs {
         for (int i = 0; i < shards.size(); i++) {
             volumes.add(addSource(container, shards.get(i), nodes.get(i), "-" + i));
         }
-        addTls(container, shards).ifPresent(volumes::add);
+        TransferPod.addTls(container, shards).ifPresent(volumes::add);
         return job(backup, Optional.of(set), container, volumes);
     }
 
     private static ContainerBuilder saveContainer(RedisReplicaSetBackup backup, String image) {
         int attempts = backup.getStatus().attempts();
-        return TransferContainer.of("save", store(backup), false, image)
+        return TransferContainer.of(List.of("transfer", "save"), store(backup), false, image)
                 .addToArgs("--path=" + BackupNames.path(backup, attempts))
                 .addAllToArgs(paths("--discard=", backup, attempts - 1));
     }
@@ -84,36 +75,16 @@ public final class BackupJobs {
     ///
     /// @param suffix distinguishes that volume from those of other shards
     private static Volume addSource(ContainerBuilder container, RedisReplicaSet set, String node, String suffix) {
-        String volume = NodeContainer.SET_PASSWORD_VOLUME + suffix;
-        String directory = NodeArguments.SET_PASSWORD_DIRECTORY + suffix;
         String master = Objects.requireNonNullElse(set.getStatus().master(), node);
-        container
-                .addToArgs(
-                        "--node=" + address(set, node),
-                        "--master=" + address(set, master),
-                        "--password-file=" + directory + "/" + NodeContainer.PASSWORD_PATH)
-                .addToVolumeMounts(NodeContainer.mount(volume, directory, true));
-        return NodePods.secret(volume, NodeSecret.backupReference(set));
-    }
-
-    /// Turns on TLS if all sets use it, and returns the volume with the certificate. Shards share a CA, so one
-    /// certificate suffices, and they all accept plaintext while only some have TLS.
-    private static Optional<Volume> addTls(ContainerBuilder container, List<RedisReplicaSet> sets) {
-        if (!sets.stream().allMatch(BackupJobs::usesTls)) {
-            return Optional.empty();
-        }
-        container
-                .addToArgs("--tls=" + TlsSetup.DIRECTORY)
-                .addToVolumeMounts(NodeContainer.mount(NodeContainer.TLS_VOLUME, TlsSetup.DIRECTORY, true));
-        String secret = Names.nodesTlsSecret(sets.getFirst().getMetadata().getName());
-        return Optional.of(NodePods.secretWithAllKeys(NodeContainer.TLS_VOLUME, secret));
+        container.addToArgs("--node=" + address(set, node), "--master=" + address(set, master));
+        return TransferPod.addPassword(container, set, suffix);
     }
 
     /// Builds the Job that deletes a backup's files.
     ///
     /// @param set supplies the pod's scheduling constraints, if it still exists
     public static Job removing(RedisReplicaSetBackup backup, Optional<BackupSubject> set, String image) {
-        ContainerBuilder container = TransferContainer.of("remove", store(backup), false, image)
+        ContainerBuilder container = TransferContainer.of(List.of("transfer", "remove"), store(backup), false, image)
                 .addAllToArgs(paths("--path=", backup, backup.getStatus().attempts()));
         return job(backup, set, container, List.of());
     }
@@ -128,15 +99,6 @@ public final class BackupJobs {
         return Names.host(set, Names.ordinal(set.getMetadata().getName(), node).orElseThrow()) + ":" + NodePorts.REDIS;
     }
 
-    /// Whether the backup Job must connect with TLS. It does once all nodes have reached the TLS mode `PREFERRED`.
-    /// Until then, every node still accepts plaintext.
-    private static boolean usesTls(RedisReplicaSet set) {
-        return Optional.ofNullable(set.getStatus().tls())
-                .map(TlsStatus::mode)
-                .filter(mode -> mode.compareTo(TlsMode.PREFERRED) >= 0)
-                .isPresent();
-    }
-
     private static BackupStore store(RedisReplicaSetBackup backup) {
         return Objects.requireNonNull(backup.getStatus().store(), "a started backup must have status.store");
     }
@@ -149,12 +111,10 @@ public final class BackupJobs {
         RedisReplicaSetSpec spec = set.map(BackupSubject::nodeSpec).orElseGet(RedisReplicaSetSpec::defaults);
         BackupPolicy policy = set.map(BackupSubject::backupPolicy).orElse(null);
         String name = BackupNames.job(backup);
-        Map<String, String> labels = Labels.ofSet(backup.getSpec().setName());
-        labels.remove(Labels.SET);
-        labels.put("app.kubernetes.io/component", "backup");
-        labels.put(SET_LABEL, backup.getSpec().setName());
+        Map<String, String> labels = TransferPod.labels(backup.getSpec().setName(), "backup");
         labels.put(JOB_LABEL, name);
-        MetadataSpec added = userMetadata(backup, spec, policy);
+        MetadataSpec added =
+                TransferPod.userMetadata(spec, policy, backup.getSpec().jobMetadata());
         added.labels().forEach(labels::putIfAbsent);
         return new JobBuilder()
                 .withNewMetadata()
@@ -175,55 +135,12 @@ public final class BackupJobs {
                 .withLabels(labels)
                 .withAnnotations(added.annotations())
                 .endMetadata()
-                .withSpec(pod(spec, container)
-                        .withServiceAccountName(
-                                TransferContainer.serviceAccount(store(backup)).orElse(null))
-                        .addAllToVolumes(
-                                TransferContainer.volume(store(backup)).stream().toList())
+                .withSpec(TransferPod.spec(spec, container, store(backup))
+                        .withRestartPolicy("Never")
                         .addAllToVolumes(volumes)
                         .build())
                 .endTemplate()
                 .endSpec()
                 .build();
-    }
-
-    /// Merges the user's labels and annotations for a backup Job. The backup's own `jobMetadata` has the highest
-    /// priority, then `spec.backup.jobMetadata`, then `spec.inheritedMetadata`.
-    private static MetadataSpec userMetadata(
-            RedisReplicaSetBackup backup, RedisReplicaSetSpec spec, @Nullable BackupPolicy policy) {
-        Map<String, String> labels = new TreeMap<>();
-        Map<String, String> annotations = new TreeMap<>();
-        Stream.of(
-                        Optional.ofNullable(spec.inheritedMetadata()),
-                        Optional.ofNullable(policy).map(BackupPolicy::jobMetadata),
-                        Optional.ofNullable(backup.getSpec().jobMetadata()))
-                .flatMap(Optional::stream)
-                .forEachOrdered(metadata -> {
-                    labels.putAll(metadata.labels());
-                    annotations.putAll(metadata.annotations());
-                });
-        return new MetadataSpec(labels, annotations);
-    }
-
-    private static PodSpecBuilder pod(RedisReplicaSetSpec spec, ContainerBuilder container) {
-        PodSpecBuilder pod = new PodSpecBuilder()
-                .withRestartPolicy("Never")
-                .withAutomountServiceAccountToken(false)
-                .withEnableServiceLinks(false)
-                .withSecurityContext(NodePods.security())
-                .withNodeSelector(spec.nodeSelector())
-                .withTolerations(spec.tolerations())
-                .withContainers(container
-                        .withNewResources()
-                        .addToRequests("cpu", new Quantity("100m"))
-                        .addToRequests("memory", MEMORY)
-                        .addToLimits("cpu", new Quantity("1"))
-                        .addToLimits("memory", MEMORY)
-                        .endResources()
-                        .build());
-        if (spec.podTemplate() != null) {
-            spec.podTemplate().imagePullSecrets().forEach(pod::addNewImagePullSecret);
-        }
-        return pod;
     }
 }

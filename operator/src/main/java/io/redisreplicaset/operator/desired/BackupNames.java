@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.desired;
 
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupStatus;
 import io.redisreplicaset.operator.api.BackupStore;
@@ -8,12 +9,15 @@ import io.redisreplicaset.operator.api.S3Spec;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The names of a backup's files and Jobs. Each includes part of the backup's UID, so a copy of the resource, in any
 /// cluster, cannot overwrite or delete the original's files.
 public final class BackupNames {
     private static final DateTimeFormatter SECOND =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+    public static final String ARCHIVE_PREFIX = "archive-";
+
     private static final int UID_CHARS = 8;
     private static final String MANIFEST_SUFFIX = ".manifest";
 
@@ -25,15 +29,24 @@ public final class BackupNames {
     /// `<prefix>/<namespace>/<set>/<time>-<name>-<uid>-<attempt>.rdb`: a listing shows the newest last. For a sharded
     /// set it is the path of the manifest.
     public static String path(RedisReplicaSetBackup backup, int attempt) {
-        String prefix = Optional.ofNullable(backup.getStatus().store())
+        return prefix(backup.getStatus().store()) + backup.getMetadata().getNamespace() + "/"
+                + backup.getSpec().setName() + "/" + SECOND.format(backup.created()) + "-"
+                + backup.getMetadata().getName() + "-" + uid(backup) + "-" + attempt
+                + (backup.getStatus().shardNodes().isEmpty() ? ".rdb" : MANIFEST_SUFFIX);
+    }
+
+    /// `<prefix>/<namespace>/<set>/archive-<uid>`: a set of the same name, in any cluster, has another archive.
+    public static String archive(ObjectMeta set, BackupStore store) {
+        return prefix(store) + set.getNamespace() + "/" + set.getName() + "/" + ARCHIVE_PREFIX
+                + set.getUid().substring(0, UID_CHARS);
+    }
+
+    private static String prefix(@Nullable BackupStore store) {
+        return Optional.ofNullable(store)
                 .map(BackupStore::s3)
                 .map(S3Spec::prefix)
                 .map(directory -> directory + "/")
                 .orElse("");
-        return prefix + backup.getMetadata().getNamespace() + "/"
-                + backup.getSpec().setName() + "/" + SECOND.format(backup.created()) + "-"
-                + backup.getMetadata().getName() + "-" + uid(backup) + "-" + attempt
-                + (backup.getStatus().shardNodes().isEmpty() ? ".rdb" : MANIFEST_SUFFIX);
     }
 
     /// Whether the path names the backup of a sharded set.

@@ -123,6 +123,11 @@ public final class Names {
         return set + "-tls-ca";
     }
 
+    /// The archiver's pod.
+    public static String archiver(String set) {
+        return set + "-archiver";
+    }
+
     public static String account(String set) {
         return set;
     }
@@ -133,8 +138,12 @@ public final class Names {
 
     /// The DNS name of a data node, stable across pod replacements.
     public static String host(RedisReplicaSet set, int ordinal) {
-        String name = set.getMetadata().getName();
-        return node(name, ordinal) + "." + nodesService(name) + "."
+        return node(set.getMetadata().getName(), ordinal) + "." + nodesHost(set);
+    }
+
+    /// The DNS name that resolves to all data nodes.
+    static String nodesHost(RedisReplicaSet set) {
+        return nodesService(set.getMetadata().getName()) + "."
                 + set.getMetadata().getNamespace() + ".svc";
     }
 

@@ -2,12 +2,15 @@ package io.redisreplicaset.operator.desired;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Volume;
+import io.redisreplicaset.operator.api.ArchiveChoice;
 import io.redisreplicaset.operator.api.BackupStore;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,11 +27,36 @@ public final class RestoreContainer {
     /// container except the one that downloads the backup.
     private static final String SKIP_CONTAINERS = "eks.amazonaws.com/skip-containers";
 
-    /// The location of the backup file to restore.
+    /// The backup or archive to restore.
     ///
-    /// @param sha256 the expected checksum; empty to use the one stored with the backup
-    /// @param shard the shard to restore, if the file is a manifest
-    public record Source(BackupStore store, String path, Optional<String> sha256, Optional<Integer> shard) {}
+    /// @param command the subcommand of `rrs` that has a `restore`
+    /// @param options those that only this subcommand has
+    /// @param shard the shard to restore, if it is that of a sharded set
+    public record Source(
+            String command, BackupStore store, String path, List<String> options, Optional<Integer> shard) {
+        /// A backup.
+        ///
+        /// @param sha256 the expected checksum; empty to use the one stored with the backup
+        public Source(BackupStore store, String path, Optional<String> sha256, Optional<Integer> shard) {
+            this(
+                    "transfer",
+                    store,
+                    path,
+                    sha256.map(sum -> "--sha256=" + sum).stream().toList(),
+                    shard);
+        }
+
+        /// An archive. Its progress is served on the port of the data node's probes, which NetworkPolicies leave open.
+        public static Source of(ArchiveChoice choice, Optional<Integer> shard) {
+            List<String> options = Stream.of(
+                            choice.time().map(time -> "--time=" + time),
+                            choice.flush().map(id -> "--before-flush=" + id),
+                            Optional.of("--listen=:" + NodePorts.ADMIN))
+                    .flatMap(Optional::stream)
+                    .toList();
+            return new Source("archive", choice.store(), choice.path(), options, shard);
+        }
+    }
 
     private RestoreContainer() {}
 
@@ -38,10 +66,9 @@ public final class RestoreContainer {
     ///     rolling update
     /// @param image the operator's image
     public static Pod addTo(Pod pod, Source source, String image) {
-        ContainerBuilder container = TransferContainer.of(NAME, source.store(), true, image)
+        ContainerBuilder container = TransferContainer.of(List.of(source.command(), NAME), source.store(), true, image)
                 .addToArgs("--path=" + source.path(), "--into=" + NodeArguments.DATA_DIRECTORY)
-                .addAllToArgs(
-                        source.sha256().map(sum -> "--sha256=" + sum).stream().toList())
+                .addAllToArgs(source.options())
                 .addAllToArgs(
                         source.shard().map(index -> "--shard=" + index).stream().toList())
                 // Give the init container the same resources as the main container. They never run at the same time, so
@@ -75,6 +102,18 @@ public final class RestoreContainer {
     /// only the subcommand that it runs.
     public static boolean isRestore(ContainerStatus container) {
         return TransferContainer.NAME.equals(container.getName());
+    }
+
+    /// The result line of the pod's restore, once that has succeeded.
+    public static Optional<String> result(Pod pod) {
+        return Optional.ofNullable(pod.getStatus()).stream()
+                .flatMap(status -> status.getInitContainerStatuses().stream())
+                .filter(RestoreContainer::isRestore)
+                .flatMap(container ->
+                        Optional.ofNullable(container.getState()).map(ContainerState::getTerminated).stream())
+                .filter(ended -> ended.getExitCode() == 0)
+                .flatMap(ended -> Stream.ofNullable(ended.getMessage()))
+                .findFirst();
     }
 
     /// Whether the pod is still trying to restore a backup with settings, such as the file path, that the spec no

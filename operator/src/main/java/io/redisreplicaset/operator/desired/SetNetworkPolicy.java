@@ -3,6 +3,8 @@ package io.redisreplicaset.operator.desired;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
@@ -14,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Builds the NetworkPolicy that restricts ingress to the data nodes. Egress is not restricted.
@@ -53,6 +57,31 @@ public final class SetNetworkPolicy {
                 .addAllToPorts(NodePorts.hasExternal(set.getSpec()) ? List.of(port(NodePorts.EXTERNAL)) : List.of())
                 .endIngress()
                 .addNewIngress()
+                .withPorts(port(NodePorts.ADMIN))
+                .endIngress()
+                .endSpec()
+                .build();
+    }
+
+    /// Builds the policy that lets the operator, and nothing else, poll an archiver. It is deleted with the pod.
+    public static NetworkPolicy ofArchiver(Pod archiver, Optional<String> operatorNamespace) {
+        ObjectMeta metadata = archiver.getMetadata();
+        Map<String, String> own = new TreeMap<>(metadata.getLabels());
+        own.keySet().retainAll(Set.of(BackupJobs.SET_LABEL, "app.kubernetes.io/component"));
+        return new NetworkPolicyBuilder()
+                .withNewMetadata()
+                .withName(metadata.getName() + "-" + metadata.getUid().substring(0, 8))
+                .withNamespace(metadata.getNamespace())
+                .withLabels(own)
+                .addNewOwnerReferenceLike(Metadata.owner(archiver))
+                .withBlockOwnerDeletion(null)
+                .endOwnerReference()
+                .endMetadata()
+                .withNewSpec()
+                .withPodSelector(selector(own))
+                .withPolicyTypes("Ingress")
+                .addNewIngress()
+                .withFrom(pods(operatorNamespace, OPERATOR))
                 .withPorts(port(NodePorts.ADMIN))
                 .endIngress()
                 .endSpec()

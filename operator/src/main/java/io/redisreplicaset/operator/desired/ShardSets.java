@@ -2,7 +2,9 @@ package io.redisreplicaset.operator.desired;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.redisreplicaset.operator.api.ArchiveChoice;
 import io.redisreplicaset.operator.api.AuthSpec;
+import io.redisreplicaset.operator.api.BootstrapSpec;
 import io.redisreplicaset.operator.api.ClusterSourceStatus;
 import io.redisreplicaset.operator.api.ExternalSpec;
 import io.redisreplicaset.operator.api.ExternalStatus;
@@ -12,6 +14,7 @@ import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.ShardSpec;
 import io.redisreplicaset.operator.api.SourceSpec;
 import io.redisreplicaset.operator.api.TlsSpec;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -95,9 +98,20 @@ public final class ShardSets {
         }
         // A shard that is created after the first round gets its slots by migration, and must start empty.
         if (parent.getSpec().bootstrap() != null && parent.getStatus().term() == 0) {
-            spec.set("bootstrap", JSON.valueToTree(parent.getSpec().bootstrap()));
+            spec.set(
+                    "bootstrap",
+                    JSON.valueToTree(bootstrap(parent, parent.getSpec().bootstrap(), index)));
         }
         return withSpec(parent, index, spec);
+    }
+
+    /// The latest point of an archive may move, so the other shards restore the one that shard 0 has found.
+    private static BootstrapSpec bootstrap(RedisShardedSet parent, BootstrapSpec wanted, int index) {
+        ArchiveChoice archive = wanted.fromArchive();
+        Instant found = parent.getStatus().restoredTo();
+        return archive != null && archive.wantsLatest() && found != null && index > 0
+                ? new BootstrapSpec(null, archive.at(found))
+                : wanted;
     }
 
     /// Builds a replica set that differs from its current spec only in `paused`, `hibernated` and `source`.

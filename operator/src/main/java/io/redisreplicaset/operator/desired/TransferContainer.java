@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Builds the container that runs `rrs transfer` from the operator's image, with access to a backup store.
+/// Builds the container that runs `rrs transfer` or `rrs archive` from the operator's image, with access to a backup
+/// store.
 final class TransferContainer {
     static final String NAME = "transfer";
 
@@ -25,12 +26,13 @@ final class TransferContainer {
 
     private TransferContainer() {}
 
-    static ContainerBuilder of(String command, BackupStore store, boolean onlyReads, String image) {
+    static ContainerBuilder of(List<String> command, BackupStore store, boolean onlyReads, String image) {
         return new ContainerBuilder()
                 .withName(NAME)
                 .withImage(image)
                 .withImagePullPolicy(ImagePullPolicy.IF_NOT_PRESENT.word())
-                .withArgs("transfer", command, "--report=" + REPORT)
+                .withArgs(command)
+                .addToArgs("--report=" + REPORT)
                 .addAllToArgs(arguments(store))
                 .withEnv(new EnvVar(NodeContainer.JAVA_OPTIONS_VARIABLE, HEAP, null))
                 .withSecurityContext(NodeContainer.security())

@@ -17,6 +17,7 @@
 /// | [ExternalService] | Service `<set>-external` of a sharded set, with a port per shard |
 /// | [ConnectionSecret] | Secret `<set>-connection` for applications; [ExternalAddress] is for external clients |
 /// | [TlsSecret] | Secrets `<set>-tls-nodes` and `<set>-tls-ca`; [TlsSetup] holds a pod's TLS settings |
+/// | [ArchiverPod], `TransferPod` | the archiver's pod; what it shares with the pods of backup Jobs |
 /// | [BackupJobs] | backup Jobs; [BackupNames] names the Jobs and files |
 /// | [RestoreContainer], `TransferContainer` | the restore init container; the part shared with backup Jobs |
 /// | [NodeServiceAccount] | ServiceAccount `<set>`, without permissions |

@@ -255,6 +255,21 @@ public final class NodeConnection implements AutoCloseable {
         return new Payload(reader.payloadLength(), reader.remainder());
     }
 
+    /// Reads the reply to `PSYNC`, before which a data node sends newlines while it waits for a snapshot.
+    public RespReply replyAfterKeepalives(Duration silence) throws IOException {
+        socket.setSoTimeout(millis(silence));
+        reader.skipKeepalives();
+        return reader.read();
+    }
+
+    /// Returns the replication stream that follows `+CONTINUE`. No reply can be read afterwards.
+    ///
+    /// @param silence the timeout of each socket read
+    public InputStream stream(Duration silence) throws IOException {
+        socket.setSoTimeout(millis(silence));
+        return reader.remainder();
+    }
+
     /// Reads the next reply.
     ///
     /// @param timeout applies to each socket read; a node sends a reply all at once

@@ -84,12 +84,18 @@ final class RespReader {
         return new SequenceInputStream(new ByteArrayInputStream(buffer, position, limit - position), in);
     }
 
+    void skipKeepalives() throws IOException {
+        awaitReply();
+        while (buffer[position] == '\n') {
+            position++;
+            awaitReply();
+        }
+    }
+
     /// Reads the length header of an RDB payload, skipping the keepalive newlines before it.
     long payloadLength() throws IOException {
+        skipKeepalives();
         int kind = next();
-        while (kind == '\n') {
-            kind = next();
-        }
         String line = line();
         if (kind != '$') {
             throw new ProtocolException("expected a snapshot, got " + (char) kind + line);

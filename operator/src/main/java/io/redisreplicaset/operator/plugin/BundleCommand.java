@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.PodResource;
+import io.redisreplicaset.operator.api.BackupChoice;
 import io.redisreplicaset.operator.api.BootstrapSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -161,7 +163,10 @@ final class BundleCommand extends PluginCommand {
             case TargetSet.Single single -> single.resource().getSpec().bootstrap();
             case TargetSet.Sharded sharded -> sharded.resource().getSpec().bootstrap();
         };
-        String restored = bootstrap == null ? null : bootstrap.fromBackup().name();
+        String restored = Optional.ofNullable(bootstrap)
+                .map(BootstrapSpec::fromBackup)
+                .map(BackupChoice::name)
+                .orElse(null);
         return named.labelled(RedisReplicaSetBackup.class, Map.of()).stream()
                 .filter(backup -> named.name().equals(backup.getSpec().setName())
                         || backup.getMetadata().getName().equals(restored))

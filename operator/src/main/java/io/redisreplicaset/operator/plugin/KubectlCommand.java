@@ -20,6 +20,7 @@ import picocli.CommandLine.ScopeType;
             PromoteCommand.class,
             RestartCommand.class,
             BackupCommand.class,
+            ArchiveListCommand.class,
             CutoverCommand.class,
             CliCommand.class,
             BundleCommand.class,

@@ -11,6 +11,7 @@
 /// | `RestartCommand` | `restart`: requests a rolling restart, and waits for it |
 /// | `PromoteCommand` | `promote`: requests a switchover, and waits for it |
 /// | `BackupCommand` | `backup`: requests a backup, and waits for it |
+/// | `ArchiveListCommand` | `archive`: prints the restorable windows and the flushes |
 /// | `ImportingSet` | the import of a replica set or a sharded set |
 /// | `CutoverCommand` | `cutover`: requests the cut-over from a source, and waits for it |
 /// | `CliCommand` | `cli`: connects redis-cli to a data node through a port-forward |

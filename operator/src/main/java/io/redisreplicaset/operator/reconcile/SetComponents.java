@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.coordinator.StorageLimitSync;
 import io.redisreplicaset.operator.reconcile.annotation.AnnotationCommands;
 import io.redisreplicaset.operator.reconcile.annotation.SourceReconciler;
+import io.redisreplicaset.operator.reconcile.backup.ArchiveReconciler;
 import io.redisreplicaset.operator.reconcile.backup.BackupScheduleReconciler;
 import io.redisreplicaset.operator.reconcile.backup.RestoreReconciler;
 import io.redisreplicaset.operator.reconcile.kube.BackgroundApiWrite;
@@ -50,6 +51,7 @@ final class SetComponents {
     final StorageRequestFallback storageRequest;
     final VolumeExpansionReconciler volumes;
     final BackupScheduleReconciler<RedisReplicaSet> backups;
+    final ArchiveReconciler<RedisReplicaSet> archive;
     final RestoreReconciler restore;
     final RuntimeConfigSync profiles;
     final StorageLimitSync storageLimits;
@@ -96,7 +98,8 @@ final class SetComponents {
         storageRequest = new StorageRequestFallback(env, cluster.pods());
         volumes = new VolumeExpansionReconciler(env, cluster.pods(), cluster.pvcs());
         backups = new BackupScheduleReconciler<>(env, cluster.backups().cache());
-        restore = new RestoreReconciler(env, cluster.pods(), cluster.backups());
+        archive = new ArchiveReconciler<>(env, cluster.backups().image(), wake);
+        restore = new RestoreReconciler(env, cluster.pods(), cluster.backups(), wake);
         profiles = new RuntimeConfigSync(runtime, secrets, clock);
         storageLimits = new StorageLimitSync(runtime);
         source = new SourceReconciler(runtime, env);
@@ -109,6 +112,8 @@ final class SetComponents {
                 placement::nextReconcileAt,
                 storageLimits::nextReconcileAt,
                 source::nextReconcileAt,
+                archive::nextReconcileAt,
+                restore::nextReconcileAt,
                 profiles::nextReconcile,
                 latest -> stuckPods.nextReconcileAt(clock.instant(), latest)));
     }

@@ -13,6 +13,7 @@ import io.redisreplicaset.operator.resource.MemoryReport;
 import io.redisreplicaset.operator.resource.StatusReport;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -56,6 +57,8 @@ final class StatusSteps {
         RedisReplicaSet before = parts.status.stored();
         parts.reachability.reconcile(set, view, step.phase());
         parts.placement.reconcile(set, view, step.maintenancePhase(view));
+        parts.archive.reconcile(
+                set, before.getStatus(), before.getStatus().rootEpoch() > 0 ? List.of(before) : List.of());
         parts.status.report(set, step.phase(), stored -> describe(set, view, step, stored));
         RedisReplicaSetStatus after = parts.status.stored().getStatus();
         parts.requests.warn(set, before.getStatus(), after);
@@ -77,6 +80,7 @@ final class StatusSteps {
         status = parts.tls.describe(set, status);
         status = parts.restore.describe(set, status);
         status = parts.backups.describe(set, status);
+        status = parts.archive.describe(set, status);
         status = parts.requests.describe(set, status);
         status = parts.placement.describe(status);
         return sourced.describe().apply(status);

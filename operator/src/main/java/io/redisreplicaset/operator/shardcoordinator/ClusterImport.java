@@ -21,6 +21,7 @@ import io.redisreplicaset.operator.sharding.SlotRanges;
 import io.redisreplicaset.operator.source.DesiredSource;
 import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.source.SourceStatusReport;
+import io.redisreplicaset.operator.topology.model.SourceReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,7 +70,7 @@ final class ClusterImport implements AutoCloseable {
     Optional<ImportPlan> plan(ShardedSetSnapshot set) {
         ClusterSourceStatus stored = stored(set.resource());
         SourceSpec spec = set.resource().getSpec().source();
-        if (spec == null && stored.masters().isEmpty()) {
+        if (spec == null && stored.masters().isEmpty() && stored.state() != SourceState.YIELDED && !hasYielded(set)) {
             return Optional.empty();
         }
         secrets.expire(stored.state() == SourceState.FOLLOWING, set.view().now());
@@ -90,6 +91,12 @@ final class ClusterImport implements AutoCloseable {
                         ? known.token()
                         : "",
                 set.view().names())));
+    }
+
+    private static boolean hasYielded(ShardedSetSnapshot set) {
+        return set.shards().stream()
+                .flatMap(shard -> shard.master().stream())
+                .anyMatch(master -> master.status().source().stage() == SourceReport.Stage.YIELDED);
     }
 
     private static Optional<ImportShard> observe(ShardedSetSnapshot set, RuntimeShard shard) {

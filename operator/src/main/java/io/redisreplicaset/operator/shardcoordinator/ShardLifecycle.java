@@ -88,7 +88,9 @@ final class ShardLifecycle {
             }
         }
         for (int index : set.view().shardsToRun()) {
-            if (!ShardSets.isPaused(parent, index) && !set.view().shards().containsKey(index)) {
+            if (!ShardSets.isPaused(parent, index)
+                    && !set.view().shards().containsKey(index)
+                    && !set.restore().delays(index)) {
                 String verb = ShardSets.isAdopted(parent, index) ? "adopt " : "create ";
                 writes.put(verb + ShardSets.name(parent, index), () -> create(set, index));
             }

@@ -180,8 +180,8 @@ public final class ShardedSetCoordinator implements AutoCloseable {
         ShardedPhase phase = ShardedPhase.of(
                         set, step, failures, map.filter(links::allHave).isPresent())
                 .noting(rules.lastingRefusals());
-        RedisShardedSetStatus status =
-                new ShardedStatusReport(set, phase, failures, importing).status(save, runtime.conditions());
+        RedisShardedSetStatus status = new ShardedStatusReport(set, phase, failures, importing)
+                .status(save, runtime.conditions(), runtime.archive());
         if (!keepsObstacles && !mayDefer(set, step, status) && store(set, status, save)) {
             requests.run(rules, step, status);
             importing.filter(_ -> !set.isPaused()).ifPresent(plan -> clusterImport.execute(set, plan));

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.shardcoordinator;
 
+import io.redisreplicaset.operator.api.ArchiveStatus;
 import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisShardedSet;
@@ -44,6 +45,11 @@ public interface ShardedSetRuntime {
     /// The conditions that only this platform reports.
     default List<SetCondition> conditions() {
         return List.of();
+    }
+
+    /// The next `status.archive`; empty if the set has none.
+    default Optional<ArchiveStatus> archive() {
+        return Optional.empty();
     }
 
     /// Stores the status, provided that the stored one has not changed since `read` came from [#resource].

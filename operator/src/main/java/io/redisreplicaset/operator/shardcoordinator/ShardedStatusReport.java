@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.shardcoordinator;
 
+import io.redisreplicaset.operator.api.ArchiveStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.LastDataLossStatus;
 import io.redisreplicaset.operator.api.MigrationStatus;
@@ -37,7 +38,8 @@ record ShardedStatusReport(
     private static final int COMPLETE = 100;
 
     /// @param ofPlatform the platform's own conditions
-    RedisShardedSetStatus status(Optional<ShardingAction.Save> save, List<SetCondition> ofPlatform) {
+    RedisShardedSetStatus status(
+            Optional<ShardingAction.Save> save, List<SetCondition> ofPlatform, Optional<ArchiveStatus> archive) {
         ShardingState state =
                 save.map(ShardingAction.Save::next).orElse(set.view().state());
         return new RedisShardedSetStatus(
@@ -58,7 +60,9 @@ record ShardedStatusReport(
                 lastDataLoss(save.map(ShardingAction.Save::losses).orElse(List.of())),
                 new MasterSites(set).spreadsByDefault(),
                 set.resource().getStatus().external(),
-                set.requests().next(set.restart().indexes()));
+                set.requests().next(set.restart().indexes()),
+                archive.orElse(null),
+                set.restore().restoredTo().orElse(null));
     }
 
     private @Nullable LastDataLossStatus lastDataLoss(List<ShardLoss> losses) {

@@ -30,7 +30,10 @@ public record SourcePlanner(DesiredSource desired, SourceReport report, boolean 
         if (desired.cutover().isPresent()) {
             return fail("all shards cut over together, so annotate the RedisShardedSet instead");
         }
-        return desired.replaceData().map(this::replace).or(this::stageOrLink).orElseGet(SourcePlan.Idle::new);
+        return desired.replaceData()
+                .map(this::replace)
+                .or(() -> report.stage() == Stage.YIELDED ? Optional.empty() : stageOrLink())
+                .orElseGet(SourcePlan.Idle::new);
     }
 
     private SourcePlan replace(String name) {
@@ -53,24 +56,32 @@ public record SourcePlanner(DesiredSource desired, SourceReport report, boolean 
         }
         return switch (report.stage()) {
             case NONE -> holdsData ? Optional.empty() : Optional.of(Order.of("BEGIN"));
-            case CUT_OVER, YIELDED -> Optional.empty();
-            // Send the external server's address and credentials if the master lacks them. Skip this if the user is
-            // forcing the import to end, because an error here would block that request.
-            case AWAITING, FOLLOWING, TORN ->
-                desired.source().get().access() instanceof SourceAccess.Known access && !isLinked() && !isForced()
-                        ? Optional.of(new SourcePlan.Link(access))
-                        : Optional.empty();
+            case CUT_OVER -> Optional.empty();
+            // A request that is left over from the last cut-over must be refused first, or it would take the writes
+            // back.
+            case YIELDED ->
+                link().filter(_ -> report.mayFailBack() && desired.cutover().isEmpty());
+            // An error in the address or credentials must not block a forced cut-over.
+            case AWAITING, FOLLOWING, TORN -> link().filter(_ -> !isForced());
         };
+    }
+
+    /// Sends the external server's address and credentials if the master lacks them.
+    private Optional<SourcePlan> link() {
+        return desired.source().orElseThrow().access() instanceof SourceAccess.Known access && !isLinked()
+                ? Optional.of(new SourcePlan.Link(access))
+                : Optional.empty();
     }
 
     /// Plans the next step when `spec.source` is not set. If it was removed during an import, the replica set stays
     /// read-only. The external server may still accept writes, and two writable copies would diverge permanently.
     private Optional<SourcePlan> withoutSource() {
         return switch (report.stage()) {
-            case NONE, YIELDED -> Optional.empty();
+            case NONE -> Optional.empty();
             case AWAITING -> Optional.of(Order.of("END"));
             case CUT_OVER -> desired.cutover().isEmpty() ? Optional.of(Order.of("END")) : Optional.empty();
-            case FOLLOWING, TORN -> report.token().isEmpty() ? Optional.empty() : Optional.of(Order.of("UNLINK"));
+            case FOLLOWING, TORN, YIELDED ->
+                report.token().isEmpty() ? Optional.empty() : Optional.of(Order.of("UNLINK"));
         };
     }
 

@@ -27,13 +27,19 @@ public record SourceStatusReport(SourceState state, String message, OptionalLong
         return switch (report.stage()) {
             case NONE -> desired.source().map(_ -> holdsData ? words.holdsData() : words.connecting(refusal));
             case CUT_OVER -> Optional.of(words.cutOver());
-            case YIELDED -> Optional.of(words.yielded());
+            case YIELDED ->
+                Optional.of(desired.source()
+                        .map(source -> words.failingBack(failure(source, refusal)))
+                        .orElseGet(words::yielded));
             case AWAITING, FOLLOWING, TORN ->
                 Optional.of(desired.source()
-                        .map(source -> words.following(
-                                source.access() instanceof SourceAccess.Lacking(String why) ? why : refusal))
+                        .map(source -> words.following(failure(source, refusal)))
                         .orElseGet(words::detached));
         };
+    }
+
+    private static String failure(DesiredSource.Source source, String refusal) {
+        return source.access() instanceof SourceAccess.Lacking(String why) ? why : refusal;
     }
 
     /// Whether the previous status shows that the replica set held data of its own. This stays true even if it is
@@ -91,6 +97,8 @@ public record SourceStatusReport(SourceState state, String message, OptionalLong
     }
 
     private record Messages(SourceReport report, String address) {
+        private static final String YIELDED = "Another set has taken over the writes, and this one is read-only. ";
+
         SourceStatusReport holdsData() {
             return withoutLag(
                     SourceState.HOLDS_DATA, "The set holds data, and does not follow " + address + ". " + toReplace());
@@ -111,14 +119,27 @@ public record SourceStatusReport(SourceState state, String message, OptionalLong
             }
             String how = report.note().isEmpty() ? "" : ": " + report.note();
             return withoutLag(
-                    SourceState.CUT_OVER, "The set was cut over from " + address + how + ". Remove spec.source");
+                    SourceState.CUT_OVER,
+                    "The set was cut over from " + address + how
+                            + ". Remove spec.source, unless that is a set which is to take the writes back");
         }
 
         SourceStatusReport yielded() {
+            return withoutLag(SourceState.YIELDED, YIELDED + "To follow that one, name it in spec.source. " + toOpen());
+        }
+
+        SourceStatusReport failingBack(String failure) {
+            String error = failure.isEmpty() ? report.error() : failure;
+            if (report.mayFailBack() && error.isEmpty()) {
+                return withoutLag(SourceState.YIELDED, YIELDED + "It is connecting to " + address);
+            }
+            String why = report.mayFailBack()
+                    ? TlsAdvice.addTo(error)
+                    : "its master cannot prove that the data is unchanged since then";
             return withoutLag(
                     SourceState.YIELDED,
-                    "Another set has taken over the writes, and this one is read-only. To follow that"
-                            + " one, name it in" + " spec.source. " + toReplace() + ". " + toOpen());
+                    YIELDED + "It cannot follow " + address + " by partial resync: " + why + ". " + toReplace() + ". "
+                            + toOpen());
         }
 
         SourceStatusReport detached() {

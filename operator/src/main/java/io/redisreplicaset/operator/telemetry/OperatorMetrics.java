@@ -60,7 +60,10 @@ public final class OperatorMetrics {
 
     private record BackupFigures(long lastGoodSeconds, double overdueSeconds) {}
 
+    private record ArchiveFigures(boolean isCurrent, long endSeconds) {}
+
     private final MeterRegistry registry;
+    private final SetGauges<ArchiveFigures> archives;
     private final SetGauges<BackupFigures> backups;
     private final ShardedSetGauges shardedSets;
     private final SetGauges<SetFigures> sets;
@@ -73,6 +76,7 @@ public final class OperatorMetrics {
         this.sets = new SetGauges<>(registry, "rrs.operator.set.");
         this.certificates = new SetGauges<>(registry, "rrs.operator.set.certificate.");
         this.backups = new SetGauges<>(registry, "rrs.operator.set.backup.");
+        this.archives = new SetGauges<>(registry, "rrs.operator.set.archive.");
         this.shardedSets = new ShardedSetGauges(registry);
         for (Phase phase : Phase.values()) {
             // Exported to Prometheus as rrs_operator_sets{phase}.
@@ -129,9 +133,20 @@ public final class OperatorMetrics {
         backups.forget(set);
     }
 
+    /// Updates the gauges of a set with `spec.backup.archive`.
+    public void updateArchive(SetReference set, boolean isCurrent, Optional<Instant> end) {
+        archives.update(
+                set, new ArchiveFigures(isCurrent, end.orElse(Instant.EPOCH).getEpochSecond()));
+    }
+
+    public void forgetArchive(SetReference set) {
+        archives.forget(set);
+    }
+
     /// Removes the gauges of a replica set that this process no longer manages.
     public void forget(SetReference set) {
         backups.forget(set);
+        archives.forget(set);
         certificates.forget(set);
         sets.forget(set);
     }
@@ -195,6 +210,16 @@ public final class OperatorMetrics {
                 "overdue.timestamp.seconds",
                 "Time at which the next backup is overdue; +Inf without a schedule.",
                 BackupFigures::overdueSeconds);
+        // Exported to Prometheus as rrs_operator_set_archive_current{namespace,set}.
+        archives.define(
+                "current",
+                "1 while the condition Archiving is true; absent in hibernation.",
+                archive -> archive.isCurrent ? 1 : 0);
+        // Exported to Prometheus as rrs_operator_set_archive_end_timestamp_seconds{namespace,set}.
+        archives.define(
+                "end.timestamp.seconds",
+                "The latest time that can be restored; 0 for none.",
+                ArchiveFigures::endSeconds);
     }
 
     private static Predicate<SetFigures> isIn(Phase... phases) {

@@ -13,11 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.FutureTask;
 import java.util.function.LongSupplier;
-import java.util.stream.IntStream;
 
 /// Backs up all shards as of one instant.
 ///
@@ -31,7 +28,7 @@ import java.util.stream.IntStream;
 /// depend on the number of shards.
 ///
 /// @param executor runs a step on all shards at once, so that the pause does not grow with their number
-record ConsistentCut(
+public record ConsistentCut(
         List<Connector> connectors, Executor executor, LongSupplier nanoTime, FirstConnection.Pause pause) {
     /// How often one Job may pause writes.
     static final int MAX_CUTS = 5;
@@ -47,23 +44,19 @@ record ConsistentCut(
         CutShard open() throws IOException;
     }
 
-    private interface Step {
-        void run(int shard) throws IOException, InterruptedException;
-    }
-
     private interface Check {
         Optional<String> obstacle(CutShard shard) throws IOException, InterruptedException;
     }
 
     /// Returns the total size of the RDB files and the checksum of the manifest, which is written to `path`.
-    TransferResult saveTo(Archive archive, String path) throws IOException, InterruptedException {
+    TransferResult saveTo(BackupFiles backups, String path) throws IOException, InterruptedException {
         for (int cuts = 1; ; cuts++) {
             List<CutShard> shards = new ArrayList<>();
             try {
                 for (Connector connector : connectors) {
                     shards.add(connector.open());
                 }
-                return upload(shards, cut(shards), archive, path);
+                return upload(shards, cut(shards), backups, path);
             } catch (CutShard.TryAgain voided) {
                 if (cuts == MAX_CUTS) {
                     throw new IOException(
@@ -80,34 +73,13 @@ record ConsistentCut(
     private List<ShardRecord> cut(List<CutShard> shards) throws IOException, InterruptedException {
         awaitAll(shards, CutShard::prepare, PREPARE_TIMEOUT);
         ShardRecord[] held = new ShardRecord[shards.size()];
-        onAllShards(i -> held[i] = shards.get(i).hold());
-        onAllShards(i -> shards.get(i).beginSnapshot());
-        onAllShards(i -> shards.get(i).release());
+        Parallel.run(executor, shards.size(), i -> held[i] = shards.get(i).hold());
+        Parallel.run(executor, shards.size(), i -> shards.get(i).beginSnapshot());
+        Parallel.run(executor, shards.size(), i -> shards.get(i).release());
         List<ShardRecord> records = List.of(held);
         requireRestorable(records);
         awaitAll(shards, CutShard::confirm, CONFIRM_TIMEOUT);
         return records;
-    }
-
-    /// After a failure, closing the connections ends the steps that still run.
-    private void onAllShards(Step step) throws IOException, InterruptedException {
-        List<FutureTask<?>> tasks = IntStream.range(0, connectors.size())
-                .<FutureTask<?>>mapToObj(shard -> new FutureTask<>(() -> {
-                    step.run(shard);
-                    return shard;
-                }))
-                .toList();
-        tasks.forEach(executor::execute);
-        try {
-            for (FutureTask<?> task : tasks) {
-                task.get();
-            }
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof IOException cause) {
-                throw cause;
-            }
-            throw new IllegalStateException(failed);
-        }
     }
 
     private void awaitAll(List<CutShard> shards, Check check, Duration timeout)
@@ -130,7 +102,7 @@ record ConsistentCut(
 
     /// A restore finds the owners by following the records from shard 0. So besides covering each slot once, the
     /// backup needs every shard that a record names, even one that has since given all its slots away.
-    private static void requireRestorable(List<ShardRecord> records) throws IOException {
+    public static void requireRestorable(List<ShardRecord> records) throws IOException {
         Set<Integer> missing = new TreeSet<>(Set.of(0));
         records.forEach(record -> missing.addAll(record.layout().shards()));
         records.forEach(record -> missing.remove(record.shard()));
@@ -149,17 +121,17 @@ record ConsistentCut(
         return record.layout().slotsOf(record.shard());
     }
 
-    private static TransferResult upload(List<CutShard> shards, List<ShardRecord> records, Archive archive, String path)
-            throws IOException {
+    private static TransferResult upload(
+            List<CutShard> shards, List<ShardRecord> records, BackupFiles backups, String path) throws IOException {
         List<BackupManifest.Entry> entries = new ArrayList<>();
         for (int i = 0; i < shards.size(); i++) {
             String file = BackupManifest.filePath(path, i);
-            TransferResult saved = shards.get(i).saveTo(archive, file);
+            TransferResult saved = shards.get(i).saveTo(backups, file);
             ShardRecord record = records.get(i);
-            entries.add(new BackupManifest.Entry(record.shard(), Archive.fileName(file), saved, ownSlots(record)));
+            entries.add(new BackupManifest.Entry(record.shard(), BackupFiles.fileName(file), saved, ownSlots(record)));
         }
         byte[] manifest = new BackupManifest(entries).text().getBytes(StandardCharsets.UTF_8);
-        TransferResult saved = archive.save(path, new ByteArrayInputStream(manifest), manifest.length);
+        TransferResult saved = backups.save(path, new ByteArrayInputStream(manifest), manifest.length);
         long bytes =
                 entries.stream().mapToLong(entry -> entry.content().bytes()).sum();
         return new TransferResult(bytes, saved.sha256());

@@ -34,7 +34,7 @@ interface CutShard extends AutoCloseable {
     /// Returns empty once the master has proved that it had no successor at the release; until then, why not.
     Optional<String> confirm() throws IOException;
 
-    TransferResult saveTo(Archive archive, String path) throws IOException;
+    TransferResult saveTo(BackupFiles backups, String path) throws IOException;
 
     /// Ends any pause, and discards the snapshot.
     @Override

@@ -8,12 +8,16 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A backup store in a directory on a mounted volume.
-record DirectoryStore(Path root) implements Store {
+public record DirectoryStore(Path root) implements Store {
     private static final int BLOCK_BYTES = 256 * 1024;
 
     @Override
@@ -38,7 +42,7 @@ record DirectoryStore(Path root) implements Store {
     }
 
     /// Copies up to `maxBytes` into a file, fsyncs the file, and returns the number of bytes written.
-    static long writeDurably(Path file, InputStream content, long maxBytes) throws IOException {
+    public static long writeDurably(Path file, InputStream content, long maxBytes) throws IOException {
         try (FileChannel channel = FileChannel.open(
                 file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
             OutputStream out = Channels.newOutputStream(channel);
@@ -55,7 +59,7 @@ record DirectoryStore(Path root) implements Store {
     }
 
     /// Fsyncs a directory, so that its new entries survive a power failure.
-    static void fsyncDirectory(Path directory) throws IOException {
+    public static void fsyncDirectory(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory)) {
             channel.force(true);
         }
@@ -67,6 +71,46 @@ record DirectoryStore(Path root) implements Store {
             return Optional.of(Files.newInputStream(file(path)));
         } catch (NoSuchFileException _) {
             return Optional.empty();
+        }
+    }
+
+    @Override
+    public void list(String directory, Visitor visitor) throws IOException {
+        boolean _ = visit(file(directory), "", visitor);
+    }
+
+    private static boolean visit(Path directory, String prefix, Visitor visitor) throws IOException {
+        for (String name : names(directory)) {
+            Path entry = directory.resolve(name);
+            BasicFileAttributes attributes;
+            try {
+                attributes = Files.readAttributes(entry, BasicFileAttributes.class);
+            } catch (NoSuchFileException renamedOrDeleted) {
+                continue;
+            }
+            boolean continues = attributes.isDirectory()
+                    ? visit(entry, prefix + name + "/", visitor)
+                    : visitor.visit(prefix + name, attributes.size());
+            if (!continues) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public List<String> subdirectories(String directory) throws IOException {
+        Path parent = file(directory);
+        return names(parent).stream()
+                .filter(name -> Files.isDirectory(parent.resolve(name)))
+                .toList();
+    }
+
+    private static List<String> names(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
+        } catch (NoSuchFileException | NotDirectoryException _) {
+            return List.of();
         }
     }
 

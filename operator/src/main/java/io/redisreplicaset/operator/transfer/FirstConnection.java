@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 /// through. Retrying the whole backup would not help: that starts another new pod with the same delay.
 ///
 /// @param nanoTime a monotonic clock
-record FirstConnection(LongSupplier nanoTime, Pause pause) {
+public record FirstConnection(LongSupplier nanoTime, Pause pause) {
     static final FirstConnection DEFAULT = new FirstConnection(System::nanoTime, Thread::sleep);
     static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration INTERVAL = Duration.ofMillis(500);
 
-    interface Pause {
+    public interface Pause {
         void of(Duration duration) throws InterruptedException;
     }
 

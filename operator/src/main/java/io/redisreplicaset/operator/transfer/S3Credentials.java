@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.transfer;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.Optional;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -8,7 +9,6 @@ import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.SdkSystemSetting;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentialsProvider;
@@ -22,8 +22,20 @@ final class S3Credentials {
 
     static AwsCredentialsProvider of(AwsClients clients) throws IOException {
         return switch (clients.settings().login()) {
-            case S3Settings.Login.Keys() -> StaticCredentialsProvider.create(keys(clients.settings()));
+            case S3Settings.Login.Keys() -> currentKeys(clients.settings());
             case S3Settings.Login.PodIdentity(Optional<URI> stsEndpoint) -> podIdentity(clients, stsEndpoint);
+        };
+    }
+
+    /// Reads the keys for each request, because an archiver outlives their rotation.
+    private static AwsCredentialsProvider currentKeys(S3Settings settings) throws IOException {
+        AwsCredentials _ = keys(settings);
+        return () -> {
+            try {
+                return keys(settings);
+            } catch (IOException unreadable) {
+                throw new UncheckedIOException(unreadable);
+            }
         };
     }
 

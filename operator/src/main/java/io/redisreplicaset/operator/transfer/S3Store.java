@@ -20,11 +20,14 @@ import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CommonPrefix;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.services.s3.model.S3Object;
 
 /// A store in a bucket. One part is in memory at a time, so the SDK can send it again. Each body has a Content-MD5,
 /// which the server verifies and Object Lock requires.
@@ -156,6 +159,42 @@ record S3Store(S3Client client, String bucket, S3Settings.Encryption encryption)
         } catch (SdkException | UncheckedIOException failed) {
             throw failure(path, failed);
         }
+    }
+
+    @Override
+    public void list(String directory, Visitor visitor) throws IOException {
+        ListObjectsV2Response page = null;
+        do {
+            page = nextPage(directory, null, page);
+            for (S3Object object : page.contents()) {
+                if (!visitor.visit(object.key().substring(directory.length()), object.size())) {
+                    return;
+                }
+            }
+        } while (Boolean.TRUE.equals(page.isTruncated()));
+    }
+
+    @Override
+    public List<String> subdirectories(String directory) throws IOException {
+        List<String> names = new ArrayList<>();
+        ListObjectsV2Response page = null;
+        do {
+            page = nextPage(directory, "/", page);
+            page.commonPrefixes().stream()
+                    .map(CommonPrefix::prefix)
+                    .forEach(prefix -> names.add(prefix.substring(directory.length(), prefix.length() - 1)));
+        } while (Boolean.TRUE.equals(page.isTruncated()));
+        return names;
+    }
+
+    private ListObjectsV2Response nextPage(
+            String directory, @Nullable String delimiter, @Nullable ListObjectsV2Response previous) throws IOException {
+        return call(
+                directory,
+                () -> client.listObjectsV2(list -> list.bucket(bucket)
+                        .prefix(directory)
+                        .delimiter(delimiter)
+                        .continuationToken(previous == null ? null : previous.nextContinuationToken())));
     }
 
     @Override

@@ -55,14 +55,14 @@ final class StoreOptions {
     @Option(names = "--sse-kms-key-id", paramLabel = "KEY", description = "The key for aws:kms.")
     private @Nullable String kmsKeyId;
 
-    Archive open() throws IOException {
+    Store open() throws IOException {
         if (directory != null && bucket == null) {
-            return new Archive(new DirectoryStore(directory.toAbsolutePath().normalize()));
+            return new DirectoryStore(directory.toAbsolutePath().normalize());
         }
         if (directory != null || bucket == null || (keys == null && !podIdentity)) {
             throw new IOException("a store is either --folder, or --bucket with --keys or --pod-identity");
         }
-        return new Archive(S3Store.open(new S3Settings(
+        return S3Store.open(new S3Settings(
                 bucket,
                 region,
                 Optional.ofNullable(endpoint),
@@ -72,6 +72,6 @@ final class StoreOptions {
                 podIdentity
                         ? new S3Settings.Login.PodIdentity(Optional.ofNullable(stsEndpoint))
                         : new S3Settings.Login.Keys(),
-                new S3Settings.Encryption(sse, kmsKeyId))));
+                new S3Settings.Encryption(sse, kmsKeyId)));
     }
 }

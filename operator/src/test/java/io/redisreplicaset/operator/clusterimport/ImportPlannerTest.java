@@ -57,12 +57,14 @@ final class ImportPlannerTest {
 
     private static ImportShard shard(String master, Link link, long lag, Cutover cutover) {
         String kind = cutover == Cutover.NONE ? "" : "safe";
-        var report = new SourceReport(Stage.FOLLOWING, true, master, link, "", lag, cutover, kind, "", "of-" + master);
+        var report = new SourceReport(
+                Stage.FOLLOWING, true, master, link, "", lag, cutover, kind, "", "of-" + master, false);
         return new ImportShard(report, false, NO_SLOTS, false);
     }
 
     private static ImportShard cutOver(boolean isSettled) {
-        var report = new SourceReport(Stage.CUT_OVER, isSettled, "", Link.NONE, "", 0, Cutover.NONE, "", "", "done");
+        var report =
+                new SourceReport(Stage.CUT_OVER, isSettled, "", Link.NONE, "", 0, Cutover.NONE, "", "", "done", false);
         return new ImportShard(report, false, NO_SLOTS, false);
     }
 

@@ -85,6 +85,7 @@ final class MonitoringIT {
         metrics.certificateExpiry(cache, Optional.of(Instant.EPOCH));
         metrics.shardedSets().update(SpecYaml.shardedSet("orders", "shards: 3"));
         metrics.updateBackups(cache, Optional.empty(), Optional.empty());
+        metrics.updateArchive(cache, false, Optional.empty());
         metrics.probed(true, Duration.ofMillis(1));
         return registry.scrape();
     }

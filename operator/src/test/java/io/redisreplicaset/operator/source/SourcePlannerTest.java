@@ -37,7 +37,7 @@ final class SourcePlannerTest {
     }
 
     private SourceReport report() {
-        return new SourceReport(stage, isSettled, token, Link.UP, "", 0, attempt, kind, "it is slow", "abc");
+        return new SourceReport(stage, isSettled, token, Link.UP, "", 0, attempt, kind, "it is slow", "abc", false);
     }
 
     private SourcePlan plan() {

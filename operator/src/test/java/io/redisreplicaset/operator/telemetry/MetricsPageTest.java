@@ -37,6 +37,7 @@ final class MetricsPageTest {
         metrics.certificateExpiry(set, Optional.of(Instant.EPOCH));
         metrics.shardedSets().update(SpecYaml.shardedSet("orders", "shards: 3"));
         metrics.updateBackups(set, Optional.of(Instant.EPOCH), Optional.empty());
+        metrics.updateArchive(set, true, Optional.of(Instant.EPOCH));
         metrics.attemptEnded(new FailoverFigures("failover", "completed", some, some));
         metrics.reconciled("done", some);
         metrics.probed(true, some);

@@ -31,8 +31,9 @@ final class BackupSourceTest {
             }));
             Address address = new Address(server.getInetAddress().getHostAddress(), server.getLocalPort());
 
-            TransferResult saved = new BackupSource(address, address, Optional.empty(), List.of(), pauses::add)
-                    .saveTo(new Archive(new DirectoryStore(store)), "a.rdb");
+            TransferResult saved = new BackupSource(
+                            address, address, new BackupLogin(Optional.empty(), List.of()), pauses::add)
+                    .saveTo(new BackupFiles(new DirectoryStore(store)), "a.rdb");
 
             assertThat(saved.bytes()).isEqualTo(5);
         }

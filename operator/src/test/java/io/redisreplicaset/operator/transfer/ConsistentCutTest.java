@@ -73,10 +73,10 @@ final class ConsistentCutTest {
         }
 
         @Override
-        public TransferResult saveTo(Archive archive, String path) throws IOException {
+        public TransferResult saveTo(BackupFiles backups, String path) throws IOException {
             calls.add("save" + index);
             byte[] rdb = ("rdb" + index).getBytes(StandardCharsets.UTF_8);
-            return archive.save(path, new ByteArrayInputStream(rdb), (long) rdb.length + missingBytes);
+            return backups.save(path, new ByteArrayInputStream(rdb), (long) rdb.length + missingBytes);
         }
 
         @Override
@@ -85,8 +85,8 @@ final class ConsistentCutTest {
         }
     }
 
-    private Archive archive() {
-        return new Archive(new DirectoryStore(store));
+    private BackupFiles archive() {
+        return new BackupFiles(new DirectoryStore(store));
     }
 
     private TransferResult save() throws IOException, InterruptedException {

@@ -76,9 +76,10 @@ final class FirstConnectionTest {
                 }
             }));
             Address address = new Address("127.0.0.1", master.getLocalPort());
-            BackupSource source = new BackupSource(address, address, Optional.empty(), List.of("password"), _ -> {});
+            BackupSource source =
+                    new BackupSource(address, address, new BackupLogin(Optional.empty(), List.of("password")), _ -> {});
 
-            assertThatThrownBy(() -> source.saveTo(new Archive(new DirectoryStore(Path.of("unused"))), "a.rdb"))
+            assertThatThrownBy(() -> source.saveTo(new BackupFiles(new DirectoryStore(Path.of("unused"))), "a.rdb"))
                     .hasMessageEndingWith("ERR second connection");
         }
     }

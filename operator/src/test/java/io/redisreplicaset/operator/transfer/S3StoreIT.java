@@ -100,8 +100,8 @@ final class S3StoreIT {
         return S3Store.open(clients(S3Settings.Encryption.BUCKET_DEFAULT));
     }
 
-    private Archive archive() throws IOException {
-        return new Archive(store(Minio.KEYS));
+    private BackupFiles archive() throws IOException {
+        return new BackupFiles(store(Minio.KEYS));
     }
 
     private int openUploads(String path) throws IOException {
@@ -163,10 +163,10 @@ final class S3StoreIT {
 
     @Test
     void wrong_credentials_or_a_wrong_bucket_report_the_server_error_without_leaking_keys() throws IOException {
-        Archive stranger =
-                new Archive(store(Map.of("AWS_ACCESS_KEY_ID", "tester", "AWS_SECRET_ACCESS_KEY", "guessed")));
-        Archive elsewhere =
-                new Archive(new S3Store(store(Minio.KEYS).client(), "other", S3Settings.Encryption.BUCKET_DEFAULT));
+        BackupFiles stranger =
+                new BackupFiles(store(Map.of("AWS_ACCESS_KEY_ID", "tester", "AWS_SECRET_ACCESS_KEY", "guessed")));
+        BackupFiles elsewhere =
+                new BackupFiles(new S3Store(store(Minio.KEYS).client(), "other", S3Settings.Encryption.BUCKET_DEFAULT));
 
         assertThatThrownBy(() -> stranger.requireFree("x"))
                 .hasMessageContaining("403 SignatureDoesNotMatch")
@@ -198,7 +198,7 @@ final class S3StoreIT {
         S3Store store = S3Store.open(clients(new S3Settings.Encryption(algorithm, key)));
         String path = "encrypted/" + algorithm.replace(':', '-');
 
-        TransferResult saved = new Archive(store).save(path, new ByteArrayInputStream(SNAPSHOT), SNAPSHOT.length);
+        TransferResult saved = new BackupFiles(store).save(path, new ByteArrayInputStream(SNAPSHOT), SNAPSHOT.length);
 
         for (String object : List.of(path, path + ".sha256")) {
             HeadObjectResponse head =
@@ -216,15 +216,15 @@ final class S3StoreIT {
         writeSecret(Minio.KEYS);
         writeSecret(Map.of("PROXY_USERNAME", "egress", "PROXY_PASSWORD", "p@ss:word"));
         try (TunnelProxy proxy = new TunnelProxy("egress:p@ss:word", port)) {
-            Archive archive = new Archive(S3Store.open(clients(
+            BackupFiles backups = new BackupFiles(S3Store.open(clients(
                     URI.create("https://localhost:" + port),
                     true,
                     Optional.of(proxy.endpoint()),
                     S3Settings.Encryption.BUCKET_DEFAULT)));
 
-            TransferResult saved = archive.save("proxied.rdb", new ByteArrayInputStream(SNAPSHOT), SNAPSHOT.length);
+            TransferResult saved = backups.save("proxied.rdb", new ByteArrayInputStream(SNAPSHOT), SNAPSHOT.length);
 
-            assertThat(archive.fetch("proxied.rdb", Optional.empty(), secret.resolve("fetched")))
+            assertThat(backups.fetch("proxied.rdb", Optional.empty(), secret.resolve("fetched")))
                     .isEqualTo(saved);
             assertThat(server().objects()).contains("proxied.rdb");
             assertThat(proxy.tunnels()).containsOnly("CONNECT backups.localhost:" + port + " HTTP/1.1");

@@ -185,12 +185,12 @@ final class S3StoreTest {
             }
             return request.uri().getQuery() == null ? error(404, "NoSuchKey") : error(403, "AccessDenied");
         })) {
-            assertThatThrownBy(() -> new Archive(store(s3.endpoint())).remove(List.of("a.manifest", "b.rdb")))
+            assertThatThrownBy(() -> new BackupFiles(store(s3.endpoint())).remove(List.of("a.manifest", "b.rdb")))
                     .hasMessageContainingAll("unfinished uploads", "403 AccessDenied");
 
             assertThat(s3.requests())
                     .filteredOn(request -> request.method().equals("DELETE"))
-                    .map(request -> Archive.fileName(request.uri().getPath()))
+                    .map(request -> BackupFiles.fileName(request.uri().getPath()))
                     .containsSubsequence("a.manifest.sha256", "a.manifest", "a.0.rdb.sha256", "a.0.rdb", "b.rdb");
         }
     }

@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.reconcile.sharded;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redisreplicaset.operator.api.ArchiveStatus;
 import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.ExternalStatus;
 import io.redisreplicaset.operator.api.Reason;
@@ -15,6 +16,7 @@ import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.failure.ObstacleException;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.page.SetJournal;
+import io.redisreplicaset.operator.reconcile.backup.ArchiveReconciler;
 import io.redisreplicaset.operator.reconcile.backup.BackupScheduleReconciler;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.SetStore;
@@ -44,16 +46,18 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
     private final SharedObjects shared;
     private final BackupScheduleReconciler<RedisShardedSet> backups;
     private final SetStore<RedisShardedSetSpec, RedisShardedSetStatus, RedisShardedSet> store;
+    private final ArchiveReconciler<RedisShardedSet> archive;
     private final SetJournal journal = new SetJournal();
     private Optional<Refusal> refusal = Optional.empty();
     private List<Obstacle> backupFailures = List.of();
 
-    KubernetesShardedRuntime(RedisShardedSet set, ShardedContext cluster, SharedObjects shared) {
+    KubernetesShardedRuntime(RedisShardedSet set, ShardedContext cluster, SharedObjects shared, Runnable wake) {
 
         this.cluster = cluster;
         this.env = cluster.env();
         this.shared = shared;
         this.backups = new BackupScheduleReconciler<>(env, cluster.backups());
+        this.archive = new ArchiveReconciler<>(env, cluster.operatorImage(), wake);
         this.store = new SetStore<>(env, set, RedisShardedSet::new, RedisShardedSetStatus.class);
     }
 
@@ -81,6 +85,20 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
                 ? backups.reconcile(set, MAX_WAIT, latest -> backupFailures = latest)
                 : MAX_WAIT;
         return env.steadyClock().instant().plus(wait);
+    }
+
+    /// Runs the archiver, unless the set is paused or invalid. Returns when to call it again, by `latest`.
+    Instant superviseArchiver(RedisShardedSet set, boolean isValid, Instant latest) {
+        if (!isValid || set.getSpec().template().paused()) {
+            archive.keep(set.getStatus());
+            return latest;
+        }
+        Map<Integer, RedisReplicaSet> shards = cluster.shards().of(set);
+        List<RedisReplicaSet> members = ShardedBackups.members(set).stream()
+                .flatMap(index -> Stream.ofNullable(shards.get(index)))
+                .toList();
+        archive.reconcile(set, set.getStatus(), members);
+        return archive.nextReconcileAt(latest);
     }
 
     /// Stores the external Service's addresses in the status, from which the coordinator takes them.
@@ -131,7 +149,13 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
 
     @Override
     public List<SetCondition> conditions() {
-        return backups.condition(resource()).stream().toList();
+        return Stream.concat(backups.condition(resource()).stream(), archive.condition(resource()).stream())
+                .toList();
+    }
+
+    @Override
+    public Optional<ArchiveStatus> archive() {
+        return archive.status();
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.function.BiFunction;
 /// @param observer returns what the replica set controller knows about a shard
 record ShardedContext(
         OperatorEnvironment env,
+        String operatorImage,
         ShardStore shards,
         InformerEventSource<Service, RedisShardedSet> services,
         InformerEventSource<RedisReplicaSetBackup, RedisShardedSet> backups,

@@ -46,19 +46,23 @@ public final class ShardedSetReconciler implements Reconciler<RedisShardedSet>, 
     private static final Duration SHORTEST_WAIT = Duration.ofMillis(10);
 
     private final OperatorEnvironment env;
+    private final String operatorImage;
     private final BiFunction<Integer, RedisReplicaSet, RuntimeShard> observer;
     private final BooleanSupplier leads;
     private final Map<ResourceID, WatchedShardedSet> sets = new ConcurrentHashMap<>();
     private final SimpleInboundEventSource<RedisShardedSet> wakeups = new SimpleInboundEventSource<>("wakeups");
     private volatile @Nullable ShardedContext cluster;
 
+    /// @param operatorImage the image of archivers
     /// @param observer returns what the replica set controller knows about the shard with this index and resource
     /// @param leads whether this process holds the leader lease
     public ShardedSetReconciler(
             OperatorEnvironment env,
+            String operatorImage,
             BiFunction<Integer, RedisReplicaSet, RuntimeShard> observer,
             BooleanSupplier leads) {
         this.env = env;
+        this.operatorImage = operatorImage;
         this.observer = observer;
         this.leads = leads;
     }
@@ -68,7 +72,7 @@ public final class ShardedSetReconciler implements Reconciler<RedisShardedSet>, 
         var shards = informer(RedisReplicaSet.class, context);
         var services = informer(Service.class, context);
         var backups = Backups.informer(RedisShardedSet.class, context);
-        cluster = new ShardedContext(env, new ShardStore(env, shards), services, backups, observer);
+        cluster = new ShardedContext(env, operatorImage, new ShardStore(env, shards), services, backups, observer);
         return List.of(shards, services, backups, wakeups);
     }
 

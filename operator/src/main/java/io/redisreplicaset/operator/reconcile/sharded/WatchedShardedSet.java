@@ -27,7 +27,7 @@ final class WatchedShardedSet implements AutoCloseable {
         this.reference = SetReference.of(set);
         this.wake = wake;
         this.shared = new SharedObjects(cluster);
-        this.runtime = new KubernetesShardedRuntime(set, cluster, shared);
+        this.runtime = new KubernetesShardedRuntime(set, cluster, shared, wake);
     }
 
     boolean isFor(RedisShardedSet set) {
@@ -46,6 +46,7 @@ final class WatchedShardedSet implements AutoCloseable {
         List<Problem> problems = ShardedSetRules.problems(set, null);
         Instant next = shared.reconcile(set, problems.isEmpty());
         next = Collections.min(List.of(next, runtime.scheduleBackups(set, problems.isEmpty())));
+        next = runtime.superviseArchiver(set, problems.isEmpty(), next);
         boolean hasShards = !cluster.shards().of(set).isEmpty();
         Optional<Refusal> refusal = Refusal.of(problems, hasShards ? List.of() : shared.failures());
         runtime.refuse(refusal);
@@ -87,5 +88,6 @@ final class WatchedShardedSet implements AutoCloseable {
         shared.expire();
         cluster.env().metrics().shardedSets().forget(reference);
         cluster.env().metrics().forgetBackups(reference);
+        cluster.env().metrics().forgetArchive(reference);
     }
 }

@@ -10,6 +10,7 @@ package io.redisreplicaset.operator.topology.model;
 /// @param cutoverKind the requested mode of the current cut-over; empty if there is none
 /// @param note why the cut-over is waiting or has failed, or its result
 /// @param dataName the ID of the current data, which a user must quote to discard it
+/// @param mayFailBack whether the set has yielded, and can follow its successor by partial resync
 public record SourceReport(
         Stage stage,
         boolean isSettled,
@@ -20,18 +21,20 @@ public record SourceReport(
         Cutover cutover,
         String cutoverKind,
         String note,
-        String dataName) {
+        String dataName,
+        boolean mayFailBack) {
     /// The report of a data node that is not a master.
     public static final SourceReport NONE =
-            new SourceReport(Stage.NONE, false, "", Link.NONE, "", 0, Cutover.NONE, "", "", "");
+            new SourceReport(Stage.NONE, false, "", Link.NONE, "", 0, Cutover.NONE, "", "", "", false);
 
     public SourceReport withSettled(boolean settled) {
-        return new SourceReport(stage, settled, token, link, error, lagSeconds, cutover, cutoverKind, note, dataName);
+        return new SourceReport(
+                stage, settled, token, link, error, lagSeconds, cutover, cutoverKind, note, dataName, mayFailBack);
     }
 
     /// Whether the master replicates from its source, or is connecting and has not failed yet.
     boolean isFollowing() {
-        return !token.isEmpty() && error.isEmpty() && link != Link.DIVERGED;
+        return stage != Stage.YIELDED && !token.isEmpty() && error.isEmpty() && link != Link.DIVERGED;
     }
 
     /// How far the import from an external Redis server has progressed. The stage is recorded in the replication

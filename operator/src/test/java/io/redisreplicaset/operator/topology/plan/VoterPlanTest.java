@@ -225,7 +225,8 @@ final class VoterPlanTest {
                 SourceReport.Cutover.NONE,
                 "",
                 "",
-                "");
+                "",
+                false);
         assertThat(wantedVoters(set)).isEmpty();
 
         isReplaced(set, 1);

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class ArchiveTest {
+final class BackupFilesTest {
     private static final String PATH = "shop/cache/a.rdb";
     private static final String SHA256_OF_ABC = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
 
@@ -23,8 +23,8 @@ final class ArchiveTest {
     @TempDir
     private Path disk;
 
-    private Archive archive() {
-        return new Archive(new DirectoryStore(store));
+    private BackupFiles archive() {
+        return new BackupFiles(new DirectoryStore(store));
     }
 
     private TransferResult save(String path, long bytes) throws IOException {

@@ -16,11 +16,12 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /// RDB backups in a store, each with a checksum file in `sha256sum --check` format. The checksum file is written last
 /// and deleted first, so a backup that has one is complete.
-record Archive(Store store) {
-    private static final String CHECKSUM_SUFFIX = ".sha256";
+public record BackupFiles(Store store) {
+    public static final String CHECKSUM_SUFFIX = ".sha256";
     private static final int CHECKSUM_CHARS = 64;
 
     /// Fails if the backup already exists. Called first, so bad credentials fail before a data node starts a snapshot.
@@ -43,9 +44,17 @@ record Archive(Store store) {
     ///
     /// @param sha256 the expected checksum; empty to use the store's checksum file
     TransferResult fetch(String path, Optional<String> sha256, Path to) throws IOException {
+        return fetch(path, sha256, to, _ -> {});
+    }
+
+    /// Like [#fetch(String, Optional, Path)].
+    ///
+    /// @param progress receives the size of each block that is read
+    public TransferResult fetch(String path, Optional<String> sha256, Path to, LongConsumer progress)
+            throws IOException {
         String wanted = wantedChecksum(path, sha256);
         MessageDigest digest = Digests.create("SHA-256");
-        try (InputStream in = open(path, digest)) {
+        try (InputStream in = new CountingStream(open(path, digest), progress)) {
             return verified(path, wanted, digest, copy(path, in, to));
         }
     }
@@ -71,14 +80,14 @@ record Archive(Store store) {
 
     private InputStream open(String path, MessageDigest digest) throws IOException {
         return new DigestInputStream(
-                store.read(path).orElseThrow(() -> new IOException("the store has no " + path)), digest);
+                store.read(path).orElseThrow(() -> new DamagedFileException("the store has no " + path)), digest);
     }
 
     private static TransferResult verified(String path, String wanted, MessageDigest digest, long bytes)
             throws IOException {
         String got = HexFormat.of().formatHex(digest.digest());
         if (!got.equals(wanted)) {
-            throw new IOException(
+            throw new DamagedFileException(
                     path + " is damaged: expected SHA-256 " + wanted + ", got " + got + " of " + bytes + " bytes");
         }
         return new TransferResult(bytes, got);
@@ -93,7 +102,7 @@ record Archive(Store store) {
         }
     }
 
-    void remove(String path) throws IOException {
+    public void remove(String path) throws IOException {
         remove(List.of(path));
     }
 

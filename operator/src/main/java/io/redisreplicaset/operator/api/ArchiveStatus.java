@@ -1,0 +1,70 @@
+package io.redisreplicaset.operator.api;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// `status.archive`: what can be restored from the set's continuous archive.
+@JsonIgnoreProperties(ignoreUnknown = true)
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record ArchiveStatus(
+        @JsonPropertyDescription("The archive's directory in the store, for spec.bootstrap.fromArchive.path.")
+        @Size(max = BackupRules.PATH_CHARS)
+        String path,
+
+        @JsonPropertyDescription("The age of the latest restorable point, when the archiver was last polled.") @Nullable
+        Long lagSeconds,
+
+        @JsonPropertyDescription("The latest spans of time to which a set can be restored, the oldest first.")
+        @Size(max = MAX_WINDOWS)
+        List<WindowStatus> windows,
+
+        @JsonPropertyDescription("The latest flushes, the oldest first.") @Size(max = MAX_FLUSHES)
+        List<FlushStatus> flushes) {
+    public static final int MAX_WINDOWS = 32;
+    public static final int MAX_FLUSHES = 20;
+    static final int MAX_FLUSH_ID_CHARS = 40;
+
+    public ArchiveStatus {
+        path = Absent.orEmpty(path, BackupRules.PATH_CHARS);
+        windows = Absent.orEmpty(windows);
+        flushes = Absent.orEmpty(flushes);
+    }
+
+    /// One entry of `status.archive.windows`.
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record WindowStatus(
+            @JsonPropertyDescription("The first restorable time.")
+            @Required
+            @JsonFormat(shape = JsonFormat.Shape.STRING)
+            Instant from,
+
+            @JsonPropertyDescription("The last restorable time.") @Required @JsonFormat(shape = JsonFormat.Shape.STRING)
+            Instant to) {}
+
+    /// One entry of `status.archive.flushes`.
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record FlushStatus(
+            @JsonPropertyDescription("The value for spec.bootstrap.fromArchive.until.beforeFlush.")
+            @Required
+            @Size(max = MAX_FLUSH_ID_CHARS)
+            String id,
+
+            @JsonPropertyDescription("When it ran.") @Required @JsonFormat(shape = JsonFormat.Shape.STRING)
+            Instant time,
+
+            @JsonPropertyDescription("FLUSHALL or FLUSHDB.") @Required @Size(max = 8)
+            String command) {}
+
+    /// The latest restorable time.
+    public Optional<Instant> end() {
+        return windows.isEmpty() ? Optional.empty() : Optional.of(windows.getLast().to);
+    }
+}

@@ -1,0 +1,88 @@
+package io.redisreplicaset.operator.archiver;
+
+import io.redisreplicaset.operator.archive.StreamPosition;
+import io.redisreplicaset.operator.transfer.ConsistentCut;
+import io.redisreplicaset.operator.transfer.CutMaster;
+import io.redisreplicaset.operator.transfer.Parallel;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Finds the positions of all shards at one instant, as [ConsistentCut] does for a backup. It takes no snapshot, so
+/// writes pause for only two round trips.
+final class CutTaker {
+    /// The other shards wait at most this long, plus a few round trips, for a master that has just stopped answering.
+    private static final Duration HOLD_TIMEOUT = Duration.ofMillis(100);
+
+    private static final int HOLD_ROUND_TRIPS = 3;
+    private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration CONFIRM_POLL = Duration.ofMillis(50);
+
+    /// One cut.
+    record Positions(long millis, Map<Integer, StreamPosition> byShard) {}
+
+    /// Connects to the master of one shard.
+    interface Connector {
+        CutMaster open() throws IOException;
+    }
+
+    private CutTaker() {}
+
+    static Positions take(List<Connector> connectors) throws IOException, InterruptedException {
+        List<CutMaster> masters = new ArrayList<>();
+        try {
+            for (Connector connector : connectors) {
+                masters.add(connector.open());
+            }
+            return cut(masters);
+        } finally {
+            masters.forEach(CutMaster::close);
+        }
+    }
+
+    private static Positions cut(List<CutMaster> masters) throws IOException, InterruptedException {
+        CutMaster.State[] states = new CutMaster.State[masters.size()];
+        long checkedNanos = System.nanoTime();
+        onAll(masters, i -> states[i] = masters.get(i).check());
+        Duration timeout = HOLD_TIMEOUT.plusNanos(HOLD_ROUND_TRIPS * (System.nanoTime() - checkedNanos));
+        requireRestorable(states);
+
+        onAll(masters, i -> states[i] = masters.get(i).hold(timeout));
+        long millis = System.currentTimeMillis();
+        onAll(masters, i -> masters.get(i).release());
+
+        requireRestorable(states);
+        onAll(masters, i -> confirm(masters.get(i)));
+        return new Positions(
+                millis,
+                Stream.of(states)
+                        .collect(Collectors.toMap(
+                                state -> state.record().shard(),
+                                state -> new StreamPosition(
+                                        state.replicationId(), state.position().offset()))));
+    }
+
+    private static void onAll(List<CutMaster> masters, Parallel.Step step) throws IOException, InterruptedException {
+        Parallel.run(Thread::startVirtualThread, masters.size(), step);
+    }
+
+    private static void requireRestorable(CutMaster.State[] states) throws IOException {
+        ConsistentCut.requireRestorable(
+                Stream.of(states).map(CutMaster.State::record).toList());
+    }
+
+    private static void confirm(CutMaster master) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + CONFIRM_TIMEOUT.toNanos();
+        for (Optional<String> obstacle = master.confirm(); obstacle.isPresent(); obstacle = master.confirm()) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IOException(obstacle.get());
+            }
+            Thread.sleep(CONFIRM_POLL);
+        }
+    }
+}

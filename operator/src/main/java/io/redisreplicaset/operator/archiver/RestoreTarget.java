@@ -1,0 +1,254 @@
+package io.redisreplicaset.operator.archiver;
+
+import io.redisreplicaset.operator.archive.Cut;
+import io.redisreplicaset.operator.archive.CutTimeline;
+import io.redisreplicaset.operator.archive.Flush;
+import io.redisreplicaset.operator.archive.FlushGroup;
+import io.redisreplicaset.operator.archive.Replay;
+import io.redisreplicaset.operator.archive.StreamPosition;
+import io.redisreplicaset.operator.archive.Timeline;
+import io.redisreplicaset.operator.archive.Window;
+import io.redisreplicaset.operator.archive.Windows;
+import io.redisreplicaset.operator.transfer.DamagedFileException;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Finds the archive and the files that restore one point. It never settles for another point: a target that cannot be
+/// restored is an error, which names the nearest times that can.
+///
+/// @param shard the shard to restore; empty for a replica set
+record RestoreTarget(Point point, Optional<Integer> shard) {
+    /// Bounds the search for the cut before a flush, if the clocks differ by several intervals.
+    private static final int MAX_CUTS_AROUND_FLUSH = 64;
+
+    /// The point to restore.
+    sealed interface Point {
+        record At(Instant time) implements Point {}
+
+        record BeforeFlush(String id) implements Point {}
+
+        record Latest() implements Point {}
+    }
+
+    /// @param millis the time of the restored data
+    /// @param replay empty for a shard that had no slots then
+    record Plan(StreamDirectory stream, long millis, Optional<Replay> replay) {}
+
+    /// The target cannot be restored from the files that are there.
+    static final class Blocked extends IOException {
+        private static final long serialVersionUID = 1;
+
+        Blocked(String why) {
+            super(why);
+        }
+    }
+
+    /// @param damaged the full paths of files that have proved unusable
+    Plan plan(ArchiveDirectory path, Set<String> damaged) throws IOException {
+        ArchiveContents archive = choose(path, damaged);
+        String name = archive.directory().path();
+        if (archive.cuts().isPresent() && shard.isEmpty()) {
+            throw new Blocked(name + " is the archive of a sharded set. Restore it into a RedisShardedSet");
+        }
+        if (archive.cuts().isEmpty() && shard.isPresent()) {
+            throw new Blocked(name + " is not the archive of a sharded set. Restore it into a RedisReplicaSet, and"
+                    + " name that in spec.adopt");
+        }
+        return shard.isPresent() ? ofShard(archive, shard.get()) : ofSet(archive);
+    }
+
+    /// Sets of the same name share a path. Their latest points are not comparable: the later set may be an empty one.
+    private ArchiveContents choose(ArchiveDirectory path, Set<String> damaged) throws IOException {
+        List<ArchiveContents> all = new ArrayList<>();
+        for (ArchiveDirectory directory : path.archives()) {
+            all.add(ArchiveContents.list(directory, damaged));
+        }
+        if (all.isEmpty()) {
+            throw new Blocked("the store has no archive at " + path.path()
+                    + ". Its path is <prefix>/<namespace>/<set>, or status.archive.path of the set");
+        }
+        List<ArchiveContents> matching = new ArrayList<>();
+        for (ArchiveContents archive : all) {
+            if (all.size() == 1 || has(archive)) {
+                matching.add(archive);
+            }
+        }
+        if (matching.size() == 1) {
+            return matching.getFirst();
+        }
+        throw new Blocked(path.path() + " has the archives of several sets, and "
+                + (matching.isEmpty() ? "none" : "more than one") + " has the target. Name one as the path: "
+                + all.stream().map(RestoreTarget::summary).collect(Collectors.joining("; ")));
+    }
+
+    private boolean has(ArchiveContents archive) throws IOException {
+        return switch (point) {
+            case Point.At(Instant time) -> archive.windows().contains(time.toEpochMilli());
+            case Point.BeforeFlush(String id) -> archive.flushes().stream().anyMatch(flush -> flush.hasId(id));
+            case Point.Latest() -> true;
+        };
+    }
+
+    private static String summary(ArchiveContents archive) {
+        List<Window> windows = archive.windows().list();
+        return archive.directory().path() + " ("
+                + (windows.isEmpty()
+                        ? "no window"
+                        : new Window(
+                                windows.getFirst().fromMillis(),
+                                windows.getLast().toMillis()))
+                + ")";
+    }
+
+    private Plan ofSet(ArchiveContents archive) throws IOException {
+        Timeline timeline = archive.timeline(0);
+        long millis;
+        Optional<Replay> replay;
+        switch (point) {
+            case Point.At(Instant time) -> {
+                millis = time.toEpochMilli();
+                replay = timeline.at(millis);
+            }
+            case Point.BeforeFlush(String id) -> {
+                Flush flush = flush(archive, id).first();
+                millis = flush.millis();
+                replay = timeline.to(flush.before());
+            }
+            case Point.Latest() -> {
+                millis = timeline.latestMillis().orElseThrow(() -> empty(archive));
+                replay = timeline.latest();
+            }
+        }
+        if (replay.isEmpty()) {
+            throw outside(archive, millis, timeline.hasSegmentAt(millis));
+        }
+        return new Plan(archive.stream(0), millis, replay);
+    }
+
+    /// Every shard comes to the same cut, and refuses it unless all can be restored.
+    private Plan ofShard(ArchiveContents archive, int index) throws IOException {
+        Cut cut = switch (point) {
+            case Point.At(Instant time) -> cutAt(archive, time.toEpochMilli());
+            case Point.BeforeFlush(String id) -> cutBefore(archive, flush(archive, id));
+            case Point.Latest() -> archive.cuts().flatMap(CutTimeline::last).orElseThrow(() -> empty(archive));
+        };
+        Map<Integer, StreamPosition> positions = positions(archive, cut);
+        Map<Integer, Replay> replays = new HashMap<>();
+        for (var each : positions.entrySet()) {
+            replays.put(
+                    each.getKey(),
+                    archive.timeline(each.getKey())
+                            .to(each.getValue())
+                            .orElseThrow(() -> outside(archive, cut.millis(), true)));
+        }
+        return new Plan(archive.stream(index), cut.millis(), Optional.ofNullable(replays.get(index)));
+    }
+
+    private static Map<Integer, StreamPosition> positions(ArchiveContents archive, Cut cut) throws IOException {
+        try {
+            return archive.directory().positions(cut);
+        } catch (DamagedFileException damaged) {
+            List<Window> others = new ArrayList<>();
+            Stream.concat(
+                            lastCuts(archive, cut.millis() - 1, 1).stream(),
+                            firstCutAfter(archive, cut.millis()).stream())
+                    .forEach(other -> others.add(new Window(other.millis(), other.millis())));
+            throw new Blocked(damaged.getMessage() + ". " + new Windows(others).advice(cut.millis()));
+        }
+    }
+
+    /// A time after the last cut is refused, because a later shard might find a newer one.
+    private static Cut cutAt(ArchiveContents archive, long millis) throws IOException {
+        boolean isArchived = archive.cuts()
+                .flatMap(CutTimeline::last)
+                .filter(last -> millis <= last.millis())
+                .isPresent();
+        return lastCuts(archive, millis, 1).stream()
+                .filter(cut -> isArchived && CutTimeline.standsFor(cut, millis))
+                .findFirst()
+                .orElseThrow(() -> outside(archive, millis, false));
+    }
+
+    /// The offsets decide, because the clocks of the shards and the archiver may differ.
+    private static Cut cutBefore(ArchiveContents archive, FlushGroup flush) throws IOException {
+        long millis = flush.first().millis();
+        for (Cut cut : lastCuts(archive, millis + Windows.PRECISION_MILLIS, MAX_CUTS_AROUND_FLUSH)) {
+            Map<Integer, StreamPosition> positions = positions(archive, cut);
+            boolean isBefore = flush.byShard().entrySet().stream()
+                    .allMatch(each -> Optional.ofNullable(positions.get(each.getKey()))
+                            .map(position -> position.offset()
+                                    <= each.getValue().before().offset())
+                            .orElse(true));
+            if (isBefore && CutTimeline.standsFor(cut, Math.max(millis, cut.millis()))) {
+                return cut;
+            }
+        }
+        throw new Blocked("no cut of all shards was taken just before the flush at " + Instant.ofEpochMilli(millis)
+                + ". " + archive.windows().advice(millis));
+    }
+
+    /// The last cuts up to a time, the latest first.
+    private static List<Cut> lastCuts(ArchiveContents archive, long millis, int count) throws IOException {
+        Deque<Cut> cuts = new ArrayDeque<>();
+        archive.directory().forEachCut(cut -> {
+            if (cut.millis() <= millis) {
+                cuts.addFirst(cut);
+            }
+            if (cuts.size() > count) {
+                cuts.removeLast();
+            }
+        });
+        return List.copyOf(cuts);
+    }
+
+    private static Optional<Cut> firstCutAfter(ArchiveContents archive, long millis) throws IOException {
+        List<Cut> first = new ArrayList<>();
+        archive.directory().forEachCut(cut -> {
+            if (cut.millis() > millis && first.isEmpty()) {
+                first.add(cut);
+            }
+        });
+        return first.stream().findFirst();
+    }
+
+    private static FlushGroup flush(ArchiveContents archive, String id) throws IOException {
+        List<FlushGroup> flushes = archive.flushes();
+        return flushes.stream()
+                .filter(flush -> flush.hasId(id))
+                .findFirst()
+                .orElseThrow(() -> new Blocked(archive.directory().path() + " has no flush " + id
+                        + (flushes.isEmpty()
+                                ? ", nor any other"
+                                : ". Its latest is " + flushes.getLast().first().id())));
+    }
+
+    private static Blocked empty(ArchiveContents archive) {
+        return new Blocked(archive.directory().path() + " has nothing to restore yet");
+    }
+
+    /// @param isArchived whether the log has that time, so that something before it must be missing
+    private static Blocked outside(ArchiveContents archive, long millis, boolean isArchived) {
+        Windows windows = archive.windows();
+        String cause;
+        if (isArchived) {
+            cause = "has no base before it from which the log is complete";
+        } else if (windows.endMillis().filter(end -> millis > end).isPresent()) {
+            cause = "is after the end of the archive";
+        } else if (windows.list().stream().anyMatch(window -> window.toMillis() < millis)) {
+            cause = "is in a gap of the archive";
+        } else {
+            cause = "is before the beginning of the archive";
+        }
+        return new Blocked(Instant.ofEpochMilli(millis) + " " + cause + ". " + windows.advice(millis));
+    }
+}

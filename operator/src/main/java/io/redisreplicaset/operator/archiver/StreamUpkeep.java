@@ -1,0 +1,94 @@
+package io.redisreplicaset.operator.archiver;
+
+import io.redisreplicaset.operator.archive.Base;
+import io.redisreplicaset.operator.archive.BasePolicy;
+import io.redisreplicaset.operator.archive.StreamPosition;
+import io.redisreplicaset.operator.backup.TransferResult;
+import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.transfer.BackupFiles;
+import io.redisreplicaset.operator.transfer.BackupSource;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Takes the bases of one stream, and applies the retention to it. One thread does both, so that retention cannot
+/// delete the segments of a base that is still being saved.
+final class StreamUpkeep {
+    private static final Logger LOG = LoggerFactory.getLogger(StreamUpkeep.class);
+
+    /// Half of the time for which a data node keeps an unread snapshot.
+    private static final Duration MAX_LAG = Duration.ofMinutes(30);
+
+    private static final Duration UPLOAD_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+    private final ArchivedStream stream;
+    private final Semaphore baseUploads;
+    private int failures;
+
+    /// @param baseUploads lets one shard at a time save a base, which bounds the memory
+    StreamUpkeep(ArchivedStream stream, Semaphore baseUploads) {
+        this.stream = stream;
+        this.baseUploads = baseUploads;
+    }
+
+    /// Takes a base if one is due.
+    void takeBaseIfDue() throws IOException, InterruptedException {
+        if (!stream.read(BasePolicy::isDue)) {
+            Thread.sleep(POLL_INTERVAL);
+            return;
+        }
+        baseUploads.acquire();
+        Base base;
+        try {
+            base = save();
+        } catch (IOException failed) {
+            failures++;
+            throw new IOException("cannot take a base: " + PlainReason.of(failed), failed);
+        } finally {
+            baseUploads.release();
+        }
+        stream.add(base);
+        LOG.info("{}saved {}, {} bytes", stream.subject(), base.path(), base.bytes());
+        awaitSegment(base.position());
+    }
+
+    private Base save() throws IOException, InterruptedException {
+        SetNodes.Roles roles = stream.nodes().find(failures);
+        BackupSource source = new BackupSource(
+                roles.forSnapshot(), roles.master(), stream.nodes().login(), Thread::sleep);
+        AtomicReference<Base> named = new AtomicReference<>();
+        TransferResult saved = source.saveTo(new BackupFiles(stream.directory().store()), (id, offset) -> {
+            StreamPosition position = new StreamPosition(id, offset);
+            Base base = new Base(stream.awaitMark(position, MAX_LAG), position, 0);
+            stream.uploadThrough(offset);
+            named.set(base);
+            return stream.directory().path() + base.path();
+        });
+        Base base = Objects.requireNonNull(named.get());
+        return new Base(base.millis(), base.position(), saved.bytes());
+    }
+
+    /// A base counts only once the segment with its offset is uploaded, and another would be due until then.
+    private void awaitSegment(StreamPosition position) throws InterruptedException {
+        long deadline = System.nanoTime() + UPLOAD_TIMEOUT.toNanos();
+        while (!stream.canRestore(position)
+                && (System.nanoTime() - deadline < 0 || !stream.spool().isEmpty())) {
+            Thread.sleep(POLL_INTERVAL);
+        }
+    }
+
+    /// Lists the store anew, and deletes what no time since the floor needs. The timeline keeps those files until
+    /// the next time, but no window shows them.
+    void expire(Optional<Long> floorMillis) throws IOException {
+        stream.reload();
+        if (floorMillis.isPresent()) {
+            stream.directory().delete(stream.read(timeline -> timeline.expiry(floorMillis.get())));
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.redisreplicaset.operator.desired;
+
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.redisreplicaset.operator.api.BackupPolicy;
+import io.redisreplicaset.operator.api.BackupStore;
+import io.redisreplicaset.operator.api.MetadataSpec;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.api.TlsMode;
+import io.redisreplicaset.operator.api.TlsStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Builds what the pods of backup Jobs and archivers have in common. They meet the `restricted` Pod Security Standard
+/// and mount no API server token.
+final class TransferPod {
+    private static final Quantity MEMORY = new Quantity("256Mi");
+
+    private TransferPod() {}
+
+    /// The labels by which a set's NetworkPolicy admits the pod, and by which its Services and PDB do not select it.
+    static Map<String, String> labels(String set, String component) {
+        Map<String, String> labels = Labels.ofSet(set);
+        labels.remove(Labels.SET);
+        labels.put("app.kubernetes.io/component", component);
+        labels.put(BackupJobs.SET_LABEL, set);
+        return labels;
+    }
+
+    /// Passes the password of a set's backup user to the container, and returns the volume with it.
+    ///
+    /// @param suffix distinguishes that volume from those of other shards
+    static Volume addPassword(ContainerBuilder container, RedisReplicaSet set, String suffix) {
+        String volume = NodeContainer.SET_PASSWORD_VOLUME + suffix;
+        String directory = NodeArguments.SET_PASSWORD_DIRECTORY + suffix;
+        container
+                .addToArgs("--password-file=" + directory + "/" + NodeContainer.PASSWORD_PATH)
+                .addToVolumeMounts(NodeContainer.mount(volume, directory, true));
+        return NodePods.secret(volume, NodeSecret.backupReference(set));
+    }
+
+    /// Turns on TLS if all sets use it, and returns the volume with the certificate. Shards share a CA, so one
+    /// certificate suffices, and they all accept plaintext while only some have TLS.
+    static Optional<Volume> addTls(ContainerBuilder container, List<RedisReplicaSet> sets) {
+        if (!sets.stream().allMatch(TransferPod::usesTls)) {
+            return Optional.empty();
+        }
+        container
+                .addToArgs("--tls=" + TlsSetup.DIRECTORY)
+                .addToVolumeMounts(NodeContainer.mount(NodeContainer.TLS_VOLUME, TlsSetup.DIRECTORY, true));
+        String secret = Names.nodesTlsSecret(sets.getFirst().getMetadata().getName());
+        return Optional.of(NodePods.secretWithAllKeys(NodeContainer.TLS_VOLUME, secret));
+    }
+
+    /// Whether the pod must connect with TLS. It does once all nodes have reached the TLS mode `PREFERRED`.
+    /// Until then, every node still accepts plaintext.
+    private static boolean usesTls(RedisReplicaSet set) {
+        return Optional.ofNullable(set.getStatus().tls())
+                .map(TlsStatus::mode)
+                .filter(mode -> mode.compareTo(TlsMode.PREFERRED) >= 0)
+                .isPresent();
+    }
+
+    /// Merges the user's labels and annotations. A backup's own `jobMetadata` has the highest
+    /// priority, then `spec.backup.jobMetadata`, then `spec.inheritedMetadata`.
+    static MetadataSpec userMetadata(
+            RedisReplicaSetSpec spec, @Nullable BackupPolicy policy, @Nullable MetadataSpec ofBackup) {
+        Map<String, String> labels = new TreeMap<>();
+        Map<String, String> annotations = new TreeMap<>();
+        Stream.of(
+                        Optional.ofNullable(spec.inheritedMetadata()),
+                        Optional.ofNullable(policy).map(BackupPolicy::jobMetadata),
+                        Optional.ofNullable(ofBackup))
+                .flatMap(Optional::stream)
+                .forEachOrdered(metadata -> {
+                    labels.putAll(metadata.labels());
+                    annotations.putAll(metadata.annotations());
+                });
+        return new MetadataSpec(labels, annotations);
+    }
+
+    static PodSpecBuilder spec(RedisReplicaSetSpec spec, ContainerBuilder container, BackupStore store) {
+        PodSpecBuilder pod = new PodSpecBuilder()
+                .withServiceAccountName(TransferContainer.serviceAccount(store).orElse(null))
+                .withVolumes(TransferContainer.volume(store).stream().toList())
+                .withAutomountServiceAccountToken(false)
+                .withEnableServiceLinks(false)
+                .withSecurityContext(NodePods.security())
+                .withNodeSelector(spec.nodeSelector())
+                .withTolerations(spec.tolerations())
+                .withContainers(container
+                        .withNewResources()
+                        .addToRequests("cpu", new Quantity("100m"))
+                        .addToRequests("memory", MEMORY)
+                        .addToLimits("cpu", new Quantity("1"))
+                        .addToLimits("memory", MEMORY)
+                        .endResources()
+                        .build());
+        if (spec.podTemplate() != null) {
+            spec.podTemplate().imagePullSecrets().forEach(pod::addNewImagePullSecret);
+        }
+        return pod;
+    }
+}
