@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
@@ -12,12 +13,26 @@ import org.jspecify.annotations.NullMarked;
 /// A local redis-server process, used as the external source that a set replicates from.
 @NullMarked
 public final class RealRedis implements AutoCloseable {
+    private final String program;
     private final Path config;
     private final int port;
     private Process process;
 
     /// @param lines configuration lines in addition to the port and directory settings
     public RealRedis(Path directory, int port, String... lines) throws IOException {
+        this("redis-server", directory, port, lines);
+    }
+
+    /// Starts a release, such as `8.8`, that config/test/tools has installed. Skips the test without it.
+    public static RealRedis ofRelease(String release, Path directory, String... lines) throws IOException {
+        String cache = System.getenv().getOrDefault("RRS_CLUSTER_HOME", System.getenv("HOME") + "/.cache/rrs-cluster");
+        Path program = Path.of(cache, "redis-" + release, "bin", "redis-server");
+        assumeTrue(Files.isExecutable(program), "no " + program + "; with micromamba, make test-all installs it");
+        return new RealRedis(program.toString(), directory, FreePorts.findConsecutive(1), lines);
+    }
+
+    private RealRedis(String program, Path directory, int port, String... lines) throws IOException {
+        this.program = program;
         Files.createDirectories(directory);
         this.port = port;
         this.config = Files.writeString(
@@ -28,7 +43,7 @@ public final class RealRedis implements AutoCloseable {
     }
 
     private Process start() throws IOException {
-        Process started = new ProcessBuilder("redis-server", config.toString())
+        Process started = new ProcessBuilder(program, config.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(config.resolveSibling("redis.log").toFile())
                 .start();

@@ -27,7 +27,7 @@ public record BootstrapSpec(
     /// Names the backup or archive in messages.
     public String origin() {
         if (fromBackup != null) {
-            return Objects.toString(fromBackup.name(), fromBackup.path());
+            return Objects.requireNonNullElse(fromBackup.name(), String.valueOf(fromBackup.path()));
         }
         return fromArchive == null ? "nothing" : "the archive " + fromArchive.path();
     }

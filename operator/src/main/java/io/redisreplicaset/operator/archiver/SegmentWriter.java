@@ -64,6 +64,7 @@ final class SegmentWriter {
     private boolean isInTransaction;
     private long transactionOffset;
     private boolean hasUnmarkedWrites;
+    private boolean hasMarkedSinceBegin;
 
     // The open segment. It is cut back to its last mark if the connection breaks.
     private @Nullable OutputStream out;
@@ -92,6 +93,11 @@ final class SegmentWriter {
         return archived;
     }
 
+    /// Whether this connection has a mark at or after an offset, so that [#end] would keep the bytes up to there.
+    boolean hasMarked(long wantedOffset) {
+        return hasMarkedSinceBegin && markedOffset >= wantedOffset;
+    }
+
     /// Begins the bytes of a new connection.
     ///
     /// @param start the master's replication id, and the offset before the first byte
@@ -106,6 +112,7 @@ final class SegmentWriter {
         slotEndMillis = NO_TIME;
         isInTransaction = false;
         hasUnmarkedWrites = false;
+        hasMarkedSinceBegin = false;
         open();
     }
 
@@ -132,8 +139,7 @@ final class SegmentWriter {
                     slotEndMillis = (millis / SLOT_MILLIS + 1) * SLOT_MILLIS;
                 }
             }
-            // The next master, or the next stage of an import, may write no time records.
-            case EPOCH_MARKER -> endSlot(Long.MAX_VALUE);
+            case EPOCH_MARKER -> endEpoch();
             case FLUSHALL, FLUSHDB -> noteFlush(kind.name());
             case WRITE -> hasUnmarkedWrites = true;
             case MULTI -> isInTransaction = true;
@@ -179,6 +185,14 @@ final class SegmentWriter {
         }
     }
 
+    /// The next master, or the next stage of an import, may write no time records.
+    private void endEpoch() throws IOException {
+        endSlot(Long.MAX_VALUE);
+        if (lastMillis != NO_TIME && !hasUnmarkedWrites) {
+            writeMark(lastMillis);
+        }
+    }
+
     /// Marks the end of the writes that followed a time record.
     private void endSlot(long nowMillis) throws IOException {
         if (slotEndMillis != NO_TIME && hasUnmarkedWrites) {
@@ -199,6 +213,7 @@ final class SegmentWriter {
         markedBytes = bytes;
         markedOffset = offset;
         hasNewMark = true;
+        hasMarkedSinceBegin = true;
         hasUnmarkedWrites = false;
     }
 

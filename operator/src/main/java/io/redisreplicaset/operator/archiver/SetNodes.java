@@ -27,8 +27,15 @@ import java.util.stream.Stream;
 final class SetNodes {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    /// The master, and the data node that should provide a base.
-    record Roles(Address master, String setId, Address forSnapshot) {}
+    /// The master, and the replicas that are in sync with it.
+    record Roles(Address master, String setId, List<Address> replicas) {
+        /// The data node that should provide a base.
+        ///
+        /// @param attempt chooses among the replicas, so that a retry uses another
+        Address forSnapshot(int attempt) {
+            return replicas.isEmpty() ? master : replicas.get(Math.floorMod(attempt, replicas.size()));
+        }
+    }
 
     private record Seen(
             Address address, String setId, boolean isMaster, long epoch, boolean isSynced, List<String> peers) {}
@@ -57,9 +64,7 @@ final class SetNodes {
     }
 
     /// Asks all data nodes. Of two masters, that of the later epoch counts.
-    ///
-    /// @param turn chooses among the replicas, so that a retry can use another
-    Roles find(int turn) throws IOException, InterruptedException {
+    Roles find() throws IOException, InterruptedException {
         List<String> failures = new CopyOnWriteArrayList<>();
         List<Address> addresses = addresses(failures);
         List<Seen> seen = new CopyOnWriteArrayList<>();
@@ -88,10 +93,7 @@ final class SetNodes {
                 .map(Seen::address)
                 .sorted(Comparator.comparing(SetNodes::text))
                 .toList();
-        return new Roles(
-                master.address,
-                master.setId,
-                replicas.isEmpty() ? master.address : replicas.get(Math.floorMod(turn, replicas.size())));
+        return new Roles(master.address, master.setId, replicas);
     }
 
     private static String text(Address address) {

@@ -1,39 +1,41 @@
 package io.redisreplicaset.operator.archiver;
 
-import io.redisreplicaset.operator.archive.StreamPosition;
 import io.redisreplicaset.operator.archive.Timeline;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.node.NodeConnection;
-import io.redisreplicaset.operator.node.RespReply;
 import io.redisreplicaset.operator.topology.model.Address;
 import java.io.IOException;
-import java.net.ProtocolException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Reads the replication stream from the master into the spool, and follows failovers.
+///
+/// A master that has restarted since the archiver's position lacks the bytes in between, so they are read from the
+/// backlog of a replica. Only if none has them does the archive get a gap.
 final class StreamCopier {
     private static final Logger LOG = LoggerFactory.getLogger(StreamCopier.class);
 
     /// A serving master sends a notice ten times a second, or once at the lowest `hz`.
     private static final Duration SILENCE = Duration.ofSeconds(3);
 
-    private static final Duration ACK_INTERVAL = Duration.ofMillis(500);
-    private static final Duration SPOOL_POLL = Duration.ofMillis(100);
+    /// How long the replicas of a new master get to link to it, before a gap is accepted.
+    private static final Duration GAP_PATIENCE = Duration.ofSeconds(3);
 
-    private static final Pattern CONTINUE = Pattern.compile("CONTINUE ([0-9a-f]{40}) ([1-9]\\d{0,17})(?: (\\w+))?");
+    private static final Duration ACK_INTERVAL = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private final ArchivedStream stream;
     private final SegmentWriter writer;
     private final Problems problems;
+    private OptionalLong gapSinceNanos = OptionalLong.empty();
     private volatile Optional<Address> master = Optional.empty();
     private volatile @Nullable NodeConnection connection;
+    private volatile boolean isCopying;
     private volatile boolean isStopped;
 
     StreamCopier(ArchivedStream stream, Problems problems) {
@@ -51,92 +53,114 @@ final class StreamCopier {
     /// the master holds no memory for it.
     void copy() throws IOException, InterruptedException {
         while (stream.spool().isFull()) {
-            Thread.sleep(SPOOL_POLL);
+            Thread.sleep(POLL_INTERVAL);
         }
-        SetNodes.Roles roles = stream.nodes().find(0);
-        try (NodeConnection open = stream.nodes().connect(roles.master())) {
-            connection = open;
+        SetNodes.Roles roles = stream.nodes().find();
+        StreamStart start;
+        try (NodeConnection open = connect(roles.master())) {
+            start = request(open, roles.master(), StreamStart.Mode.FOLLOW);
+            if (start.gap().isEmpty() || acceptsGap()) {
+                gapSinceNanos = OptionalLong.empty();
+                master = Optional.of(roles.master());
+                copy(open, roles.master(), start, roles.setId(), Long.MAX_VALUE);
+                return;
+            }
+        }
+        for (Address replica : roles.replicas()) {
+            if (fillFrom(replica, start, roles.setId())) {
+                gapSinceNanos = OptionalLong.empty();
+                return;
+            }
+        }
+        gapSinceNanos = OptionalLong.of(gapSinceNanos.orElseGet(System::nanoTime));
+        Thread.sleep(POLL_INTERVAL);
+    }
+
+    private boolean acceptsGap() {
+        return writer.position().isEmpty()
+                || gapSinceNanos.stream().anyMatch(since -> System.nanoTime() - since > GAP_PATIENCE.toNanos());
+    }
+
+    /// Reads from a replica until the master's backlog is reached, and returns whether the replica had the bytes.
+    private boolean fillFrom(Address replica, StreamStart ofMaster, String setId) throws InterruptedException {
+        try (NodeConnection open = connect(replica)) {
+            StreamStart start = request(open, replica, StreamStart.Mode.BACKLOG);
+            if (start.gap().isPresent()
+                    || !start.position().id().equals(ofMaster.position().id())) {
+                return false;
+            }
+            copy(open, replica, start, setId, ofMaster.gap().orElseThrow().backlogOffset());
+            return true;
+        } catch (IOException failed) {
+            LOG.info("{}{}", stream.subject(), PlainReason.of(failed));
+            return false;
+        }
+    }
+
+    private NodeConnection connect(Address address) throws IOException, InterruptedException {
+        NodeConnection open = stream.nodes().connect(address);
+        connection = open;
+        if (isStopped) {
+            open.close();
+            throw new InterruptedException();
+        }
+        return open;
+    }
+
+    private StreamStart request(NodeConnection open, Address address, StreamStart.Mode mode) throws IOException {
+        try {
+            return StreamStart.request(open, mode, writer.position(), SILENCE);
+        } catch (IOException refused) {
+            throw new IOException(address.host() + ": " + PlainReason.of(refused), refused);
+        }
+    }
+
+    private void copy(NodeConnection open, Address address, StreamStart start, String setId, long untilOffset)
+            throws IOException, InterruptedException {
+        String note = writer.position().map(start::note).orElse("");
+        LOG.info(
+                "{}archiving {} after offset {}{}",
+                stream.subject(),
+                address.host(),
+                start.position().offset(),
+                note);
+        isCopying = true;
+        try {
+            stream.began(start.position().id());
+            writer.begin(start.position(), start.gap().isPresent());
+            read(open, setId, untilOffset);
+        } catch (IOException broken) {
             if (isStopped) {
                 throw new InterruptedException();
             }
-            begin(open, roles.master());
-            master = Optional.of(roles.master());
-            copy(open, roles);
+            throw new IOException("the stream from " + address.host() + " broke: " + PlainReason.of(broken), broken);
         } finally {
             try {
                 writer.end();
             } finally {
                 master = Optional.empty();
+                isCopying = false;
             }
         }
     }
 
-    private void copy(NodeConnection open, SetNodes.Roles roles) throws IOException, InterruptedException {
-        try {
-            CommandScanner scanner = new CommandScanner(open.stream(SILENCE));
-            long ackedNanos = System.nanoTime();
-            while (true) {
-                CommandScanner.Kind kind = scanner.next();
-                writer.take(kind, scanner, roles.setId());
-                boolean isTime = kind == CommandScanner.Kind.TIME_NOTICE || kind == CommandScanner.Kind.TIME_RECORD;
-                if (isTime && stream.spool().isFull()) {
-                    return;
-                }
-                if (isTime && System.nanoTime() - ackedNanos > ACK_INTERVAL.toNanos()) {
-                    ackedNanos = System.nanoTime();
-                    // Only a keepalive: an archiver counts for no WAIT and no quorum.
-                    open.send(List.of("REPLCONF", "ACK", "0"));
-                    problems.succeeded(Problems.Part.STREAM, stream.subject());
-                }
+    private void read(NodeConnection open, String setId, long untilOffset) throws IOException {
+        CommandScanner scanner = new CommandScanner(open.stream(SILENCE));
+        long ackedNanos = System.nanoTime();
+        while (!writer.hasMarked(untilOffset)) {
+            CommandScanner.Kind kind = scanner.next();
+            writer.take(kind, scanner, setId);
+            boolean isTime = kind == CommandScanner.Kind.TIME_NOTICE || kind == CommandScanner.Kind.TIME_RECORD;
+            if (isTime && stream.spool().isFull()) {
+                return;
             }
-        } catch (IOException broken) {
-            if (isStopped) {
-                throw new InterruptedException();
+            if (isTime && System.nanoTime() - ackedNanos > ACK_INTERVAL.toNanos()) {
+                ackedNanos = System.nanoTime();
+                // Only a keepalive: an archiver counts for no WAIT and no quorum.
+                open.send(List.of("REPLCONF", "ACK", "0"));
+                problems.succeeded(Problems.Part.STREAM, stream.subject());
             }
-            throw new IOException(
-                    "the stream from " + roles.master().host() + " broke: " + PlainReason.of(broken), broken);
         }
-    }
-
-    private void begin(NodeConnection open, Address address) throws IOException {
-        if (open.call(SILENCE, List.of("REPLCONF", "replicaset-archive", "1"))
-                instanceof RespReply.Failure(String why)) {
-            throw new ProtocolException(
-                    why.contains("Unrecognized")
-                            ? "the master's release has no archiving. Upgrade the data nodes"
-                            : address.host() + ": " + why);
-        }
-        Optional<StreamPosition> wanted = writer.position();
-        RespReply reply = open.call(
-                SILENCE,
-                wanted.map(end -> List.of("PSYNC", end.id(), Long.toString(end.offset() + 1)))
-                        .orElse(List.of("PSYNC", "?", "-1")));
-        Matcher words = CONTINUE.matcher(reply instanceof RespReply.Text(String text) ? text : "");
-        if (!words.matches()) {
-            throw new ProtocolException(
-                    address.host() + ": " + (reply instanceof RespReply.Failure(String why) ? why : reply));
-        }
-        StreamPosition start = new StreamPosition(words.group(1), Long.parseLong(words.group(2)) - 1);
-        String gap = words.group(3);
-        LOG.info(
-                "{}archiving {} after offset {}{}",
-                stream.subject(),
-                address.host(),
-                start.offset(),
-                note(wanted, start, gap));
-        stream.began(start.id());
-        writer.begin(start, gap != null);
-    }
-
-    private static String note(Optional<StreamPosition> wanted, StreamPosition start, @Nullable String gap) {
-        if (wanted.isEmpty()) {
-            return "";
-        }
-        if (gap != null) {
-            return ", after a gap (" + gap + ")";
-        }
-        long lostBytes = wanted.get().offset() - start.offset();
-        return lostBytes == 0 ? "" : "; a failover has dropped the last " + lostBytes + " archived bytes";
     }
 
     /// Ends the connection if another data node has become master. A cut-off one that keeps writing would not end it.
@@ -145,13 +169,13 @@ final class StreamCopier {
         Optional<Address> followed = master;
         if (open != null
                 && followed.isPresent()
-                && !stream.nodes().find(0).master().equals(followed.get())) {
+                && !stream.nodes().find().master().equals(followed.get())) {
             open.close();
         }
     }
 
     boolean isCopying() {
-        return master.isPresent();
+        return isCopying;
     }
 
     /// Makes [#copy] finish its segment and end its thread.

@@ -59,9 +59,9 @@ final class StreamUpkeep {
     }
 
     private Base save() throws IOException, InterruptedException {
-        SetNodes.Roles roles = stream.nodes().find(failures);
+        SetNodes.Roles roles = stream.nodes().find();
         BackupSource source = new BackupSource(
-                roles.forSnapshot(), roles.master(), stream.nodes().login(), Thread::sleep);
+                roles.forSnapshot(failures), roles.master(), stream.nodes().login(), Thread::sleep);
         AtomicReference<Base> named = new AtomicReference<>();
         TransferResult saved = source.saveTo(new BackupFiles(stream.directory().store()), (id, offset) -> {
             StreamPosition position = new StreamPosition(id, offset);

@@ -18,6 +18,7 @@
 /// | `Worker`, `Problems` | repeats a step after failures; their latest messages |
 /// | `SetNodes` | finds the master and a replica |
 /// | `StreamCopier`, `CommandScanner` | reads the stream from the master; splits it into commands |
+/// | `StreamStart` | the handshake with a data node |
 /// | `SegmentWriter`, `Spool` | cuts the stream into segments with time marks; holds them until their upload |
 /// | `SegmentUploader` | compresses and uploads them in order |
 /// | `StreamUpkeep` | takes bases, and applies the retention |

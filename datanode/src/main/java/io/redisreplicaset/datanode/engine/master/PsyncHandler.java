@@ -9,6 +9,7 @@ import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
+import io.redisreplicaset.datanode.replication.BacklogRange;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.PsyncVerdict;
 import io.redisreplicaset.datanode.replication.ReplicationId;
@@ -100,12 +101,12 @@ public final class PsyncHandler {
     }
 
     /// An archiver gets no full sync. It continues where it asks to, else at the fork that it has passed, else at the
-    /// end of the stream. In that last case the reply has the reason.
+    /// end of the stream. In that last case the reply has the reason and the first offset of the backlog.
     private void resumeArchiver(Invocation in, ReplicaPeer peer, boolean bySync) {
         if (bySync) {
             throw new ErrorReply("ERR An archiver must use PSYNC");
         }
-        if (!membership.isServingMaster()) {
+        if (peer.archive != null && !membership.isServingMaster()) {
             throw new ErrorReply("NOTMASTER Only a master that reaches its voters serves an archiver");
         }
         peer.supportsFieldTtls = true;
@@ -119,8 +120,12 @@ public final class PsyncHandler {
         String reply = "CONTINUE " + lineage.history().id() + " ";
         switch (verdict) {
             case PsyncVerdict.Resume(long from) -> stream(peer, from, reply + from);
-            case PsyncVerdict.FullSync(PsyncVerdict.Reason why) ->
-                stream(peer, lineage.offset() + 1, reply + (lineage.offset() + 1) + " " + why.word());
+            case PsyncVerdict.FullSync(PsyncVerdict.Reason why) -> {
+                long next = lineage.offset() + 1;
+                long first =
+                        roster.backlog().range().map(BacklogRange::firstOffset).orElse(next);
+                stream(peer, next, reply + next + " " + why.word() + " " + first);
+            }
         }
     }
 

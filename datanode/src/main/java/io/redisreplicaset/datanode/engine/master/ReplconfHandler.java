@@ -117,7 +117,7 @@ public final class ReplconfHandler {
                         throw new ErrorReply("NOPERM REPLCONF replicaset-archive is for the set's archiver");
                     }
                     if (!in.client().isReplica()) {
-                        peer.archive = new ArchiveFeed();
+                        peer.becomeArchiver(in.is(i + 1, "backlog") ? null : new ArchiveFeed());
                     }
                 }
                 case REPLICASET_AWAIT -> {

@@ -36,10 +36,11 @@ public final class ReplicaPeer {
     @Nullable
     CommitFeed commits;
 
-    /// Paces the stream of an archiver; null for any other replica.
+    /// Paces the stream of an archiver that follows the master; null for any other replica.
     @Nullable
     ArchiveFeed archive;
 
+    private boolean isArchiver;
     boolean wantsSnapshotOnly;
     boolean wantsNoKeys;
 
@@ -184,7 +185,13 @@ public final class ReplicaPeer {
 
     /// Whether this connection only copies the stream to an archive. It holds no data, so it counts as no replica.
     boolean isArchiver() {
-        return archive != null;
+        return isArchiver;
+    }
+
+    /// @param feed null if it only reads the backlog, which any member serves
+    void becomeArchiver(@Nullable ArchiveFeed feed) {
+        isArchiver = true;
+        archive = feed;
     }
 
     /// Whether the connection has taken none of the pending RDB for `timeoutNanos`.

@@ -192,7 +192,7 @@ public final class ReplicaRegistry {
         for (int i = 0; i < attached.size(); i++) {
             ReplicaPeer peer = attached.get(i);
             // The time notices of a master that may have a successor would claim that nothing was written.
-            if (!peer.isArchiver() || isServingMaster.getAsBoolean()) {
+            if (peer.archive == null || isServingMaster.getAsBoolean()) {
                 pump(peer, commitOffset);
             }
         }
