@@ -82,14 +82,16 @@ public final class SourceSync {
         }
         SourceReport report = SavedCutover.report(view, master.get(), before);
         boolean holdsData = !master.get().history().empty() || SourceStatusReport.wasInUse(before);
+        boolean isShard = master.get().shard().isPresent();
         SourcePlanner planner = new SourcePlanner(desired, report, holdsData);
         // Send nothing to a master that is busy with a long client command, because it would reject the request.
         // Another reconcile follows when it is free again.
         Optional<String> usedUp = view.busyNodes().masterIsOccupied()
                 ? Optional.empty()
-                : execute(master.get().shard().isPresent() ? planner.nextForShard() : planner.next(), view);
+                : execute(isShard ? planner.nextForShard() : planner.next(), view);
         Optional<SourceStatusReport> statusReport = SourceStatusReport.of(
-                desired, report, holdsData, refused.map(Refused::why).orElse(""));
+                        desired, report, holdsData, refused.map(Refused::why).orElse(""))
+                .map(ofSet -> isShard ? ofSet.ofShard() : ofSet);
         statusReport.ifPresent(present -> emitIfChanged(present, before));
         return new Result(
                 status -> statusReport

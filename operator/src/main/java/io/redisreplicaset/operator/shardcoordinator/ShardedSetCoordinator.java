@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
+import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.clusterimport.ImportPlan;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.sharding.ShardLoss;
@@ -179,7 +180,9 @@ public final class ShardedSetCoordinator implements AutoCloseable {
         RequestRules rules = new RequestRules(set, runtime.isManifestFile());
         ShardedPhase phase = ShardedPhase.of(
                         set, step, failures, map.filter(links::allHave).isPresent())
-                .noting(rules.lastingRefusals());
+                .noting(rules.lastingRefusals())
+                .noting(importing.filter(plan -> plan.state() == SourceState.YIELDED).map(ImportPlan::message).stream()
+                        .toList());
         RedisShardedSetStatus status = new ShardedStatusReport(set, phase, failures, importing)
                 .status(save, runtime.conditions(), runtime.archive());
         if (!keepsObstacles && !mayDefer(set, step, status) && store(set, status, save)) {

@@ -42,6 +42,14 @@ public record SourceStatusReport(SourceState state, String message, OptionalLong
         return source.access() instanceof SourceAccess.Lacking(String why) ? why : refusal;
     }
 
+    /// Leaves out the advice that only a replica set can follow. That for a shard is in its sharded set's status.
+    public SourceStatusReport ofShard() {
+        return state == SourceState.YIELDED
+                ? new SourceStatusReport(
+                        state, "The shard has yielded its writes, and is read-only", lagSeconds, dataName)
+                : this;
+    }
+
     /// Whether the previous status shows that the replica set held data of its own. This stays true even if it is
     /// empty right now, like a drained queue or a cache that lost all its pods.
     public static boolean wasInUse(@Nullable SourceStatus before) {

@@ -73,6 +73,12 @@ public final class TestArchive implements AutoCloseable {
         return this;
     }
 
+    /// Forgets the sets that were added.
+    public TestArchive ofNone() {
+        sources.clear();
+        return this;
+    }
+
     /// Starts an archiver with the heap of its pod, and an empty spool as on another Kubernetes node.
     public void start(String... options) throws IOException {
         List<String> words = new ArrayList<>(List.of(

@@ -1,13 +1,16 @@
 package io.redisreplicaset.operator.local;
 
+import static io.redisreplicaset.operator.local.ImportSteps.awaitReply;
+import static io.redisreplicaset.operator.local.ImportSteps.awaitState;
+import static io.redisreplicaset.operator.local.ImportSteps.dataName;
+import static io.redisreplicaset.operator.local.ImportSteps.moveWrites;
+import static io.redisreplicaset.operator.local.ImportSteps.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.operator.CutOverWriters;
 import io.redisreplicaset.operator.FreePorts;
 import io.redisreplicaset.operator.RealRedis;
 import io.redisreplicaset.operator.UnixSignal;
 import io.redisreplicaset.operator.api.SourceState;
-import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
@@ -15,8 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -153,52 +154,10 @@ final class LocalImportIT {
         moveWrites(west, east, spec(2, west.port(), "cutover: safe"));
     }
 
-    private static void moveWrites(RunningSet from, RunningSet to, String cuttingOver) throws IOException {
-        try (var writers =
-                new CutOverWriters(() -> TestNodeClient.open(from.port()), () -> TestNodeClient.open(to.port()))) {
-            from.awaitThat("writes", () -> writers.accepted() > 200);
-            int failures = 0;
-            to.skipOutput();
-            to.save(cuttingOver);
-            // A cut-over may be aborted on a stalling machine. Saving the spec file requests it again.
-            while (!hasCutOver(to)) {
-                assertThat(++failures).as(to.toString()).isLessThan(10);
-                to.skipOutput();
-                to.save(cuttingOver + "# " + failures + "\n");
-            }
-            writers.verify(() -> TestNodeClient.open(to.port()));
-        }
-        awaitState(from, SourceState.YIELDED);
-    }
-
-    private static boolean hasCutOver(RunningSet set) {
-        set.awaitThat(
-                "an end of the cut-over", () -> set.hasPrinted("CutoverCompleted") || set.hasPrinted("CutoverFailed"));
-        return set.hasPrinted("CutoverCompleted");
-    }
-
     private RunningSet start(String name, String spec) throws IOException {
         RunningSet set = RunningSet.start(Files.createDirectories(directory.resolve(name)), spec);
         sets.add(set);
         return set;
-    }
-
-    private static String spec(int replicas, int sourcePort, String... annotations) {
-        return RunningSet.spec(
-                replicas,
-                Stream.of(annotations).map(line -> "redisreplicaset.io/" + line).toList(),
-                "source: {host: 127.0.0.1, port: " + sourcePort + "}");
-    }
-
-    private static String dataName(RunningSet set) {
-        return String.valueOf(Objects.requireNonNull(set.status().source()).dataName());
-    }
-
-    private static void awaitState(RunningSet set, SourceState state) {
-        set.awaitThat(state.word(), () -> {
-            SourceStatus source = set.status().source();
-            return source != null && source.state() == state;
-        });
     }
 
     private static void awaitStatusOfNode(RunningSet set, String words) {
@@ -206,16 +165,6 @@ final class LocalImportIT {
             try (NodeConnection open = NodeConnection.open(
                     "127.0.0.1", set.nodePort("cache-0"), List.of(set.password()), RunningSet.TIMEOUT)) {
                 return TestNodeClient.ask(open, "REPLICASET", "STATUS").contains(words);
-            } catch (IOException notYet) {
-                return false;
-            }
-        });
-    }
-
-    private static void awaitReply(RunningSet set, String reply, String... words) {
-        set.awaitThat(reply, () -> {
-            try {
-                return TestNodeClient.ask(set.port(), words).equals(reply);
             } catch (IOException notYet) {
                 return false;
             }
