@@ -30,8 +30,7 @@ import org.awaitility.core.ConditionTimeoutException;
 
 /// Runs `rrs archive` on one path of a store: the archiver in a process of its own, the rest in this one.
 public final class TestArchive implements AutoCloseable {
-    public static final String PATH = "shop/cache/archive-test";
-
+    private static final String NEW_ARCHIVE = "--path=shop/cache/archive-test";
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final Path directory;
@@ -53,12 +52,18 @@ public final class TestArchive implements AutoCloseable {
             Files.writeString(keys.resolve(key.getKey()), key.getValue());
         }
         return new TestArchive(
-                directory, List.of("--bucket=" + Minio.BUCKET, "--endpoint=" + minio.endpoint(), "--keys=" + keys));
+                directory,
+                List.of(NEW_ARCHIVE, "--bucket=" + Minio.BUCKET, "--endpoint=" + minio.endpoint(), "--keys=" + keys));
+    }
+
+    /// Opens a path in a directory store.
+    static TestArchive at(Path store, String path, Path directory) {
+        return new TestArchive(directory, List.of("--path=" + path, "--folder=" + store));
     }
 
     public static TestArchive onVolume(Path store, Path directory) throws IOException {
         return new TestArchive(
-                Files.createDirectories(directory), List.of("--folder=" + Files.createDirectories(store)));
+                Files.createDirectories(directory), List.of(NEW_ARCHIVE, "--folder=" + Files.createDirectories(store)));
     }
 
     // ---- Archiving
@@ -177,7 +182,7 @@ public final class TestArchive implements AutoCloseable {
     }
 
     private List<String> arguments(String command, String... options) {
-        return Stream.of(List.of("archive", command, "--path=" + PATH), store, List.of(options))
+        return Stream.of(List.of("archive", command), store, List.of(options))
                 .flatMap(List::stream)
                 .toList();
     }

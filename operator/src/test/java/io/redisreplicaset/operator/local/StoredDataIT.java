@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -69,6 +70,24 @@ final class StoredDataIT {
                             .isEqualTo(digest));
         } finally {
             node.destroyForcibly().onExit().join();
+        }
+    }
+
+    @Test
+    void a_set_that_yielded_in_format_4_follows_its_successor_without_an_approval() throws Exception {
+        copy(FIXTURES.resolveSibling("format-4/failback"));
+        RunningSet west =
+                RunningSet.startOn(directory.resolve("west"), FreePorts.findConsecutive(LocalOptions.SHARD_OFFSET));
+        RunningSet east = RunningSet.start(
+                directory.resolve("east"),
+                Files.readString(directory.resolve("east/cache.yaml")) + "  source: {host: 127.0.0.1, port: "
+                        + west.port() + "}");
+        try {
+            ImportSteps.awaitReply(
+                    east, Files.readString(directory.resolve("west/digest")).strip(), "DEBUG", "DIGEST");
+        } finally {
+            east.stop();
+            west.stop();
         }
     }
 
@@ -141,6 +160,11 @@ final class StoredDataIT {
     /// Returns the digest that the release computed.
     private String copyFixture(String release, String scenario) throws IOException {
         Path fixture = FIXTURES.resolve(release).resolve(scenario);
+        copy(fixture);
+        return Files.readString(fixture.resolve("digest")).strip();
+    }
+
+    private void copy(Path fixture) throws IOException {
         try (Stream<Path> files = Files.walk(fixture)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Path target = directory.resolve(fixture.relativize(file));
@@ -148,6 +172,5 @@ final class StoredDataIT {
                 Files.copy(file, target);
             }
         }
-        return Files.readString(fixture.resolve("digest")).strip();
     }
 }

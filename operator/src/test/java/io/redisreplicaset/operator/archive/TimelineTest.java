@@ -1,0 +1,155 @@
+package io.redisreplicaset.operator.archive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.TestSeed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
+
+final class TimelineTest {
+    private static final long STEP_MILLIS = 10_000;
+
+    private final List<Segment> segments = new ArrayList<>();
+    private final List<Base> bases = new ArrayList<>();
+    private int ids;
+    private StreamPosition end = new StreamPosition(nextId(), 0);
+    private String parentId = end.id();
+    private long nowMillis = STEP_MILLIS;
+
+    @Test
+    void writes_that_a_failover_lost_stay_restorable_at_their_time() {
+        write(100);
+        base();
+        write(100);
+        StreamPosition lost = write(100);
+        failOver(100);
+        StreamPosition kept = write(50);
+
+        assertThat(timeline().at(35_000).orElseThrow().parts()).containsExactly(new Replay.Part(lost.id(), 101, 300));
+        assertThat(timeline().latest().orElseThrow().parts())
+                .containsExactly(new Replay.Part(lost.id(), 101, 200), new Replay.Part(kept.id(), 201, 250));
+    }
+
+    @Test
+    void a_base_is_due_first_after_a_gap_and_once_the_log_is_long() {
+        write(100);
+        assertThat(BasePolicy.isDue(timeline())).isTrue();
+        base();
+        write(BasePolicy.MIN_LOG_BYTES + 1);
+        assertThat(BasePolicy.isDue(timeline())).isFalse();
+        IntStream.range(0, 6).forEach(_ -> write(0));
+        assertThat(BasePolicy.isDue(timeline())).isTrue();
+        base();
+        assertThat(BasePolicy.isDue(timeline())).isFalse();
+        gap();
+        write(100);
+        assertThat(BasePolicy.isDue(timeline())).isTrue();
+    }
+
+    @Test
+    void a_failover_to_before_the_only_base_needs_a_new_one() {
+        write(100);
+        base();
+        failOver(50);
+        write(100);
+
+        assertThat(timeline().latest()).isEmpty();
+        assertThat(BasePolicy.isDue(timeline())).isTrue();
+    }
+
+    /// Retention deletes as the archiver does: the bases that have expired, and segments up to the first that has not.
+    @RepeatedTest(200)
+    void retention_keeps_every_time_since_its_floor_and_deletes_the_rest_in_the_end() {
+        Random random = new Random(TestSeed.next());
+        for (int step = 0; step < 60; step++) {
+            write(random.nextInt(3) * 50L);
+            switch (random.nextInt(12)) {
+                case 0, 1 -> base();
+                case 2 -> failOver(0);
+                case 3 -> failOver(Math.min(end.offset(), random.nextInt(5) * 50L));
+                case 4 -> gap();
+                default -> {}
+            }
+        }
+        write(50);
+        base();
+        write(50);
+        Windows shown = timeline().windows();
+
+        for (long floor = 0; floor < nowMillis; floor = Math.min(nowMillis, floor + random.nextLong(8 * STEP_MILLIS))) {
+            expire(floor);
+            Timeline left = timeline();
+            assertThat(left.windows().since(floor)).as("since %d", floor).isEqualTo(shown.since(floor));
+            for (Window window : shown.since(floor).list()) {
+                assertComplete(left.at(window.fromMillis()).orElseThrow());
+                assertComplete(left.at(random.nextLong(window.fromMillis(), window.toMillis() + 1))
+                        .orElseThrow());
+            }
+        }
+        expire(nowMillis);
+        assertThat(bases).hasSize(1);
+        assertThat(segments).hasSizeLessThanOrEqualTo(2);
+    }
+
+    private void expire(long floorMillis) {
+        Expiry expiry = timeline().expiry(floorMillis);
+        bases.removeIf(expiry::includes);
+        while (expiry.includes(segments.getFirst())) {
+            segments.removeFirst();
+        }
+    }
+
+    private void assertComplete(Replay replay) {
+        assertThat(bases).contains(replay.base());
+        long offset = replay.base().position().offset();
+        for (Replay.Part part : replay.parts()) {
+            assertThat(part.firstOffset()).isEqualTo(offset + 1);
+            for (Segment segment : segments) {
+                if (part.overlaps(segment) && segment.firstOffset() <= offset + 1) {
+                    offset = Math.min(part.lastOffset(), Math.max(offset, segment.lastOffset()));
+                }
+            }
+            assertThat(offset).isEqualTo(part.lastOffset());
+        }
+    }
+
+    /// Goes through the files' names, as a listing does.
+    private Timeline timeline() {
+        Timeline timeline = new Timeline();
+        bases.forEach(base -> timeline.add(Base.parse(base.path(), base.bytes()).orElseThrow()));
+        segments.forEach(segment -> timeline.add(Segment.parse(segment.path()).orElseThrow()));
+        return timeline;
+    }
+
+    private StreamPosition write(long bytes) {
+        Optional<Window> times = Optional.of(new Window(nowMillis, nowMillis + STEP_MILLIS));
+        segments.add(new Segment(
+                nowMillis, times, true, end.id(), end.offset() + 1, end.offset() + bytes, parentId, "0".repeat(16)));
+        nowMillis += STEP_MILLIS;
+        parentId = end.id();
+        end = segments.getLast().end();
+        return end;
+    }
+
+    private void base() {
+        bases.add(new Base(nowMillis, end, 1));
+    }
+
+    private void failOver(long lostBytes) {
+        end = new StreamPosition(nextId(), end.offset() - lostBytes);
+    }
+
+    private void gap() {
+        nowMillis += STEP_MILLIS;
+        end = new StreamPosition(end.id(), end.offset() + 1_000);
+    }
+
+    private String nextId() {
+        return "%040x".formatted(++ids);
+    }
+}

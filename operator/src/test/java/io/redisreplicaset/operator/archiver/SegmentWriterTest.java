@@ -1,0 +1,161 @@
+package io.redisreplicaset.operator.archiver;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.TestSeed;
+import io.redisreplicaset.operator.archive.Flush;
+import io.redisreplicaset.operator.archive.Segment;
+import io.redisreplicaset.operator.archive.StreamPosition;
+import io.redisreplicaset.operator.archive.Window;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class SegmentWriterTest {
+    private static final String A = "a".repeat(40);
+    private static final String B = "b".repeat(40);
+    private static final String SET_ID = "set";
+    private static final String WRITE = command("SET", "k", "v");
+
+    private final List<Spool.Entry> finished = new ArrayList<>();
+    private SegmentWriter writer;
+
+    @BeforeEach
+    void begin(@TempDir Path directory) throws IOException {
+        writer = new SegmentWriter(
+                new Spool(directory, new AtomicLong()), Optional.empty(), new SegmentWriter.Listener() {
+                    @Override
+                    public boolean marked(StreamPosition position, long millis) {
+                        return false;
+                    }
+
+                    @Override
+                    public void finished(Spool.Entry entry) {
+                        finished.add(entry);
+                    }
+                });
+        writer.begin(new StreamPosition(A, 0), true);
+    }
+
+    @Test
+    void a_broken_connection_keeps_the_bytes_up_to_the_last_mark() throws IOException {
+        read(notice(1_000), WRITE, notice(1_100), WRITE);
+
+        assertThat(content()).isEqualTo(WRITE + "#1100\r\n");
+        assertThat(writer.position()).contains(new StreamPosition(A, WRITE.length()));
+    }
+
+    @Test
+    void no_mark_splits_a_transaction_and_its_flush_lies_before_it() throws IOException {
+        String transaction = command("MULTI") + WRITE + command("flushdb") + command("EXEC");
+
+        read(
+                notice(1_000),
+                WRITE,
+                command("MULTI"),
+                WRITE,
+                notice(1_050),
+                command("flushdb"),
+                command("EXEC"),
+                notice(1_100));
+
+        assertThat(content()).isEqualTo(WRITE + transaction + "#1100\r\n");
+        assertThat(finished.getFirst().flushes())
+                .containsExactly(new Flush(1_000, new StreamPosition(A, WRITE.length()), "FLUSHDB"));
+    }
+
+    @Test
+    void writes_that_are_read_late_get_the_times_of_their_records() throws IOException {
+        read(record(1_010, SET_ID), WRITE, record(60_020, SET_ID), WRITE, notice(90_000));
+
+        assertThat(content())
+                .isEqualTo(record(1_010, SET_ID) + WRITE + "#1100\r\n" + record(60_020, SET_ID) + WRITE + "#60100\r\n");
+        assertThat(finished.getFirst().segment().times()).contains(new Window(1_010, 90_000));
+    }
+
+    @Test
+    void writes_of_an_unknown_time_lie_outside_the_windows() throws IOException {
+        read(notice(1_000), record(5_000, "source"), WRITE, notice(9_000), notice(9_100));
+
+        assertThat(finished.stream().map(entry -> entry.segment().times().orElseThrow()))
+                .containsExactly(new Window(1_000, 1_000), new Window(9_000, 9_100));
+    }
+
+    @Test
+    void a_clock_that_is_set_back_begins_a_new_segment() throws IOException {
+        read(notice(9_000), WRITE, notice(9_100), notice(5_000), WRITE, notice(5_100));
+
+        assertThat(finished.stream().map(entry -> entry.segment().times().orElseThrow()))
+                .containsExactly(new Window(9_000, 9_100), new Window(5_000, 5_100));
+    }
+
+    @Test
+    void the_first_segment_of_a_new_master_names_the_stream_that_it_continues() throws IOException {
+        read(notice(1_000), WRITE, notice(1_100));
+        writer.begin(new StreamPosition(B, WRITE.length()), false);
+        read(notice(1_500));
+
+        assertThat(finished.getLast().segment())
+                .extracting(Segment::id, Segment::parentId, Segment::times)
+                .containsExactly(B, A, Optional.of(new Window(1_100, 1_500)));
+    }
+
+    @Test
+    void values_of_any_size_and_content_are_copied_unchanged() throws IOException {
+        String writes = command("SET", "FLUSHALL", "#1\r\n".repeat(100_000))
+                + command("PUBLISH", "x".repeat(70_000), notice(1))
+                + command("RPUSH", "list", "");
+
+        read(notice(1_000), writes, notice(1_100));
+
+        assertThat(content()).isEqualTo(writes + "#1100\r\n");
+        assertThat(finished.getFirst().flushes()).isEmpty();
+    }
+
+    /// Reads one connection, whose bytes arrive in random pieces.
+    private void read(String... commands) throws IOException {
+        Random random = new Random(TestSeed.next());
+        CommandScanner scanner = new CommandScanner(
+                new ByteArrayInputStream(String.join("", commands).getBytes(US_ASCII)) {
+                    @Override
+                    public synchronized int read(byte[] buffer, int offset, int length) {
+                        return super.read(buffer, offset, Math.min(length, 1 + random.nextInt(20)));
+                    }
+                });
+        for (CommandScanner.Kind kind = scanner.next(); kind != CommandScanner.Kind.END; kind = scanner.next()) {
+            writer.take(kind, scanner, SET_ID);
+        }
+        writer.end();
+    }
+
+    private String content() throws IOException {
+        assertThat(finished).hasSize(1);
+        return Files.readString(finished.getFirst().file());
+    }
+
+    private static String notice(long millis) {
+        return command("REPLCONF", "replicaset-time", Long.toString(millis));
+    }
+
+    private static String record(long millis, String setId) {
+        return command("REPLCONF", "GETACK", "*", "replicaset-time", millis + " " + setId);
+    }
+
+    private static String command(String... words) {
+        return Stream.of(words)
+                .map(word -> "$" + word.length() + "\r\n" + word + "\r\n")
+                .collect(Collectors.joining("", "*" + words.length + "\r\n", ""));
+    }
+}

@@ -1,0 +1,6 @@
+apiVersion: redisreplicaset.io/v1alpha1
+kind: RedisReplicaSet
+metadata: {name: cache}
+spec:
+  replicas: 1
+  config: {enable-debug-command: 'yes'}
