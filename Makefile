@@ -177,6 +177,10 @@ bench-memory: build ## Measure data nodes under memory limits against Valkey, as
 bench-sync: build ## Measure how replicas catch up under load, as root, about half an hour (ARGS=--help: options).
 	@config/bench/sync $(ARGS)
 
+.PHONY: bench-archive
+bench-archive: build ## Measure what archiving costs a master, and an archiver's memory, about a quarter of an hour (ARGS=--help: options).
+	@config/bench/archive $(ARGS)
+
 .PHONY: bench-sentinel
 bench-sentinel: build ## Measure our Sentinel against those of Valkey 9.1 and Redis 8.8: failovers, and 100 masters (ARGS=--help: options).
 	@config/bench/sentinel $(ARGS)

@@ -4,6 +4,7 @@ resources:
   - to-a-bucket.yaml
   - with-an-iam-role.yaml
   - from-a-bucket.yaml
+  - from-an-archive.yaml
   - to-a-volume.yaml
   - once.yaml
   - restored.yaml

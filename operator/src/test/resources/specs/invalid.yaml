@@ -178,3 +178,12 @@
 - {case: a negative wait for a pod, field: spec.nodeFailure.replacePodAfterSeconds, spec: {nodeFailure: {replacePodAfterSeconds: -1}}}
 - {case: a wait for a volume beyond a week, field: spec.nodeFailure.replaceVolumeAfterSeconds, spec: {nodeFailure: {replaceVolumeAfterSeconds: 604801}}}
 - {case: a spread constraint without a key, field: spec.topologySpreadConstraints, spec: {topologySpreadConstraints: [{maxSkew: 1, whenUnsatisfiable: DoNotSchedule}]}}
+- {case: an archive without an interval, field: spec.backup.archive.intervalSeconds, spec: {backup: {store: {claimName: c}, archive: {intervalSeconds: 0}}}}
+- {case: an archive kept for a year, field: spec.backup.archive.retentionHours, spec: {backup: {store: {claimName: c}, archive: {retentionHours: 8760}}}}
+- {case: both a backup and an archive, field: spec.bootstrap, spec: {bootstrap: {fromBackup: {name: b}, fromArchive: {store: {claimName: c}, path: a/b}}}}
+- {case: an empty bootstrap, field: spec.bootstrap, spec: {bootstrap: {}}}
+- {case: an archive path out of its volume, field: spec.bootstrap.fromArchive.path, spec: {bootstrap: {fromArchive: {store: {claimName: c}, path: a/../../b}}}}
+- {case: an empty until, field: spec.bootstrap.fromArchive.until, spec: {bootstrap: {fromArchive: {store: {claimName: c}, path: a/b, until: {}}}}}
+- {case: two targets, field: spec.bootstrap.fromArchive.until, spec: {bootstrap: {fromArchive: {store: {claimName: c}, path: a/b, until: {time: "@1", latest: true}}}}}
+- {case: a time without a zone, field: spec.bootstrap.fromArchive.until.time, spec: {bootstrap: {fromArchive: {store: {claimName: c}, path: a/b, until: {time: "2026-12-29 10:41:07"}}}}}
+- {case: a flush that is no id, field: spec.bootstrap.fromArchive.until.beforeFlush, spec: {bootstrap: {fromArchive: {store: {claimName: c}, path: a/b, until: {beforeFlush: last}}}}}

@@ -26,6 +26,11 @@ public record Minio(Process process, String endpoint, Path workDirectory) implem
     ///
     /// @param workDirectory the working directory; `certs/public.crt` and `certs/private.key` in it enable TLS
     public static Minio start(Path workDirectory) throws IOException {
+        return start(workDirectory, "127.0.0.1");
+    }
+
+    /// Starts MinIO on another address of this machine, such as one that a test cluster's pods reach.
+    public static Minio start(Path workDirectory, String host) throws IOException {
         Assumptions.assumeTrue(
                 Pattern.compile(":")
                         .splitAsStream(System.getenv("PATH"))
@@ -35,7 +40,7 @@ public record Minio(Process process, String endpoint, Path workDirectory) implem
         Files.createDirectories(workDirectory.resolve("data").resolve(BUCKET));
         int port = FreePorts.findConsecutive(1);
         ProcessBuilder command = new ProcessBuilder(
-                        "minio", "server", "--address=127.0.0.1:" + port, "--certs-dir=certs", "data")
+                        "minio", "server", "--address=" + host + ":" + port, "--certs-dir=certs", "data")
                 .directory(workDirectory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(workDirectory.resolve("log").toFile());
@@ -56,7 +61,7 @@ public record Minio(Process process, String endpoint, Path workDirectory) implem
                         "HOME",
                         workDirectory.toString()));
         String scheme = Files.exists(workDirectory.resolve("certs/public.crt")) ? "https" : "http";
-        Minio server = new Minio(command.start(), scheme + "://127.0.0.1:" + port, workDirectory);
+        Minio server = new Minio(command.start(), scheme + "://" + host + ":" + port, workDirectory);
         try {
             await("minio")
                     .atMost(Duration.ofMinutes(1))

@@ -47,7 +47,7 @@ final class SetUserIT {
         String steering = "REPLICASET FENCE,REPLICASET PROMOTE,REPLICASET FOLLOW,REPLICASET PAUSE,REPLICASET PEERS,"
                 + "REPLICASET STORAGE,REPLICASET PERMIT,"
                 + "REPLICASET EXPECT,REPLICASET PROFILE,REPLICASET SOURCE,REPLICASET WATCH,BGSAVE";
-        String ofNodes = "PSYNC ? -1,REPLICASET HEARTBEAT,REPLICASET CLIENT,REPLICASET CARRY," + INTRODUCTION;
+        String ofNodes = "REPLICASET HEARTBEAT,REPLICASET CLIENT,REPLICASET CARRY," + INTRODUCTION;
         try (MemberSet set = MemberSet.start(directory, 1, "--requirepass", CLIENTS);
                 Wire operator = set.node(0).coordinator();
                 Wire node = set.node(0).peer();
@@ -56,8 +56,8 @@ final class SetUserIT {
             assertThat(backup.callText("AUTH", "replicaset:backup", NodeProcess.BACKUP_PASSWORD))
                     .isEqualTo("OK");
 
-            assertRefused(operator, ofClients, ofNodes, "SYNC");
-            assertRefused(node, ofClients, steering);
+            assertRefused(operator, ofClients, ofNodes, "SYNC", "PSYNC ? -1");
+            assertRefused(node, ofClients, steering, "REPLCONF replicaset-archive 1");
             assertRefused(backup, ofClients, steering, ofNodes);
             assertThat(node.callText("REPLICASET", "LATER")).startsWith("-ERR unknown subcommand");
         }

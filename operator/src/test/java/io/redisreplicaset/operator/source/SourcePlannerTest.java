@@ -31,13 +31,15 @@ final class SourcePlannerTest {
     private String token = "token";
     private boolean isSettled = true;
     private boolean holdsData = true;
+    private boolean mayFailBack;
 
     private DesiredSource desired() {
         return new DesiredSource(access.map(known -> new DesiredSource.Source("old:6379", known)), cutover, replace);
     }
 
     private SourceReport report() {
-        return new SourceReport(stage, isSettled, token, Link.UP, "", 0, attempt, kind, "it is slow", "abc", false);
+        return new SourceReport(
+                stage, isSettled, token, Link.UP, "", 0, attempt, kind, "it is slow", "abc", mayFailBack);
     }
 
     private SourcePlan plan() {
@@ -88,6 +90,27 @@ final class SourcePlannerTest {
         stage = Stage.CUT_OVER;
         holdsData = false;
         assertThat(plan()).isEqualTo(IDLE);
+    }
+
+    @Test
+    void a_set_that_has_yielded_links_to_its_source_only_while_its_data_is_unchanged() {
+        stage = Stage.YIELDED;
+        token = "";
+        assertThat(plan()).isEqualTo(IDLE);
+        assertThat(statusReport().message()).contains("cannot prove", "replace-data=abc");
+
+        mayFailBack = true;
+        assertThat(plan()).isEqualTo(new SourcePlan.Link(ACCESS));
+    }
+
+    @Test
+    void a_leftover_cutover_request_is_refused_before_a_failback_so_that_it_takes_no_writes_back() {
+        stage = Stage.YIELDED;
+        token = "";
+        mayFailBack = true;
+        cutover = Optional.of("safe");
+
+        assertThat(plan()).isInstanceOf(Withdraw.class);
     }
 
     @Test

@@ -1,0 +1,195 @@
+package io.redisreplicaset.operator.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.redisreplicaset.operator.Minio;
+import io.redisreplicaset.operator.api.ArchiveStatus;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.SetCondition;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Continuous archiving and point-in-time recovery under a real kubelet, with MinIO.
+final class ArchiveE2E {
+    @RegisterExtension
+    static final KubernetesCluster CLUSTER = new KubernetesCluster();
+
+    private static Minio minio;
+
+    @BeforeAll
+    static void startStore(@TempDir Path directory) throws IOException {
+        CLUSTER.requireDevelopmentCluster();
+        minio = Minio.start(directory, CLUSTER.client().getMasterUrl().getHost());
+    }
+
+    @AfterAll
+    static void stopStore() {
+        Optional.ofNullable(minio).ifPresent(Minio::close);
+    }
+
+    @AfterEach
+    void deleteSets() throws IOException, InterruptedException {
+        CLUSTER.kubectl("delete", "rrsharded,rrs,secrets", "--all", "--wait=false");
+    }
+
+    @Test
+    void the_guide_undoes_a_flushall(@TempDir Path directory) throws IOException, InterruptedException {
+        Guide guide = new Guide("docs/undo-flushall.md", CLUSTER, directory)
+                .withPlugin()
+                .with("BUCKET", Minio.BUCKET)
+                .with("ENDPOINT", minio.endpoint());
+        Minio.KEYS.forEach(guide::with);
+
+        assertThat(guide.run())
+                .contains("RESTORABLE FROM", "FLUSHALL", "until: {beforeFlush: ")
+                .endsWith("two apples");
+        CLUSTER.set("carts-restored").awaitReasons("RestoreCompleted");
+        assertThat(CLUSTER.set("carts-restored").status().restoredTo()).isNotNull();
+        assertThat(CLUSTER.set("carts").pods())
+                .allSatisfy(pod -> assertThat(pod.getSpec().toString()).doesNotContain("backup-keys"));
+        assertThat(CLUSTER.operator().metric("rrs_operator_set_archive_current"))
+                .isOne();
+    }
+
+    @Test
+    @Tag("long")
+    void an_archive_survives_its_archiver_and_outlives_its_set() throws IOException, InterruptedException {
+        UserSet set = CLUSTER.set("ledger")
+                .apply("{replicas: 2, tls: {}, networkPolicy: {enabled: true}, persistence: {size: 1Gi}, " + backup()
+                        + "}");
+        await().atMost(UserSet.TIMEOUT).until(() -> archiving(set).contains("AWS_ACCESS_KEY_ID"));
+        createKeys();
+        await().atMost(UserSet.TIMEOUT).until(() -> set.status().holds(ConditionType.ARCHIVING));
+        CLUSTER.plugin("cli", "ledger", "SET", "balance", "1");
+        Instant first = Instant.now().plusMillis(200);
+
+        CLUSTER.kubectl("delete", "pod", "ledger-archiver", "--grace-period=0", "--force");
+        CLUSTER.signal(CLUSTER.namespace(), set.master(), "KILL");
+        set.awaitReasons("FailoverCompleted");
+        CLUSTER.plugin("restart", "ledger");
+        CLUSTER.plugin("cli", "ledger", "SET", "balance", "2");
+        awaitArchivedNow(() -> set.status().archive());
+        set.patch("{hibernated: true}");
+        await().atMost(UserSet.TIMEOUT).until(() -> archiving(set).endsWith("the set is hibernated"));
+        await().atMost(UserSet.TIMEOUT).until(() -> CLUSTER.kubectl("get", "pods"), pods -> !pods.contains("ledger-"));
+        set.resource().delete();
+
+        UserSet early = CLUSTER.set("early")
+                .apply("{replicas: 1, " + bootstrap("ledger", "{time: '2020-01-01 12:00 Europe/Berlin'}") + "}");
+        UserSet latest = CLUSTER.set("latest").apply("{replicas: 1, " + bootstrap("ledger", "{latest: true}") + "}");
+        await().atMost(UserSet.TIMEOUT)
+                .untilAsserted(
+                        () -> assertThat(early.status()
+                                        .condition(ConditionType.RESTORED)
+                                        .map(SetCondition::message)
+                                        .orElse(""))
+                                .contains(
+                                        "2020-01-01T11:00:00Z is before the beginning of the archive. The nearest valid time is"));
+        early.patch("{" + bootstrap("ledger", "{time: '" + first + "'}") + "}").awaitRunning(1);
+        latest.awaitRunning(1);
+        assertThat(CLUSTER.plugin("cli", "early", "GET", "balance")).isEqualTo("1");
+        assertThat(CLUSTER.plugin("cli", "latest", "GET", "balance")).isEqualTo("2");
+    }
+
+    @Test
+    @Tag("long")
+    void a_sharded_set_is_restored_to_a_cut_after_a_resharding() throws IOException, InterruptedException {
+        createKeys();
+        applySharded("orders", 1, backup());
+        CLUSTER.kubectl("wait", "rrsharded/orders", "--for=condition=Archiving", "--timeout=5m");
+        CLUSTER.plugin("cli", "orders", "SET", "bar", "1");
+        CLUSTER.plugin("cli", "orders", "SET", "foo", "2");
+        applySharded("orders", 2, backup());
+        awaitServing("orders", 2);
+        awaitArchivedNow(() -> sharded("orders").getStatus().archive());
+
+        applySharded("copy", 2, bootstrap("orders", "{latest: true}"));
+
+        awaitServing("copy", 2);
+        assertThat(CLUSTER.plugin("cli", "copy", "GET", "bar")).isEqualTo("1");
+        assertThat(CLUSTER.plugin("cli", "copy", "GET", "foo")).isEqualTo("2");
+        assertThat(CLUSTER.plugin("archive", "orders")).contains("RESTORABLE FROM");
+
+        CLUSTER.kubectl("patch", "rrsharded/orders", "--type=merge", "--patch=spec: {backup: null}");
+        await().atMost(UserSet.TIMEOUT)
+                .until(() -> sharded("orders").getStatus().archive() == null);
+        assertThat(CLUSTER.kubectl("get", "pods")).doesNotContain("orders-archiver");
+    }
+
+    private static void awaitArchivedNow(Supplier<ArchiveStatus> archive) {
+        Instant now = Instant.now();
+        await().atMost(UserSet.TIMEOUT)
+                .until(() -> archive.get().end().filter(now::isBefore).isPresent());
+    }
+
+    private static String archiving(UserSet set) {
+        return set.status()
+                .condition(ConditionType.ARCHIVING)
+                .map(SetCondition::message)
+                .orElse("");
+    }
+
+    private static void awaitServing(String name, int shards) {
+        await().atMost(UserSet.TIMEOUT)
+                .untilAsserted(() -> assertThat(sharded(name).getStatus().phaseReason())
+                        .isEqualTo(shards + " shards serve all slots"));
+    }
+
+    private static RedisShardedSet sharded(String name) {
+        return CLUSTER.client()
+                .resources(RedisShardedSet.class)
+                .inNamespace(CLUSTER.namespace())
+                .withName(name)
+                .get();
+    }
+
+    private static void applySharded(String name, int shards, String more) {
+        CLUSTER.client()
+                .resource("""
+                    apiVersion: redisreplicaset.io/v1alpha1
+                    kind: RedisShardedSet
+                    metadata: {name: %s}
+                    spec: {shards: %d, template: {replicas: 1}, %s}
+                    """.formatted(name, shards, more))
+                .inNamespace(CLUSTER.namespace())
+                .serverSideApply();
+    }
+
+    private static void createKeys() {
+        CLUSTER.client()
+                .resource(new SecretBuilder()
+                        .withNewMetadata()
+                        .withName("keys")
+                        .endMetadata()
+                        .withStringData(Minio.KEYS)
+                        .build())
+                .inNamespace(CLUSTER.namespace())
+                .create();
+    }
+
+    private static String store() {
+        return "store: {s3: {bucket: " + Minio.BUCKET + ", endpoint: '" + minio.endpoint() + "', secretName: keys}}";
+    }
+
+    private static String backup() {
+        return "backup: {archive: {intervalSeconds: 2}, " + store() + "}";
+    }
+
+    private static String bootstrap(String set, String until) {
+        return "bootstrap: {fromArchive: {" + store() + ", path: " + CLUSTER.namespace() + "/" + set + ", until: "
+                + until + "}}";
+    }
+}
