@@ -60,7 +60,7 @@ final class ArchiverIT {
                 }
 
                 assertThat(archiver.isClosedWithin(Duration.ofSeconds(30))).isTrue();
-                assertThat(client.callText("INFO", "replication")).contains("repl_throttled_ms:0");
+                assertThat(client.callText("INFO", "stats")).contains("repl_throttled_ms:0");
             }
         }
     }
@@ -127,6 +127,7 @@ final class ArchiverIT {
     private static String readUntil(Wire archiver, String beginning) {
         return Stream.generate(archiver::readText)
                 .limit(600)
+                .map(list -> list.replaceAll("[\\[\\],]", ""))
                 .filter(command -> command.startsWith(beginning))
                 .findFirst()
                 .orElseThrow();

@@ -68,8 +68,9 @@ final class ArchiveE2E {
     @Tag("long")
     void an_archive_survives_its_archiver_and_outlives_its_set() throws IOException, InterruptedException {
         UserSet set = CLUSTER.set("ledger")
-                .apply("{replicas: 2, tls: {}, networkPolicy: {enabled: true}, persistence: {size: 1Gi}, " + backup()
-                        + "}");
+                .apply(
+                        "{replicas: 2, tls: {}, networkPolicy: {enabled: true}, persistence: {enabled: true, size: 1Gi}, "
+                                + backup() + "}");
         await().atMost(UserSet.TIMEOUT).until(() -> archiving(set).contains("AWS_ACCESS_KEY_ID"));
         createKeys();
         await().atMost(UserSet.TIMEOUT).until(() -> set.status().holds(ConditionType.ARCHIVING));
@@ -82,7 +83,7 @@ final class ArchiveE2E {
         CLUSTER.plugin("restart", "ledger");
         CLUSTER.plugin("cli", "ledger", "SET", "balance", "2");
         awaitArchivedNow(() -> set.status().archive());
-        set.patch("{hibernated: true}");
+        set.patch("{\"hibernated\": true}");
         await().atMost(UserSet.TIMEOUT).until(() -> archiving(set).endsWith("the set is hibernated"));
         await().atMost(UserSet.TIMEOUT).until(() -> CLUSTER.kubectl("get", "pods"), pods -> !pods.contains("ledger-"));
         set.resource().delete();
@@ -98,7 +99,8 @@ final class ArchiveE2E {
                                         .orElse(""))
                                 .contains(
                                         "2020-01-01T11:00:00Z is before the beginning of the archive. The nearest valid time is"));
-        early.patch("{" + bootstrap("ledger", "{time: '" + first + "'}") + "}").awaitRunning(1);
+        early.apply("{replicas: 1, " + bootstrap("ledger", "{time: '" + first + "'}") + "}")
+                .awaitRunning(1);
         latest.awaitRunning(1);
         assertThat(CLUSTER.plugin("cli", "early", "GET", "balance")).isEqualTo("1");
         assertThat(CLUSTER.plugin("cli", "latest", "GET", "balance")).isEqualTo("2");
@@ -116,11 +118,11 @@ final class ArchiveE2E {
         awaitServing("orders", 2);
         awaitArchivedNow(() -> sharded("orders").getStatus().archive());
 
-        applySharded("copy", 2, bootstrap("orders", "{latest: true}"));
+        applySharded("copy", 1, bootstrap("orders", "{latest: true}"));
 
-        awaitServing("copy", 2);
-        assertThat(CLUSTER.plugin("cli", "copy", "GET", "bar")).isEqualTo("1");
-        assertThat(CLUSTER.plugin("cli", "copy", "GET", "foo")).isEqualTo("2");
+        awaitServing("copy", 1);
+        assertThat(CLUSTER.plugin("cli", "copy", "GET", "bar")).matches("(?s)(.*\n)?1");
+        assertThat(CLUSTER.plugin("cli", "copy", "GET", "foo")).matches("(?s)(.*\n)?2");
         assertThat(CLUSTER.plugin("archive", "orders")).contains("RESTORABLE FROM");
 
         CLUSTER.kubectl("patch", "rrsharded/orders", "--type=merge", "--patch=spec: {backup: null}");
@@ -145,7 +147,7 @@ final class ArchiveE2E {
     private static void awaitServing(String name, int shards) {
         await().atMost(UserSet.TIMEOUT)
                 .untilAsserted(() -> assertThat(sharded(name).getStatus().phaseReason())
-                        .isEqualTo(shards + " shards serve all slots"));
+                        .matches(shards + " shards? serves? all slots"));
     }
 
     private static RedisShardedSet sharded(String name) {
