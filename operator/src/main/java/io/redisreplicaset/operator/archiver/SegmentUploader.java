@@ -12,8 +12,6 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.concurrent.Semaphore;
-import java.util.zip.Deflater;
-import java.util.zip.GZIPOutputStream;
 
 /// Compresses and uploads one stream's segments. It keeps their order, so a kill leaves no gap.
 ///
@@ -66,13 +64,5 @@ record SegmentUploader(ArchivedStream stream, Semaphore heapKibibytes) {
             }
         }
         return HexFormat.of().formatHex(digest.digest());
-    }
-
-    /// The default level would need several times the CPU time to keep up with a busy master.
-    private static final class FastGzip extends GZIPOutputStream {
-        FastGzip(OutputStream out) throws IOException {
-            super(out, BUFFER_BYTES);
-            def.setLevel(Deflater.BEST_SPEED);
-        }
     }
 }

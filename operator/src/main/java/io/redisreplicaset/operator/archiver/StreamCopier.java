@@ -27,7 +27,7 @@ final class StreamCopier {
     private static final Duration GAP_PATIENCE = Duration.ofSeconds(3);
 
     private static final Duration ACK_INTERVAL = Duration.ofMillis(500);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private final ArchivedStream stream;
     private final SegmentWriter writer;

@@ -20,7 +20,7 @@
 /// | `StreamCopier`, `CommandScanner` | reads the stream from the master; splits it into commands |
 /// | `StreamStart` | the handshake with a data node |
 /// | `SegmentWriter`, `Spool` | cuts the stream into segments with time marks; holds them until their upload |
-/// | `SegmentUploader` | compresses and uploads them in order |
+/// | `SegmentUploader`, `FastGzip` | compresses and uploads them in order |
 /// | `StreamUpkeep` | takes bases, and applies the retention |
 /// | `CutTaker`, `CutPublisher` | takes a consistent cut of all shards; writes it once it can be restored |
 /// | `ArchiveDirectory`, `StreamDirectory` | the files of one set; of one stream |
