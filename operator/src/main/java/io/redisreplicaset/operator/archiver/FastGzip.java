@@ -21,6 +21,8 @@ final class FastGzip extends GZIPOutputStream {
     public synchronized void write(byte[] bytes, int offset, int length) throws IOException {
         if (def.getBytesRead() >= SAMPLE_BYTES && def.getBytesWritten() > MAX_USEFUL_RATIO * def.getBytesRead()) {
             def.setLevel(Deflater.NO_COMPRESSION);
+            // zlib takes the new level only in a call whose output fits the buffer, so make one without input.
+            deflate();
         }
         super.write(bytes, offset, length);
     }

@@ -18,7 +18,7 @@ final class FastGzipTest {
 
     @Test
     void compression_stops_after_a_random_beginning_and_the_content_stays_whole() throws IOException {
-        byte[] random = new byte[4 << 20];
+        byte[] random = new byte[2 << 20];
         new Random(TestSeed.next()).nextBytes(random);
         byte[] thenZeros = Arrays.copyOf(random, 2 * random.length);
 
