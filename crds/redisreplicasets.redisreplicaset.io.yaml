@@ -993,7 +993,7 @@ spec:
                           rule: "[has(self.time), has(self.beforeFlush), has(self.latest) && self.latest].exists_one(x, x)"
                         - fieldPath: .time
                           message: "must be a time with a zone, such as 2026-12-29T10:41:07Z, 2026-12-29 11:41:07 +01:00 or 2026-12-29 11:41 Europe/Berlin"
-                          rule: "!has(self.time) || self.time.matches('(?i)^ *@[0-9]|[t_ ][0-9]{1,2}:?[0-9]{2}(:?[0-9]{2}([.,][0-9]+)?)? *(z|utc|gmt|[+-][0-9]|[a-z]+/)')"
+                          rule: "!has(self.time) || self.time.matches('(?i)^ *@[0-9]|[t_ ][0-9]{1,2}:?[0-9]{2}(:?[0-9]{2}([.,][0-9]+)?)? *([ap]m )?(z|utc|gmt|[+-][0-9]|[a-z]+/)')"
                     required:
                     - path
                     - store
@@ -2780,6 +2780,14 @@ spec:
                           description: The value for spec.bootstrap.fromArchive.until.beforeFlush.
                           maxLength: 40
                           type: string
+                        shards:
+                          description: "The shards that it emptied, in a sharded set."
+                          items:
+                            format: int32
+                            type: integer
+                          maxItems: 64
+                          type: array
+                          x-kubernetes-list-type: atomic
                         time:
                           description: When it ran.
                           format: date-time
@@ -2796,6 +2804,10 @@ spec:
                     description: "The age of the latest restorable point, when the archiver was last polled."
                     format: int64
                     type: integer
+                  location:
+                    description: "The bucket or PVC, with that directory."
+                    maxLength: 2048
+                    type: string
                   path:
                     description: "The archive's directory in the store, for spec.bootstrap.fromArchive.path."
                     maxLength: 1024

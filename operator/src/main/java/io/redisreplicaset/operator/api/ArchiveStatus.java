@@ -19,6 +19,9 @@ public record ArchiveStatus(
         @Size(max = BackupRules.PATH_CHARS)
         String path,
 
+        @JsonPropertyDescription("The bucket or PVC, with that directory.") @Size(max = MAX_LOCATION_CHARS)
+        String location,
+
         @JsonPropertyDescription("The age of the latest restorable point, when the archiver was last polled.") @Nullable
         Long lagSeconds,
 
@@ -30,10 +33,12 @@ public record ArchiveStatus(
         List<FlushStatus> flushes) {
     public static final int MAX_WINDOWS = 32;
     public static final int MAX_FLUSHES = 20;
+    private static final int MAX_LOCATION_CHARS = 2 * BackupRules.PATH_CHARS;
     static final int MAX_FLUSH_ID_CHARS = 40;
 
     public ArchiveStatus {
         path = Absent.orEmpty(path, BackupRules.PATH_CHARS);
+        location = Absent.orEmpty(location, MAX_LOCATION_CHARS);
         windows = Absent.orEmpty(windows);
         flushes = Absent.orEmpty(flushes);
     }
@@ -51,6 +56,7 @@ public record ArchiveStatus(
 
     /// One entry of `status.archive.flushes`.
     @JsonIgnoreProperties(ignoreUnknown = true)
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record FlushStatus(
             @JsonPropertyDescription("The value for spec.bootstrap.fromArchive.until.beforeFlush.")
             @Required
@@ -61,7 +67,24 @@ public record ArchiveStatus(
             Instant time,
 
             @JsonPropertyDescription("FLUSHALL or FLUSHDB.") @Required @Size(max = 8)
-            String command) {}
+            String command,
+
+            @JsonPropertyDescription("The shards that it emptied, in a sharded set.") @Size(max = 64)
+            List<Integer> shards) {
+        public FlushStatus {
+            shards = Absent.orEmpty(shards);
+        }
+    }
+
+    /// An archive of which nothing is known yet.
+    public static ArchiveStatus at(BackupStore store, String path) {
+        return new ArchiveStatus(path, store.locate(path), null, List.of(), List.of());
+    }
+
+    /// Whether the other status is of the same files.
+    public boolean isSameArchive(@Nullable ArchiveStatus other) {
+        return other != null && location.equals(other.location);
+    }
 
     /// The latest restorable time.
     public Optional<Instant> end() {

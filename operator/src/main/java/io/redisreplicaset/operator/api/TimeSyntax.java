@@ -6,6 +6,7 @@ import java.time.LocalDateTime;
 import java.time.Month;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -25,10 +26,10 @@ public final class TimeSyntax {
 
     /// What the API server checks. It admits all that [#tryParse] does.
     static final String HAS_ZONE_REGEX =
-            "(?i)^ *@[0-9]|[t_ ][0-9]{1,2}:?[0-9]{2}(:?[0-9]{2}([.,][0-9]+)?)? *(z|utc|gmt|[+-][0-9]|[a-z]+/)";
+            "(?i)^ *@[0-9]|[t_ ][0-9]{1,2}:?[0-9]{2}(:?[0-9]{2}([.,][0-9]+)?)? *([ap]m )?(z|utc|gmt|[+-][0-9]|[a-z]+/)";
 
     private static final String CLOCK =
-            "(?<hour>\\d{2}|\\d(?=:)):?(?<minute>\\d{2})(?::?(?<second>\\d{2})(?:[.,](?<fraction>\\d{1,9}))?)?";
+            "(?<hour>\\d{2}|\\d(?=:)):?(?<minute>\\d{2})(?::?(?<second>\\d{2})(?:[.,](?<fraction>\\d{1,9}))?)?(?: ?(?<half>[ap]m))?";
 
     /// An abbreviation such as CST names several zones, so it may only follow an offset, as Go prints it.
     private static final String ZONE = " ?(?:(?<utc>z|utc|gmt)|(?:utc|gmt)?(?<offset>[+-]\\d{1,2}(?::?\\d{2})?)"
@@ -72,12 +73,21 @@ public final class TimeSyntax {
                 Integer.parseInt(parts.group("year")),
                 month(parts.group("month")),
                 Integer.parseInt(parts.group("day")),
-                Integer.parseInt(parts.group("hour")),
+                hour(parts),
                 Integer.parseInt(parts.group("minute")),
                 Integer.parseInt(Objects.requireNonNullElse(parts.group("second"), "0")),
                 nanos(parts.group("fraction")));
         List<ZoneOffset> offsets = zone(parts).getRules().getValidOffsets(local);
         return offsets.size() == 1 ? Optional.of(local.toInstant(offsets.getFirst())) : Optional.empty();
+    }
+
+    private static int hour(Matcher parts) {
+        int hour = Integer.parseInt(parts.group("hour"));
+        String half = parts.group("half");
+        if (half == null) {
+            return hour;
+        }
+        return ChronoField.CLOCK_HOUR_OF_AMPM.checkValidIntValue(hour) % 12 + (half.equalsIgnoreCase("pm") ? 12 : 0);
     }
 
     private static Month month(String text) {

@@ -37,18 +37,22 @@ public record ArchiveHealth(ArchiveStatus status, String reason, String message,
         record Hibernated() implements Poll {}
     }
 
+    /// @param archive what stands if `before` is of other files
     /// @param before the stored `status.archive`, whose windows stand while the archiver reports none
     public static ArchiveHealth of(
-            String path, ArchivePolicy policy, @Nullable ArchiveStatus before, Poll poll, Instant now) {
-        ArchiveStatus known = before != null && before.path().equals(path)
-                ? before
-                : new ArchiveStatus(path, null, List.of(), List.of());
+            ArchiveStatus archive, ArchivePolicy policy, @Nullable ArchiveStatus before, Poll poll, Instant now) {
+        String path = archive.path();
+        ArchiveStatus known = before != null && archive.isSameArchive(before) ? before : archive;
         if (poll instanceof Poll.Reported(ArchiveReport report) && report.loaded()) {
-            known = new ArchiveStatus(path, null, report.windowStatuses(), report.flushStatuses());
+            known = new ArchiveStatus(path, archive.location(), null, report.windowStatuses(), report.flushStatuses());
         }
         Optional<Duration> lag = known.end().map(end -> Duration.between(end, now));
         ArchiveStatus status = new ArchiveStatus(
-                path, lag.map(time -> Math.max(0, time.toSeconds())).orElse(null), known.windows(), known.flushes());
+                path,
+                archive.location(),
+                lag.map(time -> Math.max(0, time.toSeconds())).orElse(null),
+                known.windows(),
+                known.flushes());
         String warning = poll instanceof Poll.Reported(ArchiveReport report) ? report.warning() : "";
         Duration maxLag = policy.interval().multipliedBy(INTERVALS).plus(SLACK);
         if (lag.filter(time -> time.compareTo(maxLag) <= 0).isPresent()) {
@@ -105,7 +109,7 @@ public record ArchiveHealth(ArchiveStatus status, String reason, String message,
             events.put(isCurrent() ? Reason.ARCHIVE_CURRENT : Reason.ARCHIVE_FAILING, message);
         }
         Optional.ofNullable(before.archive())
-                .filter(old -> old.path().equals(status.path()))
+                .filter(status::isSameArchive)
                 .flatMap(this::newGap)
                 .ifPresent(gap -> events.put(Reason.ARCHIVE_GAP, gap));
         return events;

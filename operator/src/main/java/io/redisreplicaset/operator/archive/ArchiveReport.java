@@ -26,23 +26,26 @@ public record ArchiveReport(boolean loaded, List<Window> windows, List<Entry> fl
 
     /// One flush.
     @JsonIgnoreProperties(ignoreUnknown = true)
-    public record Entry(String id, long millis, String command) {
-        public static Entry of(Flush flush) {
-            return new Entry(flush.id(), flush.millis(), flush.command());
+    public record Entry(String id, long millis, String command, List<Integer> shards) {
+        public static Entry of(FlushGroup group, boolean isSharded) {
+            Flush first = group.first();
+            List<Integer> shards = group.byShard().keySet().stream()
+                    .filter(_ -> isSharded)
+                    .sorted()
+                    .toList();
+            return new Entry(first.id(), first.millis(), first.command(), shards);
         }
 
         public ArchiveStatus.FlushStatus status() {
-            return new ArchiveStatus.FlushStatus(id, Instant.ofEpochMilli(millis), command);
+            return new ArchiveStatus.FlushStatus(id, Instant.ofEpochMilli(millis), command, shards);
         }
     }
 
     /// Builds a report with the latest windows and flushes, as many as a status holds.
     public static ArchiveReport of(
-            boolean isLoaded, Windows windows, List<FlushGroup> flushes, String error, String warning) {
+            boolean isLoaded, Windows windows, List<Entry> flushes, String error, String warning) {
         List<Entry> shown = flushes.stream()
-                .map(FlushGroup::first)
                 .filter(flush -> windows.list().stream().anyMatch(window -> window.fromMillis() <= flush.millis()))
-                .map(Entry::of)
                 .toList();
         return new ArchiveReport(
                 isLoaded,

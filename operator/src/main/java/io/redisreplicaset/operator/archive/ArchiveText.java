@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.api.ArchiveStatus;
 import io.redisreplicaset.operator.text.Table;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// Formats the windows and flushes of an archive for a terminal.
 public final class ArchiveText {
@@ -30,8 +31,16 @@ public final class ArchiveText {
                                 List.of("FLUSH", "TIME", "COMMAND"),
                                 flushes.stream()
                                         .map(flush ->
-                                                List.of(flush.id(), flush.time().toString(), flush.command()))
+                                                List.of(flush.id(), flush.time().toString(), command(flush)))
                                         .toList()));
         return lines;
+    }
+
+    private static String command(ArchiveStatus.FlushStatus flush) {
+        return flush.shards().isEmpty()
+                ? flush.command()
+                : flush.shards().stream()
+                        .map(Object::toString)
+                        .collect(Collectors.joining(", ", flush.command() + " on shards ", ""));
     }
 }

@@ -13,7 +13,7 @@ import java.util.Set;
 ///
 /// @param byShard the flush of each shard; a replica set counts as shard 0
 public record FlushGroup(Map<Integer, Flush> byShard) {
-    private static final long MAX_SPREAD_MILLIS = 5_000;
+    private static final long MAX_STEP_MILLIS = 5_000;
 
     /// Groups the flushes of all shards, the oldest first.
     public static List<FlushGroup> of(Map<Integer, List<Flush>> flushes) {
@@ -38,7 +38,8 @@ public record FlushGroup(Map<Integer, Flush> byShard) {
     }
 
     private boolean admits(int shard, Flush flush) {
-        return !byShard.containsKey(shard) && flush.millis() - first().millis() <= MAX_SPREAD_MILLIS;
+        return !byShard.containsKey(shard)
+                && byShard.values().stream().anyMatch(own -> flush.millis() - own.millis() <= MAX_STEP_MILLIS);
     }
 
     /// The earliest of the flushes, whose id and time stand for the group.

@@ -24,13 +24,15 @@ import java.util.stream.Stream;
 /// A restore to a time gives the data that the set had then, also if a failover lost some of it later. So a window
 /// never shrinks, and lost writes can be recovered.
 public final class Timeline {
-    /// Consecutive segments of one replication id, with no gap in their offsets or times.
+    /// Consecutive segments of one replication id, with no gap in their offsets or times. It ends with a segment whose
+    /// last writes have no mark, so that a replay to any later time has them.
     private static final class Run {
         final int index;
         final String id;
         final StreamPosition parent;
         Optional<Window> times = Optional.empty();
         long lastOffset;
+        boolean endsAtMark = true;
 
         Run(int index, Segment first) {
             this.index = index;
@@ -41,7 +43,8 @@ public final class Timeline {
         boolean isContinuedBy(Segment next) {
             long stepMillis = times.flatMap(own -> next.times().map(its -> its.fromMillis() - own.toMillis()))
                     .orElse(0L);
-            return next.id().equals(id)
+            return endsAtMark
+                    && next.id().equals(id)
                     && next.firstOffset() == lastOffset + 1
                     && stepMillis >= 0
                     && stepMillis <= Windows.PRECISION_MILLIS;
@@ -49,6 +52,7 @@ public final class Timeline {
 
         void add(Segment next) {
             lastOffset = next.lastOffset();
+            endsAtMark = next.endsAtMark();
             next.times()
                     .ifPresent(its ->
                             times = Optional.of(new Window(times.orElse(its).fromMillis(), its.toMillis())));

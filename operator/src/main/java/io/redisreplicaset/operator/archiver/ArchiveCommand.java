@@ -176,8 +176,9 @@ public final class ArchiveCommand {
                 List<String> lines = ArchiveText.lines(
                         archive.windows().list().stream().map(Window::status).toList(),
                         archive.flushes().stream()
-                                .map(flush ->
-                                        ArchiveReport.Entry.of(flush.first()).status())
+                                .map(flush -> ArchiveReport.Entry.of(
+                                                flush, archive.cuts().isPresent())
+                                        .status())
                                 .toList());
                 blocks.add("Archive " + directory.path() + "\n\n" + String.join("\n", lines));
             }

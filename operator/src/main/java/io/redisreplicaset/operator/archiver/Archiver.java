@@ -206,7 +206,13 @@ final class Archiver {
         Map<Integer, List<Flush>> flushes = new HashMap<>();
         streams.forEach((index, stream) -> flushes.put(index, stream.flushes()));
         return ArchiveReport.of(
-                isLoaded, all.since(horizon), FlushGroup.of(flushes), problems.first(true), problems.first(false));
+                isLoaded,
+                all.since(horizon),
+                FlushGroup.of(flushes).stream()
+                        .map(group -> ArchiveReport.Entry.of(group, settings.isSharded))
+                        .toList(),
+                problems.first(true),
+                problems.first(false));
     }
 
     /// Uploads what has been read, for a graceful shutdown.

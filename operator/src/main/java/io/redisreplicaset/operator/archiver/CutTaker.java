@@ -21,6 +21,8 @@ final class CutTaker {
 
     private static final int HOLD_ROUND_TRIPS = 3;
     private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration OPTIONAL_CONFIRM_TIMEOUT = Duration.ofSeconds(1);
+    private static final int MIN_VOTERS_FOR_MAJORITY = 3;
     private static final Duration CONFIRM_POLL = Duration.ofMillis(50);
 
     /// One cut.
@@ -76,11 +78,17 @@ final class CutTaker {
                 Stream.of(states).map(CutMaster.State::record).toList());
     }
 
+    /// A master of two voters takes writes while its replica is down, so those must stay restorable. If it had a
+    /// successor after all, the cut shows an `Async` failover's loss.
     private static void confirm(CutMaster master) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + CONFIRM_TIMEOUT.toNanos();
+        boolean needsMajority = master.voters() >= MIN_VOTERS_FOR_MAJORITY;
+        long deadline = System.nanoTime() + (needsMajority ? CONFIRM_TIMEOUT : OPTIONAL_CONFIRM_TIMEOUT).toNanos();
         for (Optional<String> obstacle = master.confirm(); obstacle.isPresent(); obstacle = master.confirm()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new IOException(obstacle.get());
+                if (needsMajority) {
+                    throw new IOException(obstacle.get());
+                }
+                return;
             }
             Thread.sleep(CONFIRM_POLL);
         }

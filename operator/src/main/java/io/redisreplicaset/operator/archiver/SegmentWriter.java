@@ -93,9 +93,21 @@ final class SegmentWriter {
         return archived;
     }
 
-    /// Whether this connection has a mark at or after an offset, so that [#end] would keep the bytes up to there.
-    boolean hasMarked(long wantedOffset) {
-        return hasMarkedSinceBegin && markedOffset >= wantedOffset;
+    /// Prepares for an [#end] that keeps the bytes up to an offset, and returns whether that is possible now. The
+    /// writes of one time record stay together.
+    boolean tryToEndAfter(long wantedOffset) throws IOException {
+        if (hasMarkedSinceBegin && markedOffset >= wantedOffset) {
+            return true;
+        }
+        if (offset < wantedOffset || isInTransaction || slotEndMillis != NO_TIME) {
+            return false;
+        }
+        if (lastMillis == NO_TIME || hasUnmarkedWrites) {
+            finishUnmarked();
+        } else {
+            writeMark(lastMillis);
+        }
+        return true;
     }
 
     /// Begins the bytes of a new connection.
@@ -139,7 +151,8 @@ final class SegmentWriter {
                     slotEndMillis = (millis / SLOT_MILLIS + 1) * SLOT_MILLIS;
                 }
             }
-            case EPOCH_MARKER -> endEpoch();
+            // The next master, or the next stage of an import, may write no time records.
+            case EPOCH_MARKER -> endSlot(Long.MAX_VALUE);
             case FLUSHALL, FLUSHDB -> noteFlush(kind.name());
             case WRITE -> hasUnmarkedWrites = true;
             case MULTI -> isInTransaction = true;
@@ -182,14 +195,6 @@ final class SegmentWriter {
         if (listener.marked(new StreamPosition(id, offset), millis) || bytes > MAX_BYTES) {
             finish(true);
             open();
-        }
-    }
-
-    /// The next master, or the next stage of an import, may write no time records.
-    private void endEpoch() throws IOException {
-        endSlot(Long.MAX_VALUE);
-        if (lastMillis != NO_TIME && !hasUnmarkedWrites) {
-            writeMark(lastMillis);
         }
     }
 

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 final class Spool {
     static final long MAX_BYTES = 256L << 20;
 
+    /// What an entry counts as at least, which bounds the number of an idle set's empty segments.
+    private static final long MIN_ENTRY_BYTES = 16 * 1024;
+
     /// A finished segment.
     ///
     /// @param segment without its checksum
@@ -25,7 +28,7 @@ final class Spool {
     private final AtomicLong totalBytes;
     private final Deque<Entry> entries = new ArrayDeque<>();
 
-    /// Deletes what an earlier process has left, since the master still has that.
+    /// Deletes what an earlier process has left. Those bytes are requested again, from the backlog.
     ///
     /// @param totalBytes the size of the spools of all shards
     Spool(Path directory, AtomicLong totalBytes) throws IOException {
@@ -48,7 +51,7 @@ final class Spool {
 
     synchronized void add(Entry entry) {
         entries.add(entry);
-        totalBytes.addAndGet(entry.bytes);
+        totalBytes.addAndGet(Math.max(MIN_ENTRY_BYTES, entry.bytes));
         notifyAll();
     }
 
@@ -62,7 +65,7 @@ final class Spool {
 
     synchronized void remove(Entry first) throws IOException {
         entries.remove(first);
-        totalBytes.addAndGet(-first.bytes);
+        totalBytes.addAndGet(-Math.max(MIN_ENTRY_BYTES, first.bytes));
         notifyAll();
         Files.delete(first.file);
     }

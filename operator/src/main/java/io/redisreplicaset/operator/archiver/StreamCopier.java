@@ -147,7 +147,7 @@ final class StreamCopier {
     private void read(NodeConnection open, String setId, long untilOffset) throws IOException {
         CommandScanner scanner = new CommandScanner(open.stream(SILENCE));
         long ackedNanos = System.nanoTime();
-        while (!writer.hasMarked(untilOffset)) {
+        while (!writer.tryToEndAfter(untilOffset)) {
             CommandScanner.Kind kind = scanner.next();
             writer.take(kind, scanner, setId);
             boolean isTime = kind == CommandScanner.Kind.TIME_NOTICE || kind == CommandScanner.Kind.TIME_RECORD;

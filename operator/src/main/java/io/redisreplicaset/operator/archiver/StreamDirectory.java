@@ -7,6 +7,7 @@ import io.redisreplicaset.operator.archive.Segment;
 import io.redisreplicaset.operator.archive.Timeline;
 import io.redisreplicaset.operator.transfer.BackupFiles;
 import io.redisreplicaset.operator.transfer.DamagedFileException;
+import io.redisreplicaset.operator.transfer.DirectoryStore;
 import io.redisreplicaset.operator.transfer.Store;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /// The files of one replication stream in a store.
 ///
@@ -47,7 +49,8 @@ record StreamDirectory(Store store, String path) {
         Set<String> names = new HashSet<>();
         store.list(path + Base.DIRECTORY, (name, bytes) -> {
             names.add(Base.DIRECTORY + name);
-            Base.parse(Base.DIRECTORY + name, bytes).ifPresent(bases::add);
+            Base.parse(Base.DIRECTORY + (onlyComplete ? name : intended(name)), bytes)
+                    .ifPresent(bases::add);
             return true;
         });
         bases.removeIf(base -> onlyComplete && !names.contains(base.path() + BackupFiles.CHECKSUM_SUFFIX));
@@ -81,11 +84,16 @@ record StreamDirectory(Store store, String path) {
         return store.read(path + name).orElseThrow(() -> new DamagedFileException("the store has no " + path + name));
     }
 
-    /// Deletes expired files. Segments go from the oldest on, so an interruption leaves no gap.
+    /// Deletes expired files, and what interrupted writes have left. Segments go from the oldest on, so an interruption
+    /// leaves no gap.
     void delete(Expiry expiry) throws IOException {
         deleteWhile(Flush.DIRECTORY, Flush::parse, flush -> flush.millis() < expiry.floorMillis());
+        List<Base> complete = bases(true);
         for (Base base : bases(false)) {
-            if (expiry.includes(base)) {
+            boolean isAbandoned =
+                    complete.stream().noneMatch(each -> each.path().equals(base.path()))
+                            && complete.stream().anyMatch(each -> each.millis() > base.millis());
+            if (isAbandoned || expiry.includes(base)) {
                 remove(base.path() + BackupFiles.CHECKSUM_SUFFIX);
                 remove(base.path());
             }
@@ -97,13 +105,18 @@ record StreamDirectory(Store store, String path) {
     <T> void deleteWhile(String directory, Function<String, Optional<T>> parser, Predicate<T> isExpired)
             throws IOException {
         store.list(path + directory, (name, _) -> {
-            Optional<T> file = parser.apply(directory + name);
+            Optional<T> file = parser.apply(directory + intended(name));
             if (file.filter(isExpired).isPresent()) {
-                remove(directory + name);
+                remove(directory + intended(name));
                 return true;
             }
             return file.isEmpty();
         });
+    }
+
+    /// The name of the file that an interrupted write was to become. Removing that removes both.
+    private static String intended(String name) {
+        return name.replaceFirst(Pattern.quote(DirectoryStore.PARTIAL_SUFFIX) + "$", "");
     }
 
     private void remove(String name) throws IOException {

@@ -20,6 +20,7 @@ import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.MetadataSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.ShardSpec;
+import io.redisreplicaset.operator.archive.ArchiveReport;
 import io.redisreplicaset.operator.text.Digests;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,7 +110,7 @@ public final class ArchiverPod {
     private static Probe probe() {
         return new ProbeBuilder()
                 .withNewHttpGet()
-                .withPath("/archive")
+                .withPath(ArchiveReport.URL_PATH)
                 .withNewPort(NodePorts.ADMIN)
                 .endHttpGet()
                 .withInitialDelaySeconds(PROBE_SECONDS)

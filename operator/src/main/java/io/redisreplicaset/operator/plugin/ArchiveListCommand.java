@@ -41,8 +41,7 @@ final class ArchiveListCommand extends PluginCommand {
                                     + " To list an earlier one, run rrs archive list with its store and path"
                             : "a shard has no archive of its own: name the sharded set " + shard.of());
         }
-        List<String> lines =
-                new ArrayList<>(List.of("Archive:  " + policy.store().locate(archive.path())));
+        List<String> lines = new ArrayList<>(List.of("Archive:  " + archive.location()));
         Optional.ofNullable(archive.lagSeconds()).ifPresent(lag -> lines.add("Lag:      " + lag + " s"));
         status.problem(ConditionType.ARCHIVING).ifPresent(problem -> lines.add("Problem:  " + problem.message()));
         lines.add("");

@@ -20,6 +20,7 @@ import io.redisreplicaset.operator.resource.StatusReport;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -170,7 +171,13 @@ final class ReconcileSteps {
             env.emit(set, Reason.PAUSED, "spec.paused is true: reconciliation and failover are suspended");
         }
         Optional<String> warning = suspendSelfElection();
-        report(Phase.PAUSED, status -> StatusReport.paused(status, warning, wallTime(), generation()));
+        parts.archive.observe(set, set.getStatus());
+        if (parts.archive.status().isPresent()) {
+            wait = Collections.min(List.of(wait, Deadlines.RESYNC_INTERVAL));
+        }
+        report(
+                Phase.PAUSED,
+                status -> parts.archive.describe(set, StatusReport.paused(status, warning, wallTime(), generation())));
     }
 
     private Optional<String> suspendSelfElection() {

@@ -66,6 +66,13 @@ public final class CutMaster implements AutoCloseable {
         }
     }
 
+    /// The number of its set's voters.
+    public int voters() throws IOException {
+        return StatusMap.of(connection.call(BackupSource.REPLY, List.of("REPLICASET", "STATUS")))
+                .texts("voters")
+                .size();
+    }
+
     static RespReply call(NodeConnection connection, Address address, String subcommand, Duration timeout)
             throws IOException {
         RespReply reply;

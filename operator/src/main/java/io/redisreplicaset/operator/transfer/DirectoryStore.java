@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 
 /// A backup store in a directory on a mounted volume.
 public record DirectoryStore(Path root) implements Store {
+    /// Ends the name of a file while it is written, and after a kill.
+    public static final String PARTIAL_SUFFIX = ".partial";
+
     private static final int BLOCK_BYTES = 256 * 1024;
 
     @Override
@@ -129,6 +132,6 @@ public record DirectoryStore(Path root) implements Store {
     }
 
     private static Path partial(Path file) {
-        return file.resolveSibling(file.getFileName() + ".partial");
+        return file.resolveSibling(file.getFileName() + PARTIAL_SUFFIX);
     }
 }

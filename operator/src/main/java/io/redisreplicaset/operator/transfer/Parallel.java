@@ -16,7 +16,8 @@ public final class Parallel {
 
     private Parallel() {}
 
-    /// Waits for all steps, or for the first that fails. Closing their connections then ends those that still run.
+    /// Waits for the steps in order, up to the first that has failed. Closing their connections then ends those that
+    /// still run.
     public static void run(Executor executor, int count, Step step) throws IOException, InterruptedException {
         List<FutureTask<?>> tasks = IntStream.range(0, count)
                 .<FutureTask<?>>mapToObj(index -> new FutureTask<>(() -> {

@@ -26,6 +26,9 @@ final class TimeSyntaxTest {
                 "2026-12-29T11:41+01:00[Europe/Berlin]",
                 "Tue, 29 Dec 2026 11:41:00 +0100",
                 "Tue Dec 29 10:41:00 UTC 2026",
+                "Tue Dec 29 10:41:00 AM UTC 2026",
+                "Tue 29 Dec 2026 12:41:00 PM +02:00",
+                "2026-12-29 7:41 pm Asia/Tokyo",
                 "@1798540860"
             })
     void the_usual_spellings_pass_the_api_server_and_give_the_same_instant(String text) {
@@ -53,6 +56,7 @@ final class TimeSyntaxTest {
     @ValueSource(
             strings = {
                 "2026-02-30T10:41:00Z",
+                "2026-12-29 13:00 AM UTC",
                 "2026-12-29T25:00:00Z",
                 "2026-12-29 10:41 Europe/Nowhere",
                 "2026-12-29T10:41+19:00",

@@ -3,6 +3,8 @@ package io.redisreplicaset.operator.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.ArchivePolicy;
+import io.redisreplicaset.operator.api.ArchiveStatus;
+import io.redisreplicaset.operator.api.BackupStore;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
@@ -16,6 +18,7 @@ final class ArchiveHealthTest {
     private static final Instant START = Instant.parse("2026-12-30T10:00:00Z");
     private static final ArchivePolicy DEFAULTS = new ArchivePolicy(null, null);
 
+    private String claim = "backups";
     private RedisReplicaSetStatus stored = RedisReplicaSetStatus.empty();
 
     @Test
@@ -62,6 +65,15 @@ final class ArchiveHealthTest {
     }
 
     @Test
+    void another_store_has_none_of_the_windows() {
+        poll(10, report("", window(0, 10)));
+        claim = "other";
+
+        poll(11, new ArchiveHealth.Poll.Unavailable("it is starting", true));
+        assertThat(stored.archive().windows()).isEmpty();
+    }
+
+    @Test
     void hibernation_is_no_fault() {
         poll(10, report("", window(0, 10)));
 
@@ -72,7 +84,12 @@ final class ArchiveHealthTest {
     /// Stores the status that follows from a poll, and returns the Events.
     private Map<Reason, String> poll(long second, ArchiveHealth.Poll poll) {
         Instant now = START.plusSeconds(second);
-        ArchiveHealth health = ArchiveHealth.of("shop/cache/archive-1", DEFAULTS, stored.archive(), poll, now);
+        ArchiveHealth health = ArchiveHealth.of(
+                ArchiveStatus.at(new BackupStore(null, claim), "shop/cache/archive-1"),
+                DEFAULTS,
+                stored.archive(),
+                poll,
+                now);
         Map<Reason, String> events = health.events(stored);
         stored = stored.toBuilder()
                 .archive(health.status())

@@ -51,6 +51,21 @@ final class TimelineTest {
         assertThat(BasePolicy.isDue(timeline())).isTrue();
     }
 
+    /// The next segment's first mark has no line of its own, so only the plan can include them.
+    @Test
+    void writes_after_the_last_mark_of_a_segment_belong_to_all_later_times() {
+        write(100);
+        base();
+        StreamPosition large = write(100);
+        Segment last = segments.removeLast();
+        segments.add(new Segment(last.number(), last.times(), false, last.id(), 101, 200, last.id(), last.checksum()));
+        write(0);
+
+        assertThat(timeline().latest().orElseThrow().parts())
+                .containsExactly(new Replay.Part(large.id(), 101, 200), new Replay.Part(large.id(), 201, 200));
+        assertThat(timeline().windows().list()).hasSize(1);
+    }
+
     @Test
     void a_failover_to_before_the_only_base_needs_a_new_one() {
         write(100);

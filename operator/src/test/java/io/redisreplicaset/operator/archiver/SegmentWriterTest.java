@@ -94,6 +94,18 @@ final class SegmentWriterTest {
     }
 
     @Test
+    void reading_from_a_backlog_ends_at_the_wanted_offset_also_without_any_mark() throws IOException {
+        CommandScanner scanner =
+                new CommandScanner(new ByteArrayInputStream(WRITE.repeat(3).getBytes(US_ASCII)));
+        while (!writer.tryToEndAfter(WRITE.length() + 1)) {
+            writer.take(scanner.next(), scanner, SET_ID);
+        }
+        writer.end();
+
+        assertThat(content()).isEqualTo(WRITE + WRITE);
+    }
+
+    @Test
     void a_clock_that_is_set_back_begins_a_new_segment() throws IOException {
         read(notice(9_000), WRITE, notice(9_100), notice(5_000), WRITE, notice(5_100));
 

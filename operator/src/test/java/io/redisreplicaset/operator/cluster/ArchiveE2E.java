@@ -77,7 +77,10 @@ final class ArchiveE2E {
         CLUSTER.plugin("cli", "ledger", "SET", "balance", "1");
         Instant first = Instant.now().plusMillis(200);
 
+        set.patch("{\"paused\": true}").awaitReasons("Paused");
         CLUSTER.kubectl("delete", "pod", "ledger-archiver", "--grace-period=0", "--force");
+        await().atMost(UserSet.TIMEOUT).until(() -> archiving(set).endsWith("while the set is paused or invalid"));
+        set.patch("{\"paused\": false}").awaitRunning(2);
         CLUSTER.signal(CLUSTER.namespace(), set.master(), "KILL");
         set.awaitReasons("FailoverCompleted");
         CLUSTER.plugin("restart", "ledger");

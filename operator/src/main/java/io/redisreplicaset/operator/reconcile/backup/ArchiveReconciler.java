@@ -43,8 +43,8 @@ public final class ArchiveReconciler<S extends HasMetadata & BackupSubject> {
     private Optional<ArchiveHealth> health = Optional.empty();
     private @Nullable Result applied;
 
-    /// @param path the archive that was polled
-    private record Result(String path, Poll poll, Instant at) {}
+    /// @param files the archive that was polled
+    private record Result(ArchiveStatus files, Poll poll, Instant at) {}
 
     /// @param image the operator's image
     /// @param wake requests a reconcile
@@ -68,16 +68,10 @@ public final class ArchiveReconciler<S extends HasMetadata & BackupSubject> {
             return;
         }
         removals.reset();
-        String path = BackupNames.archive(set.getMetadata(), policy.store());
-        Optional<Result> result = polls.latest().filter(latest -> latest.path.equals(path));
-        if (result.isEmpty() || !result.get().equals(applied)) {
-            apply(set, stored, archive, path, result);
-        }
-        Optional<Instant> shownFrom = Optional.ofNullable(stored.archive())
-                .filter(shown -> shown.path().equals(path))
-                .flatMap(shown -> shown.windows().stream().findFirst())
-                .map(ArchiveStatus.WindowStatus::from);
-        poll(path, () -> {
+        ArchiveStatus files = ArchiveStatus.at(policy.store(), BackupNames.archive(set.getMetadata(), policy.store()));
+        apply(set, stored, archive, files);
+        Optional<Instant> shownFrom = shownFrom(stored, files);
+        poll(files, () -> {
             // The pod is created only once the status names the archive, which is how it is later found and removed.
             if (sets.isEmpty() || stored.archive() == null) {
                 return new Poll.Unavailable("the set or its archiver has not started", true);
@@ -91,15 +85,41 @@ public final class ArchiveReconciler<S extends HasMetadata & BackupSubject> {
         });
     }
 
-    private void apply(S set, SetStatus stored, ArchivePolicy archive, String path, Optional<Result> result) {
+    /// Like [#reconcile], but leaves the pod as it is, for a set that is paused or invalid.
+    public void observe(S set, SetStatus stored) {
+        ArchiveStatus files = stored.archive();
+        if (files == null
+                || asStored(stored).filter(ArchiveHealth::isHibernated).isPresent()) {
+            polls.reset();
+            health = asStored(stored);
+            return;
+        }
+        ArchivePolicy policy = Optional.ofNullable(set.backupPolicy())
+                .map(BackupPolicy::archive)
+                .orElse(new ArchivePolicy(null, null));
+        apply(set, stored, policy, files);
+        poll(files, () -> new ArchiverPods(env, set).observe(shownFrom(stored, files)));
+    }
+
+    private static Optional<Instant> shownFrom(SetStatus stored, ArchiveStatus files) {
+        return Optional.ofNullable(stored.archive())
+                .filter(files::isSameArchive)
+                .flatMap(shown -> shown.windows().stream().findFirst())
+                .map(ArchiveStatus.WindowStatus::from);
+    }
+
+    private void apply(S set, SetStatus stored, ArchivePolicy archive, ArchiveStatus files) {
+        Optional<Result> result = polls.latest().filter(latest -> files.isSameArchive(latest.files));
+        if (result.isPresent() && result.get().equals(applied)) {
+            return;
+        }
         applied = result.orElse(null);
         // A new leader keeps the stored status until its first poll.
-        health = asStored(stored)
-                .filter(shown -> result.isEmpty() && shown.status().path().equals(path));
+        health = asStored(stored).filter(shown -> result.isEmpty() && files.isSameArchive(shown.status()));
         if (health.isEmpty()) {
             Poll poll = result.map(Result::poll).orElse(new Poll.Unavailable("the archiver is starting", true));
             Instant at = result.map(Result::at).orElseGet(env.wallClock()::instant);
-            health = Optional.of(ArchiveHealth.of(path, archive, stored.archive(), poll, at));
+            health = Optional.of(ArchiveHealth.of(files, archive, stored.archive(), poll, at));
             health.get().events(stored).forEach((reason, message) -> env.emit(set, reason, message));
         }
         SetReference reference = SetReference.of(set);
@@ -111,12 +131,6 @@ public final class ArchiveReconciler<S extends HasMetadata & BackupSubject> {
                                         latest.isCurrent(),
                                         latest.status().end()),
                         () -> env.metrics().forgetArchive(reference));
-    }
-
-    /// Leaves the pod and the status as they are, for a set that is not reconciled now.
-    public void keep(SetStatus stored) {
-        polls.reset();
-        health = asStored(stored);
     }
 
     private static Optional<ArchiveHealth> asStored(SetStatus stored) {
@@ -138,7 +152,10 @@ public final class ArchiveReconciler<S extends HasMetadata & BackupSubject> {
             return;
         }
         health = Optional.of(new ArchiveHealth(shown, "ArchiveStopping", "The archiver's pod is being deleted", ""));
-        removals.runIfDue(() -> tryToRemove(pods), _ -> QUICK_POLL);
+        // A poll that still runs may create the pod. Its end causes a reconcile.
+        if (!polls.isRunning()) {
+            removals.runIfDue(() -> tryToRemove(pods), _ -> QUICK_POLL);
+        }
     }
 
     private static boolean tryToRemove(ArchiverPods pods) {
@@ -149,9 +166,9 @@ public final class ArchiveReconciler<S extends HasMetadata & BackupSubject> {
         }
     }
 
-    private void poll(String path, Supplier<Poll> work) {
+    private void poll(ArchiveStatus files, Supplier<Poll> work) {
         polls.runIfDue(
-                () -> new Result(path, orRefusal(work), env.wallClock().instant()),
+                () -> new Result(files, orRefusal(work), env.wallClock().instant()),
                 result -> isAboutToChange(result.poll) ? QUICK_POLL : POLL_INTERVAL);
     }
 

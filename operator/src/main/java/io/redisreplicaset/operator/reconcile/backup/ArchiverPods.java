@@ -67,6 +67,15 @@ record ArchiverPods(OperatorEnvironment env, HasMetadata set) {
         return poll;
     }
 
+    /// Polls the pod, and changes nothing.
+    Poll observe(Optional<Instant> shownFrom) {
+        Pod pod = resource().get();
+        return pod == null || !isArchiver(pod)
+                ? new Poll.Unavailable(
+                        "the archiver has no pod, and gets none while the set is paused or invalid", false)
+                : poll(pod, shownFrom);
+    }
+
     /// Deletes the pod, and returns whether it is gone.
     boolean remove() {
         Pod pod = resource().get();

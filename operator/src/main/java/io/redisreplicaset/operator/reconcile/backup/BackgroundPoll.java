@@ -41,6 +41,10 @@ final class BackgroundPoll<T> {
         });
     }
 
+    boolean isRunning() {
+        return isRunning;
+    }
+
     Optional<T> latest() {
         return result;
     }

@@ -87,11 +87,11 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
         return env.steadyClock().instant().plus(wait);
     }
 
-    /// Runs the archiver, unless the set is paused or invalid. Returns when to call it again, by `latest`.
+    /// Runs the archiver, or only polls it if the set is paused or invalid. Returns when to call it again, by `latest`.
     Instant superviseArchiver(RedisShardedSet set, boolean isValid, Instant latest) {
         if (!isValid || set.getSpec().template().paused()) {
-            archive.keep(set.getStatus());
-            return latest;
+            archive.observe(set, set.getStatus());
+            return archive.nextReconcileAt(latest);
         }
         Map<Integer, RedisReplicaSet> shards = cluster.shards().of(set);
         List<RedisReplicaSet> members = ShardedBackups.members(set).stream()
