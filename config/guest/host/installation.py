@@ -28,6 +28,12 @@ def require(program: str, package: str) -> str:
     raise MissingTool(f"{program} not found: install the Debian package {package}")
 
 
+def build_xstate_library(library: Path) -> None:
+    source = Path(__file__).with_name("xstate.c")
+    flags = ["-O2", "-Wall", "-Wextra", "-Werror", "-shared", "-fPIC", "-Wl,-z,now"]
+    subprocess.check_call([require("gcc", "gcc"), *flags, "-o", library, source])
+
+
 def java_home() -> Path:
     search = subprocess.run([PROJECT / "config/jdk25"], capture_output=True, text=True)
     if search.returncode != 0:

@@ -16,7 +16,7 @@ from typing import ParamSpec, TypeVar, cast
 from guest.protocol import CALL_FILE, CUT_POWER, DISKS, RESULT_FILE, Failure
 
 from . import initramfs
-from .installation import KERNEL, require
+from .installation import KERNEL, build_xstate_library, require
 
 PROCESSOR_FIELD = 36  # field 39 of /proc/PID/stat, counted from the one after the name
 
@@ -35,6 +35,7 @@ class Machine:
         self.max_boot_seconds = 900  # only ends a run that hangs
         self._scratch = scratch
         self._output = output
+        self._xstate_library = scratch / "xstate.so"
 
     def boot(self, function: Callable[Arguments, Result], *args: Arguments.args, **kwargs: Arguments.kwargs) -> Result:
         """Calls a module-level function in a new guest, and cuts the power as soon as it returns."""
@@ -56,6 +57,7 @@ class Machine:
             mkfs = [require("mkfs.ext4", "e2fsprogs"), "-q", "-b", "4096"]
             for disk in disks:
                 subprocess.check_output([*mkfs, self._scratch / disk.name, f"{self.disk_mib}M"])
+            build_xstate_library(self._xstate_library)
             initramfs.build(archive, self._output, disks, self.shares)
         return [
             *(f"mem={self.memory_mib}M", f"initrd={archive}", f"uml_dir={self._scratch}"),
@@ -72,7 +74,7 @@ class Machine:
     def _run_kernel(self, arguments: list[str]) -> None:
         with subprocess.Popen(
             [KERNEL, *arguments],
-            env={"TMPDIR": self._memory_directory(), "HOME": self._scratch},
+            env={"TMPDIR": self._memory_directory(), "HOME": self._scratch, "LD_PRELOAD": self._xstate_library},
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
