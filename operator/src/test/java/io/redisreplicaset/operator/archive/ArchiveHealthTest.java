@@ -12,6 +12,7 @@ import io.redisreplicaset.operator.api.SetCondition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 final class ArchiveHealthTest {
@@ -33,7 +34,7 @@ final class ArchiveHealthTest {
                 .containsExactly(Map.entry(
                         Reason.ARCHIVE_FAILING, "Nothing after 2026-12-30T10:00:10Z can be restored: no route"));
         assertThat(stored.holds(ConditionType.ARCHIVING)).isFalse();
-        assertThat(stored.archive().lagSeconds()).isEqualTo(61);
+        assertThat(archive().lagSeconds()).isEqualTo(61);
         assertThat(poll(80, report("no route", window(0, 10)))).isEmpty();
     }
 
@@ -43,7 +44,7 @@ final class ArchiveHealthTest {
 
         poll(100, new ArchiveHealth.Poll.Unavailable("it is not scheduled", false));
         assertThat(condition().reason()).isEqualTo("ArchiverUnavailable");
-        assertThat(stored.archive().windows()).containsExactly(window(0, 10).status());
+        assertThat(archive().windows()).containsExactly(window(0, 10).status());
 
         assertThat(poll(200, report("", window(0, 10), window(190, 200))))
                 .containsEntry(
@@ -70,7 +71,7 @@ final class ArchiveHealthTest {
         claim = "other";
 
         poll(11, new ArchiveHealth.Poll.Unavailable("it is starting", true));
-        assertThat(stored.archive().windows()).isEmpty();
+        assertThat(archive().windows()).isEmpty();
     }
 
     @Test
@@ -96,6 +97,10 @@ final class ArchiveHealthTest {
                 .condition(health.condition(now, 1))
                 .build();
         return events;
+    }
+
+    private ArchiveStatus archive() {
+        return Objects.requireNonNull(stored.archive());
     }
 
     private SetCondition condition() {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.HostAndPort;
@@ -37,6 +38,13 @@ final class LocalShardedArchiveIT {
     private TestArchive archive;
     private volatile boolean isOver;
 
+    @BeforeEach
+    void start() throws IOException {
+        archive = TestArchive.onVolume(directory.resolve("store"), directory.resolve("archive"));
+        RunningSet.save(directory, spec(1));
+        set = RunningSet.startOn(directory, FreePorts.findConsecutive(3 * LocalOptions.SHARD_OFFSET));
+    }
+
     @AfterEach
     void stop() throws InterruptedException {
         isOver = true;
@@ -46,9 +54,6 @@ final class LocalShardedArchiveIT {
 
     @Test
     void every_cut_has_the_shards_at_one_instant_and_each_key_once() throws Exception {
-        archive = TestArchive.onVolume(directory.resolve("store"), directory.resolve("archive"));
-        RunningSet.save(directory, spec(1));
-        set = RunningSet.startOn(directory, FreePorts.findConsecutive(3 * LocalOptions.SHARD_OFFSET));
         set.awaitPrinted("1 shard serves all slots");
         Thread writer = Thread.ofPlatform().daemon().start(this::count);
         startArchiver(1);

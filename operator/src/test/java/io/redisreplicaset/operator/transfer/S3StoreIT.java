@@ -165,13 +165,23 @@ final class S3StoreIT {
     void wrong_credentials_or_a_wrong_bucket_report_the_server_error_without_leaking_keys() throws IOException {
         BackupFiles stranger =
                 new BackupFiles(store(Map.of("AWS_ACCESS_KEY_ID", "tester", "AWS_SECRET_ACCESS_KEY", "guessed")));
-        BackupFiles elsewhere =
-                new BackupFiles(new S3Store(store(Minio.KEYS).client(), "other", S3Settings.Encryption.BUCKET_DEFAULT));
-
         assertThatThrownBy(() -> stranger.requireFree("x"))
                 .hasMessageContaining("403 SignatureDoesNotMatch")
                 .hasMessageNotContainingAny("guessed", "tester");
+
+        BackupFiles elsewhere =
+                new BackupFiles(new S3Store(store(Minio.KEYS).client(), "other", S3Settings.Encryption.BUCKET_DEFAULT));
         assertThatThrownBy(() -> elsewhere.requireFree("x")).hasMessageContaining("404 NoSuchBucket");
+    }
+
+    @Test
+    void an_open_store_uses_keys_that_were_rotated_in_the_secret() throws IOException {
+        S3Store store = store(Map.of("AWS_ACCESS_KEY_ID", "tester", "AWS_SECRET_ACCESS_KEY", "revoked"));
+        assertThatThrownBy(() -> store.read("x")).hasMessageContaining("403 SignatureDoesNotMatch");
+
+        writeSecret(Minio.KEYS);
+
+        assertThat(store.read("x")).isEmpty();
     }
 
     @Test
