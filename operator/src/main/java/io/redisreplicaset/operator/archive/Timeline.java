@@ -94,11 +94,21 @@ public final class Timeline {
         return latestRun().flatMap(run -> run.times).map(Window::toMillis);
     }
 
+    /// Segment numbers do not order two archivers' files, and clocks may differ or be set back. So times decide only
+    /// between replication ids of which neither continues the other, and offsets within one id.
     private Optional<Run> latestRun() {
         List<Run> timed = runs.stream().filter(run -> run.times.isPresent()).toList();
+        List<StreamPosition> forks = timed.stream()
+                .filter(run -> !run.parent.id().equals(run.id))
+                .map(run -> run.parent)
+                .toList();
         return timed.stream()
-                .filter(run -> run.id.equals(timed.getLast().id))
-                .max(Comparator.<Run>comparingLong(run -> run.lastOffset).thenComparingInt(run -> run.index));
+                .filter(run -> forks.stream().noneMatch(run::contains))
+                .max(Comparator.comparingLong(run -> run.times.orElseThrow().toMillis()))
+                .flatMap(newest -> timed.stream()
+                        .filter(run -> run.id.equals(newest.id))
+                        .max(Comparator.<Run>comparingLong(run -> run.lastOffset)
+                                .thenComparingInt(run -> run.index)));
     }
 
     public Windows windows() {

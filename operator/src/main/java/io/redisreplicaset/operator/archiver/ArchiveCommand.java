@@ -209,11 +209,17 @@ public final class ArchiveCommand {
         @Option(names = "--listen", paramLabel = "[HOST]:PORT", description = "Serves the progress for the operator.")
         private @Nullable String listen;
 
+        @Option(names = "--once", description = "Succeeds if the directory has been restored before, to any point.")
+        private boolean once;
+
         @Override
         protected String run() throws IOException {
             // Check before opening the store, whose Secret may have been deleted since the restore.
-            if (RestoreToDisk.isDone(into)) {
+            if (once && RestoreToDisk.isDone(into)) {
                 return Files.readString(into.resolve(RestoreToDisk.MARKER_FILE));
+            }
+            if (Files.isRegularFile(into)) {
+                throw new IOException("--into: expected a directory, got the file " + into);
             }
             RestoreTarget target = new RestoreTarget(point(), Optional.ofNullable(shard));
             ArchiveRestore restore = new ArchiveRestore(openArchive(), target, Files.createDirectories(into));

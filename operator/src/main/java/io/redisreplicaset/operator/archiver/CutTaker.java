@@ -16,10 +16,6 @@ import java.util.stream.Stream;
 /// Finds the positions of all shards at one instant, as [ConsistentCut] does for a backup. It takes no snapshot, so
 /// writes pause for only two round trips.
 final class CutTaker {
-    /// The other shards wait at most this long, plus a few round trips, for a master that has just stopped answering.
-    private static final Duration HOLD_TIMEOUT = Duration.ofMillis(100);
-
-    private static final int HOLD_ROUND_TRIPS = 3;
     private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration OPTIONAL_CONFIRM_TIMEOUT = Duration.ofSeconds(1);
     private static final int MIN_VOTERS_FOR_MAJORITY = 3;
@@ -49,12 +45,20 @@ final class CutTaker {
 
     private static Positions cut(List<CutMaster> masters) throws IOException, InterruptedException {
         CutMaster.State[] states = new CutMaster.State[masters.size()];
-        long checkedNanos = System.nanoTime();
-        onAll(masters, i -> states[i] = masters.get(i).check());
-        Duration timeout = HOLD_TIMEOUT.plusNanos(HOLD_ROUND_TRIPS * (System.nanoTime() - checkedNanos));
+        Duration[] roundTrips = new Duration[masters.size()];
+        onAll(masters, i -> {
+            long sentNanos = System.nanoTime();
+            states[i] = masters.get(i).check();
+            roundTrips[i] = Duration.ofNanos(System.nanoTime() - sentNanos);
+        });
         requireRestorable(states);
 
-        onAll(masters, i -> states[i] = masters.get(i).hold(timeout));
+        for (HoldRound round : HoldRound.plan(List.of(roundTrips))) {
+            Parallel.run(Thread::startVirtualThread, round.masters().size(), i -> {
+                int master = round.masters().get(i);
+                states[master] = masters.get(master).hold(round.timeout());
+            });
+        }
         long millis = System.currentTimeMillis();
         onAll(masters, i -> masters.get(i).release());
 

@@ -167,14 +167,14 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
         }
     }
 
-    /// A time after the last cut is refused, because a later shard might find a newer one.
+    /// A cut stands for later times only if the next one came in time, as in the windows. That also refuses a time
+    /// after the last cut, for which a later shard might find a newer one.
     private static Cut cutAt(ArchiveContents archive, long millis) throws IOException {
-        boolean isArchived = archive.cuts()
-                .flatMap(CutTimeline::last)
-                .filter(last -> millis <= last.millis())
-                .isPresent();
+        Optional<Cut> next = firstCutAfter(archive, millis);
         return lastCuts(archive, millis, 1).stream()
-                .filter(cut -> isArchived && CutTimeline.standsFor(cut, millis))
+                .filter(cut -> cut.millis() == millis
+                        || next.filter(later -> CutTimeline.standsFor(cut, later.millis()))
+                                .isPresent())
                 .findFirst()
                 .orElseThrow(() -> outside(archive, millis, false));
     }

@@ -51,6 +51,7 @@ public final class RestoreContainer {
             List<String> options = Stream.of(
                             choice.time().map(time -> "--time=" + time),
                             choice.flush().map(id -> "--before-flush=" + id),
+                            Optional.of("--once"),
                             Optional.of("--listen=:" + NodePorts.ADMIN))
                     .flatMap(Optional::stream)
                     .toList();

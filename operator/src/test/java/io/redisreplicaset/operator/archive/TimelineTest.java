@@ -35,6 +35,32 @@ final class TimelineTest {
                 .containsExactly(new Replay.Part(lost.id(), 101, 200), new Replay.Part(kept.id(), 201, 250));
     }
 
+    /// An archiver that returns from a partition goes on with lower numbers than its successor has used.
+    @Test
+    void the_latest_point_does_not_depend_on_the_order_of_two_archivers_segments() {
+        write(100);
+        base();
+        write(100);
+        Segment duplicate = segments.getLast();
+        failOver(0);
+        write(100);
+        segments.add(duplicate);
+
+        assertThat(timeline().latestMillis()).contains(nowMillis);
+    }
+
+    @Test
+    void the_latest_point_follows_a_new_master_whose_clock_is_behind() {
+        write(100);
+        base();
+        IntStream.range(0, 3).forEach(_ -> write(100));
+        failOver(0);
+        nowMillis -= 2 * STEP_MILLIS;
+        StreamPosition latest = write(100);
+
+        assertThat(timeline().latest().orElseThrow().parts().getLast().id()).isEqualTo(latest.id());
+    }
+
     @Test
     void a_base_is_due_first_after_a_gap_and_once_the_log_is_long() {
         write(100);

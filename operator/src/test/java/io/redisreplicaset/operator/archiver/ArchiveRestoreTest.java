@@ -128,6 +128,15 @@ final class ArchiveRestoreTest {
     }
 
     @Test
+    void a_time_just_after_a_cut_is_refused_if_the_next_cut_came_too_late() throws IOException {
+        Path last = recorded.file(SHARDED_SET, "/1798671070932-");
+        Files.move(last, last.resolveSibling(last.getFileName().toString().replace("1070932", "1090932")));
+
+        assertThat(recorded.at(SHARDED_SET).refusal("--shard=0", TestArchive.time(1_798_671_070_500L)))
+                .endsWith("The nearest valid time is 2026-12-30T22:51:09.937Z");
+    }
+
+    @Test
     void of_two_sets_of_one_name_the_user_must_choose() throws IOException {
         Path set = recorded.store().resolve(SET);
         RecordedArchives.copy(set.resolve("archive-0f0f0f0f"), set.resolve("archive-22222222"));
@@ -142,12 +151,21 @@ final class ArchiveRestoreTest {
     }
 
     @Test
-    void a_repeated_restore_keeps_its_first_result_and_other_data_is_never_overwritten() throws IOException {
+    void a_restore_never_overwrites_data_and_keeps_an_earlier_result_only_if_asked() throws IOException {
         RestoredData data = archive.restore("--time=" + AFTER_GAP);
         String into = "--into=" + data.directory();
 
-        assertThat(archive.run("restore", into).output()).startsWith("Restored the data of " + AFTER_GAP);
-        Files.delete(data.directory().resolve(RestoreToDisk.MARKER_FILE));
         assertThat(archive.run("restore", into).output()).contains("already holds data");
+        assertThat(archive.run("restore", into, "--once").output()).startsWith("Restored the data of " + AFTER_GAP);
+        Files.delete(data.directory().resolve(RestoreToDisk.MARKER_FILE));
+        assertThat(archive.run("restore", into, "--once").output()).contains("already holds data");
+    }
+
+    @Test
+    void a_file_in_place_of_the_directory_is_refused() throws IOException {
+        Path file = recorded.file(SET, "points");
+
+        assertThat(archive.run("restore", "--into=" + file).output())
+                .isEqualTo("--into: expected a directory, got the file " + file);
     }
 }
