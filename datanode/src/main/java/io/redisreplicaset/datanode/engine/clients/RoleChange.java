@@ -28,6 +28,11 @@ public record RoleChange(
     }
 
     @Override
+    public void dropBlockedClients(String error) {
+        waiting.blocked().disconnectAll(error);
+    }
+
+    @Override
     public void handOffToNextMaster() {
         if (!scriptYield.isActive()) {
             handoff.handOffAll();
@@ -38,7 +43,7 @@ public record RoleChange(
     /// and are disconnected.
     public void endWaits(String error) {
         disconnectParked(BlockReason.ForAcks.class, error);
-        waiting.blocked().disconnectAll(error);
+        dropBlockedClients(error);
     }
 
     private void disconnectParked(Class<? extends BlockReason> reason, String error) {

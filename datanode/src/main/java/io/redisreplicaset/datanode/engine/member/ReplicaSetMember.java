@@ -132,8 +132,12 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
                 ports,
                 history);
         machine.connect(importer);
-        command.connect(
-                new SourceCommand(dataset, history, importer, command.password().orElseThrow()));
+        command.connect(new SourceCommand(
+                dataset,
+                history,
+                importer,
+                command.password().orElseThrow(),
+                machine.ports().clients()));
     }
 
     /// Keeps what the operator sends across restarts. Call it before [#boot].

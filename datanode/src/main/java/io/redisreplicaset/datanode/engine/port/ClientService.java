@@ -8,6 +8,9 @@ public interface ClientService {
     /// dropped, because it is unknown whether its write will survive.
     void dropClients(String error);
 
+    /// Sends `error` to the clients that are blocked in a command such as BLPOP, and disconnects them.
+    void dropBlockedClients(String error);
+
     /// Moves client connections to the new master where possible, so that the clients need not reconnect. Does
     /// nothing while a script is running.
     void handOffToNextMaster();

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.source;
 
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.engine.port.ClientService;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.Effect;
@@ -24,12 +25,19 @@ public final class SourceCommand {
     private final SourcePorts.Member member;
     private final Importer importer;
     private final InternalPassword password;
+    private final ClientService clients;
 
-    public SourceCommand(Dataset dataset, SourcePorts.Member member, Importer importer, InternalPassword password) {
+    public SourceCommand(
+            Dataset dataset,
+            SourcePorts.Member member,
+            Importer importer,
+            InternalPassword password,
+            ClientService clients) {
         this.dataset = dataset;
         this.member = member;
         this.importer = importer;
         this.password = password;
+        this.clients = clients;
     }
 
     /// Runs one `REPLICASET SOURCE` subcommand.
@@ -72,6 +80,8 @@ public final class SourceCommand {
         applyOutcome(member.side().yieldWrites(isFollowed));
         if (!hadYielded) {
             importer.recordYield();
+            // What they wait for will be written to the other set.
+            clients.dropBlockedClients("UNBLOCKED This set was cut over to another one");
         }
     }
 

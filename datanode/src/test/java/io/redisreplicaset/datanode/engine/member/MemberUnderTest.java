@@ -107,6 +107,11 @@ final class MemberUnderTest {
         }
 
         @Override
+        public void dropBlockedClients(String error) {
+            engine.wiring.roleChange().dropBlockedClients(error);
+        }
+
+        @Override
         public void handOffToNextMaster() {
             engine.wiring.roleChange().handOffToNextMaster();
         }

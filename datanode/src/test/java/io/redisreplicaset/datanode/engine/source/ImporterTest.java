@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.replica.FakeUpstream;
 import io.redisreplicaset.datanode.engine.replication.FakeReplica;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
@@ -133,6 +134,17 @@ final class ImporterTest {
         assertThat(node.ask("REPLICASET YIELD")).isEqualTo("+OK");
 
         assertThat(node.ask("SET k v")).isEqualTo("-READONLY This set was cut over to another one");
+    }
+
+    @Test
+    void a_yield_ends_the_waits_of_blocked_clients() {
+        FakeReplica.online(node, 0);
+        ClientUnderTest worker = node.client();
+        worker.send("BLPOP jobs 0");
+
+        node.ask("REPLICASET YIELD");
+
+        assertThat(worker.received()).isEqualTo("-UNBLOCKED This set was cut over to another one");
     }
 
     // ------------------------------------------------------------------ replication stream
