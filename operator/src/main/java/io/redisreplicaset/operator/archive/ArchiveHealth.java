@@ -56,7 +56,8 @@ public record ArchiveHealth(ArchiveStatus status, String reason, String message,
         String warning = poll instanceof Poll.Reported(ArchiveReport report) ? report.warning() : "";
         Duration maxLag = policy.interval().multipliedBy(INTERVALS).plus(SLACK);
         if (lag.filter(time -> time.compareTo(maxLag) <= 0).isPresent()) {
-            String message = "Every write is archived to " + path + (warning.isEmpty() ? "" : ", but " + warning);
+            String message = "The archive " + path + " is less than " + maxLag.toSeconds() + " s behind"
+                    + (warning.isEmpty() ? "" : ", but " + warning);
             return new ArchiveHealth(status, Reason.ARCHIVE_CURRENT.word(), message, warning);
         }
         String state = known.end()

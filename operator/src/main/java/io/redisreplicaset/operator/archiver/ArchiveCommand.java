@@ -218,6 +218,9 @@ public final class ArchiveCommand {
             if (once && RestoreToDisk.isDone(into)) {
                 return Files.readString(into.resolve(RestoreToDisk.MARKER_FILE));
             }
+            if (shard != null && shard < 0) {
+                throw new IOException("--shard: expected 0 or more, got " + shard);
+            }
             if (Files.isRegularFile(into)) {
                 throw new IOException("--into: expected a directory, got the file " + into);
             }

@@ -34,6 +34,7 @@ final class Archiver {
     private static final Duration FIRST_RETENTION = Duration.ofMinutes(5);
 
     private static final Duration RETENTION_INTERVAL = Duration.ofHours(1);
+    private static final Duration RETENTION_RETRY = Duration.ofMinutes(1);
     private static final Duration DRAIN_POLL = Duration.ofMillis(20);
 
     /// The part of the pod's grace period that the last uploads may take.
@@ -136,7 +137,7 @@ final class Archiver {
         worker(Problems.Part.STORE, "cuts: ", STORE_BACKOFF).start(publisher::publishNext);
         RetentionTimer retention = new RetentionTimer("cuts: ");
         worker(Problems.Part.BASE, "cuts: ", BASE_BACKOFF).start(() -> {
-            Thread.sleep(FIRST_RETENTION);
+            Thread.sleep(RETENTION_RETRY);
             retention.runIfDue(() -> publisher.expire(floorMillis()));
         });
     }
@@ -153,7 +154,7 @@ final class Archiver {
         return new Worker(problems, part, subject, maxBackoff);
     }
 
-    /// Runs the retention once per interval. A failure waits for the next one, and holds up no base.
+    /// Runs the retention once per interval. A failure is retried sooner, and holds up no base.
     private final class RetentionTimer {
         private final String subject;
         private long dueNanos = System.nanoTime() + FIRST_RETENTION.toNanos();
@@ -171,6 +172,7 @@ final class Archiver {
                 step.run();
                 problems.succeeded(Problems.Part.RETENTION, subject);
             } catch (IOException failed) {
+                dueNanos = System.nanoTime() + RETENTION_RETRY.toNanos();
                 problems.failed(
                         Problems.Part.RETENTION, subject, "cannot apply the retention: " + PlainReason.of(failed));
             }

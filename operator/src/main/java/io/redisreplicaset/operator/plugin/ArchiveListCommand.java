@@ -57,7 +57,7 @@ final class ArchiveListCommand extends PluginCommand {
     private static List<String> example(ArchiveStatus archive, BackupStore store, Instant end) {
         String until = archive.flushes().isEmpty()
                 ? "{time: \"" + end + "\"}"
-                : "{beforeFlush: " + archive.flushes().getLast().id() + "}";
+                : "{beforeFlush: " + archive.flushes().getLast().id() + "}  # the last one listed; check its time";
         return List.of(
                 "",
                 "To restore, create a new set with:",

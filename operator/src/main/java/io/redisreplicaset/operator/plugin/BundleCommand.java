@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -200,6 +201,9 @@ final class BundleCommand extends PluginCommand {
         for (Pod pod : bundle.fetch("nodes", () -> target.children(Pod.class)).orElse(List.of())) {
             String node = pod.getMetadata().getName();
             addLogs(bundle, "nodes/" + node, named.client(), pod, NodeContainer.NAME);
+            for (Container init : pod.getSpec().getInitContainers()) {
+                addLogs(bundle, "nodes/" + node + "." + init.getName(), named.client(), pod, init.getName());
+            }
             bundle.add("nodes/" + node + ".metrics", () -> named.metrics(node).orElse(""));
         }
     }
@@ -225,7 +229,11 @@ final class BundleCommand extends PluginCommand {
                         .tailingLines(LOG_LINES)
                         .withReadyWaitTimeout(0)
                         .getLog());
-        if (pod.getStatus().getContainerStatuses().stream().anyMatch(status -> status.getRestartCount() > 0)) {
+        boolean hasRestarted = Stream.concat(
+                        pod.getStatus().getInitContainerStatuses().stream(),
+                        pod.getStatus().getContainerStatuses().stream())
+                .anyMatch(status -> status.getName().equals(container) && status.getRestartCount() > 0);
+        if (hasRestarted) {
             bundle.add(
                     path + ".previous.log",
                     () -> resource.inContainer(container)

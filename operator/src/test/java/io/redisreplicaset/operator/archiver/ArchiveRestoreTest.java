@@ -67,6 +67,7 @@ final class ArchiveRestoreTest {
             --time=2026-12-30T22:50:45      | expected a time with a zone
             --before-flush=20261230T225046Z | Its latest is 20261230T225046Z-2026
             --shard=0                       | is not the archive of a sharded set
+            --shard=-1                      | --shard: expected 0 or more
             """)
     void a_target_that_cannot_be_restored_is_refused_with_its_cause(String option, String cause) {
         assertThat(archive.refusal(option)).contains(cause);

@@ -10,6 +10,8 @@ import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.SetCondition;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -58,6 +60,7 @@ final class ArchiveE2E {
                 .endsWith("two apples");
         CLUSTER.set("carts-restored").awaitReasons("RestoreCompleted");
         assertThat(CLUSTER.set("carts-restored").status().restoredTo()).isNotNull();
+        CLUSTER.set("carts").awaitReasons("CutoverCompleted");
         assertThat(CLUSTER.set("carts").pods())
                 .allSatisfy(pod -> assertThat(pod.getSpec().toString()).doesNotContain("backup-keys"));
         assertThat(CLUSTER.operator().metric("rrs_operator_set_archive_current"))
@@ -66,12 +69,17 @@ final class ArchiveE2E {
 
     @Test
     @Tag("long")
-    void an_archive_survives_its_archiver_and_outlives_its_set() throws IOException, InterruptedException {
+    void an_archive_survives_its_archiver_and_outlives_its_set(@TempDir Path directory)
+            throws IOException, InterruptedException {
         UserSet set = CLUSTER.set("ledger")
                 .apply(
                         "{replicas: 2, tls: {}, networkPolicy: {enabled: true}, persistence: {enabled: true, size: 1Gi}, "
                                 + backup() + "}");
         await().atMost(UserSet.TIMEOUT).until(() -> archiving(set).contains("AWS_ACCESS_KEY_ID"));
+        await().atMost(UserSet.TIMEOUT)
+                .until(() -> CLUSTER.kubectl(
+                                "get", "pod", "ledger-archiver", "--output=jsonpath={.metadata.annotations}")
+                        .contains("redisreplicaset.io/secrets-refreshed"));
         createKeys();
         await().atMost(UserSet.TIMEOUT).until(() -> set.status().holds(ConditionType.ARCHIVING));
         CLUSTER.plugin("cli", "ledger", "SET", "balance", "1");
@@ -102,6 +110,11 @@ final class ArchiveE2E {
                                         .orElse(""))
                                 .contains(
                                         "2020-01-01T11:00:00Z is before the beginning of the archive. The nearest valid time is"));
+        Path bundle = directory.resolve("bundle.zip");
+        CLUSTER.plugin("support-bundle", "early", "-o", bundle.toString());
+        try (FileSystem zip = FileSystems.newFileSystem(bundle)) {
+            assertThat(zip.getPath("nodes/early-0.transfer.log")).exists();
+        }
         early.apply("{replicas: 1, " + bootstrap("ledger", "{time: '" + first + "'}") + "}")
                 .awaitRunning(1);
         latest.awaitRunning(1);

@@ -4,8 +4,11 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.dsl.PodResource;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.TimeSyntax;
 import io.redisreplicaset.operator.archive.ArchiveHealth.Poll;
 import io.redisreplicaset.operator.archive.ArchiveReport;
+import io.redisreplicaset.operator.desired.Annotations;
 import io.redisreplicaset.operator.desired.ArchiverPod;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodePorts;
@@ -18,6 +21,7 @@ import io.redisreplicaset.operator.reconcile.pod.PodSecurityIds;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 
 /// Creates, replaces and polls the archiver's pod of one set. It blocks, so call it off the reconcile thread.
@@ -29,6 +33,11 @@ record ArchiverPods(OperatorEnvironment env, HasMetadata set) {
 
     /// How long the kubelet gets beyond a pod's grace period. After that its Kubernetes node counts as lost.
     private static final Duration DELETION_SLACK = Duration.ofSeconds(5);
+
+    /// The time at which the kubelet was last made to refresh the pod's Secrets.
+    private static final String REFRESHED = RedisReplicaSet.GROUP + "/secrets-refreshed";
+
+    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(30);
 
     private PodResource resource() {
         return env.client()
@@ -64,7 +73,26 @@ record ArchiverPods(OperatorEnvironment env, HasMetadata set) {
                 env.writeUnlessConflict("networkpolicy", env.client().resource(policy)::create);
             }
         }
+        if (poll instanceof Poll.Reported(ArchiveReport report)
+                && !report.error().isEmpty()) {
+            refreshSecrets(pod);
+        }
         return poll;
+    }
+
+    /// A rotated password, key or certificate may be what a failing archiver lacks. The kubelet delivers it at once
+    /// if the pod changes, and otherwise within a minute or two.
+    private void refreshSecrets(Pod pod) {
+        boolean isDue = Annotations.get(pod, REFRESHED)
+                .flatMap(TimeSyntax::tryParse)
+                .filter(last -> env.wallClock().instant().isBefore(last.plus(REFRESH_INTERVAL)))
+                .isEmpty();
+        if (isDue) {
+            Map<String, String> annotations =
+                    Map.of(REFRESHED, env.wallClock().instant().toString());
+            env.patch(pod, Map.of("metadata", Map.of("annotations", annotations)));
+            env.metrics().wrote("pod");
+        }
     }
 
     /// Polls the pod, and changes nothing.
