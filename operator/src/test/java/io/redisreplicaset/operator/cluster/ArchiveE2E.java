@@ -14,6 +14,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
@@ -76,11 +77,12 @@ final class ArchiveE2E {
                         "{replicas: 2, tls: {}, networkPolicy: {enabled: true}, persistence: {enabled: true, size: 1Gi}, "
                                 + backup() + "}");
         await().atMost(UserSet.TIMEOUT).until(() -> archiving(set).contains("AWS_ACCESS_KEY_ID"));
+        applyKeys(Map.of("AWS_ACCESS_KEY_ID", "tester", "AWS_SECRET_ACCESS_KEY", "revoked"));
         await().atMost(UserSet.TIMEOUT)
                 .until(() -> CLUSTER.kubectl(
                                 "get", "pod", "ledger-archiver", "--output=jsonpath={.metadata.annotations}")
                         .contains("redisreplicaset.io/secrets-refreshed"));
-        createKeys();
+        applyKeys(Minio.KEYS);
         await().atMost(UserSet.TIMEOUT).until(() -> set.status().holds(ConditionType.ARCHIVING));
         CLUSTER.plugin("cli", "ledger", "SET", "balance", "1");
         Instant first = Instant.now().plusMillis(200);
@@ -125,7 +127,7 @@ final class ArchiveE2E {
     @Test
     @Tag("long")
     void a_sharded_set_is_restored_to_a_cut_after_a_resharding() throws IOException, InterruptedException {
-        createKeys();
+        applyKeys(Minio.KEYS);
         applySharded("orders", 1, backup());
         CLUSTER.kubectl("wait", "rrsharded/orders", "--for=condition=Archiving", "--timeout=5m");
         CLUSTER.plugin("cli", "orders", "SET", "bar", "1");
@@ -186,16 +188,16 @@ final class ArchiveE2E {
                 .serverSideApply();
     }
 
-    private static void createKeys() {
+    private static void applyKeys(Map<String, String> keys) {
         CLUSTER.client()
                 .resource(new SecretBuilder()
                         .withNewMetadata()
                         .withName("keys")
                         .endMetadata()
-                        .withStringData(Minio.KEYS)
+                        .withStringData(keys)
                         .build())
                 .inNamespace(CLUSTER.namespace())
-                .create();
+                .serverSideApply();
     }
 
     private static String store() {
