@@ -23,6 +23,7 @@
 /// | `SegmentUploader`, `FastGzip` | compresses and uploads them in order |
 /// | `StreamUpkeep` | takes bases, and applies the retention |
 /// | `CutTaker`, `CutPublisher` | takes a consistent cut of all shards; writes it once it can be restored |
+/// | `HoldRound` | the order in which a cut pauses the masters |
 /// | `ArchiveDirectory`, `StreamDirectory` | the files of one set; of one stream |
 /// | `ArchiveContents` | a listing of one archive, with its windows and flushes |
 /// | `RestoreTarget` | finds the archive and the replay for a time, a flush or the latest point |
