@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 final class Spool {
     static final long MAX_BYTES = 256L << 20;
 
-    /// What an entry counts as at least, which bounds the number of an idle set's empty segments.
+    /// The minimum size charged for an entry, which limits the number of an idle set's empty segments.
     private static final long MIN_ENTRY_BYTES = 16 * 1024;
 
     /// A finished segment.
@@ -51,7 +51,7 @@ final class Spool {
 
     synchronized void add(Entry entry) {
         entries.add(entry);
-        totalBytes.addAndGet(Math.max(MIN_ENTRY_BYTES, entry.bytes));
+        totalBytes.addAndGet(chargedBytes(entry));
         notifyAll();
     }
 
@@ -65,7 +65,7 @@ final class Spool {
 
     synchronized void remove(Entry first) throws IOException {
         entries.remove(first);
-        totalBytes.addAndGet(-Math.max(MIN_ENTRY_BYTES, first.bytes));
+        totalBytes.addAndGet(-chargedBytes(first));
         notifyAll();
         Files.delete(first.file);
     }
@@ -77,5 +77,9 @@ final class Spool {
 
     synchronized boolean isEmpty() {
         return entries.isEmpty();
+    }
+
+    private static long chargedBytes(Entry entry) {
+        return Math.max(MIN_ENTRY_BYTES, entry.bytes);
     }
 }
