@@ -15,9 +15,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ProtocolException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -38,6 +41,7 @@ import java.util.zip.ZipException;
 /// replays that at its first start, and replaces it with an RDB unless `appendonly` is on.
 final class ArchiveRestore {
     private static final String PARTIAL = "restore.partial.d";
+    private static final String LOCK_FILE = "restore.lock";
     private static final String BASE_FILE = "appendonly.aof.1.base.rdb";
     private static final String LOG_FILE = "appendonly.aof.1.incr.aof";
     private static final String MANIFEST_FILE = "appendonly.aof.manifest";
@@ -65,6 +69,28 @@ final class ArchiveRestore {
     /// Returns the result line. A damaged file is worked around if other files give the same data, as an earlier base
     /// does.
     String run() throws IOException {
+        Path lockFile = directory.resolve(LOCK_FILE);
+        try (FileChannel lock = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            if (!tryLock(lock)) {
+                throw new IOException("another restore is writing to " + directory);
+            }
+            try {
+                return restoreTarget();
+            } finally {
+                Files.deleteIfExists(lockFile);
+            }
+        }
+    }
+
+    private static boolean tryLock(FileChannel file) throws IOException {
+        try {
+            return file.tryLock() != null;
+        } catch (OverlappingFileLockException _) {
+            return false;
+        }
+    }
+
+    private String restoreTarget() throws IOException {
         RestoreToDisk.requireUnused(directory);
         RestoreTarget.Plan plan = target.plan(archive, damaged);
         // `latest` must not move to before a damaged file.

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.transfer.RestoreToDisk;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -160,6 +161,18 @@ final class ArchiveRestoreTest {
         assertThat(archive.run("restore", into, "--once").output()).startsWith("Restored the data of " + AFTER_GAP);
         Files.delete(data.directory().resolve(RestoreToDisk.MARKER_FILE));
         assertThat(archive.run("restore", into, "--once").output()).contains("already holds data");
+    }
+
+    @Test
+    void a_directory_that_another_restore_is_writing_is_refused(@TempDir Path into) throws IOException {
+        try (FileChannel other =
+                FileChannel.open(into.resolve("restore.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            assertThat(other.lock().isValid()).isTrue();
+
+            assertThat(archive.run("restore", "--into=" + into).output())
+                    .isEqualTo("another restore is writing to " + into);
+        }
+        assertThat(archive.run("restore", "--into=" + into).output()).startsWith("Restored the data of ");
     }
 
     @Test
