@@ -2,8 +2,13 @@ package io.redisreplicaset.datanode.resp;
 
 /// A hook for prefetching data for requests shortly before they run. It affects only performance.
 public interface PrefetchHook {
-    /// Loads the keys of the first few requests in `buffer[from, to)` into the CPU cache.
+    PrefetchHook NONE = (batch, _) -> batch.size();
+
+    /// Loads the keys of some requests, from index `first` on, into the CPU cache. The batch's buffer stays unchanged
+    /// until [#endBatch].
     ///
-    /// @return the buffer position of the first request that was not examined
-    int prefetchRequests(byte[] buffer, int from, int to);
+    /// @return the index of the first request that was not examined; above `first`
+    int prefetch(RequestBatch batch, int first);
+
+    default void endBatch() {}
 }

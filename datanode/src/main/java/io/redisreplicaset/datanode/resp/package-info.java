@@ -10,6 +10,7 @@
 /// | [RequestParser], [Request] | parses requests; one request |
 /// | `OffHeapReceiver`, `OffHeapArgument` | receives large arguments off-heap; one such argument |
 /// | [RequestBatch], [PrefetchHook] | parses pipelined requests ahead; the hook that prefetches for them |
+/// | [LookAheadParser] | parses a replication stream or an AOF in such batches |
 /// | [RespWriter], [RespOverflowException] | encodes replies; a reply that is too large |
 /// | [MapWriter] | writes a map and counts its fields |
 /// | [ReplyParser], [RespValue] | parses replies; one parsed reply |

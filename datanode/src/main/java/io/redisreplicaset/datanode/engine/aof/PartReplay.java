@@ -19,7 +19,6 @@ import io.redisreplicaset.datanode.persistence.aof.AofFormatException;
 import io.redisreplicaset.datanode.persistence.aof.CommandReader;
 import io.redisreplicaset.datanode.persistence.disk.AofPart;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotBlocks;
-import io.redisreplicaset.datanode.resp.PrefetchHook;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.io.IOException;
@@ -83,7 +82,11 @@ final class PartReplay {
 
     private CommandReader readerFrom(long offset) {
         return new CommandReader(
-                offset, part.writtenBytes(), Runtime.getRuntime().maxMemory() / 3 * 2, pressure::allocateForStream);
+                offset,
+                part.writtenBytes(),
+                Runtime.getRuntime().maxMemory() / 3 * 2,
+                pressure::allocateForStream,
+                applier.prefetcher().hookFor(client));
     }
 
     long offset() {
@@ -162,9 +165,7 @@ final class PartReplay {
     private void runBlock(byte[] block) throws AofFormatException, Failure {
         reader.feed(block);
         applier.beginBurst();
-        PrefetchHook prefetchHook = (buffer, from, to) -> applier.prefetcher().prefetch(client, buffer, from, to);
         for (Request request = reader.next(); request != null; request = reader.next()) {
-            reader.prefetch(prefetchHook);
             discarded.clear();
             UnappliedCommand failed = applier.apply(client, request, discarded);
             // Ignore a failed SCRIPT command. Redis before 7.0 wrote those to the AOF, but replay does not need them,

@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.keyspace.Prefetch;
+import io.redisreplicaset.datanode.resp.PrefetchHook;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RequestBatch;
 import java.util.function.IntConsumer;
@@ -21,7 +22,7 @@ public final class PipelinePrefetcher {
 
     private final Keyspace keyspace;
     private final CommandTable commands;
-    private final RequestBatch ahead = new RequestBatch();
+
     private final IntConsumer noteKey = this::noteKey;
 
     private final Prefetch keys;
@@ -35,19 +36,19 @@ public final class PipelinePrefetcher {
         this.keys = new Prefetch(keyspace.memory());
     }
 
-    /// Prefetches the keys of the next requests in `buffer[from, to)`, for a caller that has its own parser.
-    ///
-    /// @return the position of the first request that was not examined
-    public int prefetch(Client client, byte[] buffer, int from, int to) {
-        if (keyspace.memory().usedBytes() < MIN_BYTES) {
-            return to;
-        }
-        ahead.parse(buffer, from, to);
-        int next = prefetch(client, ahead, 0);
-        int position = next == ahead.size() && !ahead.isFull() ? to : ahead.end(next - 1);
-        ahead.clear();
-        forgetHashes();
-        return position;
+    /// Returns a hook that prefetches from the client's selected database.
+    public PrefetchHook hookFor(Client client) {
+        return new PrefetchHook() {
+            @Override
+            public int prefetch(RequestBatch batch, int first) {
+                return PipelinePrefetcher.this.prefetch(client, batch, first);
+            }
+
+            @Override
+            public void endBatch() {
+                forgetHashes();
+            }
+        };
     }
 
     /// Prefetches the keys of the batch's requests from index `first` on. Lookups of these keys reuse their hashes, so

@@ -88,7 +88,10 @@ final class UpstreamStream implements StreamReader.Applier {
         this.env = env;
         this.stats = stats;
         this.applier = applier;
-        this.reader = new StreamReader(applier.arguments(), pressure::clearHeapForStream);
+        this.reader = new StreamReader(
+                applier.arguments(),
+                pressure::clearHeapForStream,
+                applier.prefetcher().hookFor(client));
         this.client = client;
         this.sink = sink;
         this.membership = membership;
@@ -110,11 +113,6 @@ final class UpstreamStream implements StreamReader.Applier {
             isTaking = false;
             releaseIfOver();
         }
-    }
-
-    @Override
-    public int prefetchRequests(byte[] buffer, int from, int to) {
-        return applier.prefetcher().prefetch(client, buffer, from, to);
     }
 
     /// The error that requires closing the link; null if there is none.

@@ -10,7 +10,9 @@ import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
 import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
 import io.redisreplicaset.datanode.engine.propagation.WriteObserver;
 import io.redisreplicaset.datanode.replication.replica.StreamReader;
+import io.redisreplicaset.datanode.resp.PrefetchHook;
 import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.resp.RequestBatch;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.slots.Migration;
@@ -49,7 +51,6 @@ final class SlotImport implements WriteObserver {
     private final StreamReader reader;
     private final RespWriter discarded = new RespWriter();
     private Optional<MigrationFailure> failure = Optional.empty();
-    private boolean wasStringBatch;
     private int evictionMisses;
 
     /// @param sender the connection on which `BEGIN` arrived
@@ -69,7 +70,7 @@ final class SlotImport implements WriteObserver {
         this.client = new Client(
                 0, new NullConnection("slot-import"), parts.env().clock().unixMillis());
         MemoryPressure pressure = parts.memoryLimits().pressure();
-        this.reader = new StreamReader(pressure::allocateForClient, pressure::clearHeapForStream);
+        this.reader = new StreamReader(pressure::allocateForClient, pressure::clearHeapForStream, new KeyPrefetch());
         client.markSlotImport();
     }
 
@@ -184,8 +185,7 @@ final class SlotImport implements WriteObserver {
         switch (request.is(0, "select") ? WriteFilter.Scope.MIGRATING : filter.scopeOf(request)) {
             case MIGRATING -> {
                 growth.step();
-                wasStringBatch = StringBatchImport.accepts(request);
-                if (!wasStringBatch) {
+                if (!StringBatchImport.accepts(request)) {
                     execute(request).ifPresent(this::onUnapplied);
                 } else if (!StringBatchImport.apply(parts, client.database(), request)) {
                     failForMemory();
@@ -226,12 +226,22 @@ final class SlotImport implements WriteObserver {
         }
     }
 
-    private final class CommandApplier implements StreamReader.Applier {
+    /// Skips the batches of strings, which prefetch their own keys.
+    private final class KeyPrefetch implements PrefetchHook {
         @Override
-        public int prefetchRequests(byte[] buffer, int from, int to) {
-            // A batch of strings prefetches its own keys, and is usually followed by another.
-            return wasStringBatch ? from : applier.prefetcher().prefetch(client, buffer, from, to);
+        public int prefetch(RequestBatch batch, int first) {
+            return StringBatchImport.accepts(batch.request(first))
+                    ? first + 1
+                    : applier.prefetcher().prefetch(client, batch, first);
         }
+
+        @Override
+        public void endBatch() {
+            applier.prefetcher().forgetHashes();
+        }
+    }
+
+    private final class CommandApplier implements StreamReader.Applier {
 
         @Override
         public StreamReader.After run(Request request) {

@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.persistence.aof;
 
 import io.redisreplicaset.datanode.buffer.SharedBytes;
+import io.redisreplicaset.datanode.resp.LookAheadParser;
 import io.redisreplicaset.datanode.resp.PrefetchHook;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RequestParser;
@@ -24,15 +25,12 @@ public final class CommandReader {
     private static final int SPARE_BYTES = 256 * 1024;
 
     private final RequestParser parser;
+    private final LookAheadParser requests;
     private final AofCommitReader commitReader = new AofCommitReader();
     private final long fileBytes;
     private final long maxCommandBytes;
 
     private byte[] buffer = new byte[0];
-
-    /// The commands before this buffer position have already had their keys loaded into the CPU cache by a
-    /// [PrefetchHook].
-    private int prefetchedTo;
 
     private int at;
     private int end;
@@ -55,8 +53,10 @@ public final class CommandReader {
     /// @param offset the file offset of the first byte that will be fed
     /// @param fileBytes input beyond this file length is ignored
     /// @param maxCommandBytes the heap limit for one command
-    public CommandReader(long offset, long fileBytes, long maxCommandBytes, SharedBytes.Source largeArguments) {
+    public CommandReader(
+            long offset, long fileBytes, long maxCommandBytes, SharedBytes.Source largeArguments, PrefetchHook hook) {
         this.parser = new RequestParser(largeArguments);
+        this.requests = new LookAheadParser(parser, hook);
         this.offset = offset;
         this.completeOffset = offset;
         this.committedOffset = offset;
@@ -67,6 +67,7 @@ public final class CommandReader {
 
     /// Supplies the next block. Call it after [#next] has returned null.
     public void feed(byte[] block) throws AofFormatException {
+        requests.endBatch();
         int kept = end - at;
         int usable = Math.clamp(fileBytes - offset - kept - divertedBytes, 0, block.length);
         int diverted = parser.divert(block, 0, usable);
@@ -81,7 +82,6 @@ public final class CommandReader {
         }
         System.arraycopy(block, diverted, target, kept, count);
         buffer = target;
-        prefetchedTo = 0;
         at = 0;
         end = kept + count;
     }
@@ -98,13 +98,6 @@ public final class CommandReader {
         return (int) Math.min(fileBytes - offset, withSpare);
     }
 
-    /// Lets `hook` load the keys of the next commands into the CPU cache. No command is passed twice.
-    public void prefetch(PrefetchHook hook) {
-        if (at >= prefetchedTo) {
-            prefetchedTo = hook.prefetchRequests(buffer, at, end);
-        }
-    }
-
     /// Returns the next command, valid until the next call; null if more input is needed.
     public @Nullable Request next() throws AofFormatException {
         while (at < end && buffer[at] == '#') {
@@ -112,34 +105,34 @@ public final class CommandReader {
                 return null;
             }
         }
-        if (at == end || !readCommand()) {
+        Request request = at == end ? null : readCommand();
+        if (request == null) {
             return null;
         }
-        Request request = parser.request();
         if (request.count() == 0 || !request.isCanonical()) {
             throw new AofFormatException(offset, "a command with a name, whose lines end with CR LF", "other bytes");
         }
         isInTransaction = isInTransaction ? !request.is(0, "exec") : request.is(0, "multi");
         hasUncommitted |= !isInTransaction;
         if (!request.hasOffHeap()) {
-            commitReader.command(buffer, at, parser.consumed());
+            commitReader.command(buffer, at, requests.consumed());
         } else if (!request.isTruncated()) {
             request.writeWireBytes(commitReader::command);
         }
         offset += divertedBytes;
         divertedBytes = 0;
         divertedSearch = null;
-        pass(parser.consumed());
+        pass(requests.consumed());
         return request;
     }
 
-    private boolean readCommand() throws AofFormatException {
+    private @Nullable Request readCommand() throws AofFormatException {
         if (buffer[at] != '*') {
             throw new AofFormatException(
                     offset, "'*' or '#'", "0x" + HexFormat.of().toHexDigits(buffer[at]));
         }
         try {
-            return parser.parse(buffer, at, end);
+            return requests.next(buffer, at, end);
         } catch (RespProtocolException broken) {
             throw new AofFormatException(
                     offset + divertedBytes + parser.parsedBytes(),
@@ -161,7 +154,6 @@ public final class CommandReader {
         }
         AofCommitRecord found = commitReader.annotation(buffer, at, lineEnd + 1 - at, offset);
         pass(lineEnd + 1 - at);
-        prefetchedTo = at;
         if (found != null) {
             commitRecord = found;
             committedOffset = offset;
@@ -211,6 +203,7 @@ public final class CommandReader {
 
     /// Releases the off-heap arguments of the last command.
     public void close() {
+        requests.endBatch();
         parser.reset();
     }
 

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.replication.replica;
 
 import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
+import io.redisreplicaset.datanode.resp.LookAheadParser;
 import io.redisreplicaset.datanode.resp.PrefetchHook;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RequestParser;
@@ -19,11 +20,7 @@ import java.util.function.LongConsumer;
 /// bytes are reported verbatim, so sub-replicas get the same stream at the same offsets.
 public final class StreamReader {
     /// Executes the parsed requests.
-    public interface Applier extends PrefetchHook {
-        @Override
-        default int prefetchRequests(byte[] buffer, int from, int to) {
-            return to;
-        }
+    public interface Applier {
 
         /// Runs one request.
         After run(Request request);
@@ -79,6 +76,7 @@ public final class StreamReader {
     private static final long MAX_BULK_BYTES = Integer.MAX_VALUE - 1024;
 
     private final RequestParser parser;
+    private final LookAheadParser requests;
     private final LongConsumer reserveHeap;
 
     /// Buffers replication input that cannot be applied yet: a MULTI block that lacks its EXEC, and any partly
@@ -98,10 +96,11 @@ public final class StreamReader {
 
     /// @param reserveHeap called before a large command or transaction is buffered, with the extra heap bytes that
     ///     it needs
-    public StreamReader(SharedBytes.Source largeArguments, LongConsumer reserveHeap) {
+    public StreamReader(SharedBytes.Source largeArguments, LongConsumer reserveHeap, PrefetchHook hook) {
         this.reserveHeap = reserveHeap;
         parser = new RequestParser(largeArguments);
         parser.limits(MAX_BULK_BYTES, true);
+        requests = new LookAheadParser(parser, hook);
     }
 
     /// Discards unapplied input. The next connection resumes from the last applied offset.
@@ -169,30 +168,36 @@ public final class StreamReader {
     ///
     /// @return the buffer position up to which commands are fully applied, or -1 if all input must be discarded
     private int run(byte[] buffer, int reported, int at, int to, Applier applier) {
+        try {
+            return runRequests(buffer, reported, at, to, applier);
+        } finally {
+            requests.endBatch();
+        }
+    }
+
+    private int runRequests(byte[] buffer, int reported, int at, int to, Applier applier) {
         int reportedTo = reported;
         int completeEnd = reported;
         runEnd = at;
-        int prefetchedTo = at;
         while (runEnd < to) {
+            Request request;
             try {
-                if (!parser.parse(buffer, runEnd, to)) {
-                    break;
-                }
+                request = requests.next(buffer, runEnd, to);
             } catch (RespProtocolException broken) {
                 stop(applier, buffer, reportedTo, completeEnd);
                 throw broken;
             }
-            if (runEnd >= prefetchedTo) {
-                prefetchedTo = applier.prefetchRequests(buffer, runEnd, to);
+            if (request == null) {
+                break;
             }
             int start = runEnd;
-            runEnd += parser.consumed();
-            After after = applier.run(parser.request());
+            runEnd += requests.consumed();
+            After after = applier.run(request);
             if (after == After.STOP) {
                 stop(applier, buffer, reportedTo, completeEnd);
                 return -1;
             }
-            if (parser.request().hasOffHeap()) {
+            if (request.hasOffHeap()) {
                 boolean shouldContinue = completeEnd == reportedTo
                         || reportApplied(applier, buffer, reportedTo, completeEnd - reportedTo);
                 setAside.append(buffer, completeEnd, start - completeEnd);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
+import io.redisreplicaset.datanode.resp.RequestBatch;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.List;
@@ -20,7 +21,9 @@ final class PipelinePrefetcherTest {
     private final RespWriter requests = new RespWriter();
 
     private int prefetchFrom(int from) {
-        return node.engine.prefetcher().prefetch(client.client(), requests.buffer(), from, requests.length());
+        RequestBatch batch = new RequestBatch();
+        assertThat(batch.parse(requests.buffer(), from, requests.length())).isTrue();
+        return batch.end(node.engine.prefetcher().prefetch(client.client(), batch, 0) - 1);
     }
 
     @Test
@@ -34,7 +37,7 @@ final class PipelinePrefetcherTest {
 
         int first = prefetchFrom(0);
         assertThat(first).isEqualTo(whole / 50 * 32);
-        assertThat(prefetchFrom(first)).isEqualTo(requests.length());
+        assertThat(prefetchFrom(first)).isEqualTo(whole);
     }
 
     /// Returns the allocations prefetched last for LLEN on three lists, in a database with `keys` other keys.

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.persistence.aof;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.datanode.resp.PrefetchHook;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.io.ByteArrayOutputStream;
@@ -36,7 +37,7 @@ final class CommandReaderTest {
     }
 
     private static CommandReader read(byte[] bytes, int length, int blockBytes) throws AofFormatException {
-        CommandReader reader = new CommandReader(0, length, 1000, _ -> null);
+        CommandReader reader = new CommandReader(0, length, 1000, _ -> null, PrefetchHook.NONE);
         for (int at = 0; at < bytes.length; at += blockBytes) {
             reader.feed(Arrays.copyOfRange(bytes, at, Math.min(bytes.length, at + blockBytes)));
             for (Request next = reader.next(); next != null; next = reader.next()) {

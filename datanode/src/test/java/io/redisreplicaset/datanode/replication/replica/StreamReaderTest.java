@@ -9,6 +9,7 @@ import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.replication.replica.StreamReader.After;
+import io.redisreplicaset.datanode.resp.PrefetchHook;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
 import io.redisreplicaset.datanode.resp.RespWriter;
@@ -75,7 +76,7 @@ final class StreamReaderTest {
         }
     }
 
-    private final StreamReader reader = new StreamReader(_ -> null, _ -> {});
+    private final StreamReader reader = new StreamReader(_ -> null, _ -> {}, PrefetchHook.NONE);
     private final Recorder node = new Recorder();
 
     private static byte[] requests(String... names) {
@@ -104,7 +105,9 @@ final class StreamReaderTest {
             try (Memory memory = CheckedMemory.reserve()) {
                 AtomicInteger left = new AtomicInteger(deferrals);
                 StreamReader deferring = new StreamReader(
-                        SharedBytes.Source.of(memory::allocateDetached, _ -> left.getAndDecrement() > 0), _ -> {});
+                        SharedBytes.Source.of(memory::allocateDetached, _ -> left.getAndDecrement() > 0),
+                        _ -> {},
+                        PrefetchHook.NONE);
                 Recorder replica = new Recorder();
                 for (int at = 0; at < bytes.length; at += readBytes) {
                     assertThat(memory.detachedBytes() > 0).isEqualTo(at > deferrals * readBytes);
