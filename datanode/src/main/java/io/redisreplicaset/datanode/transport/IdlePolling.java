@@ -1,6 +1,8 @@
 package io.redisreplicaset.datanode.transport;
 
 import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.polling.BusyPoll;
+import io.redisreplicaset.datanode.polling.PollBackoff;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 
@@ -17,16 +19,15 @@ final class IdlePolling {
 
     static final long TIMER_SLACK_NANOS = 50_000;
 
-    private final Clock clock;
     private final IntSupplier poll;
     private final LongConsumer pause;
-    private final PollBackoff busyPollBackoff = new PollBackoff();
+    private final BusyPoll busyPoll;
     private final PollBackoff pauseBackoff = new PollBackoff();
 
     /// @param poll processes the ready events without blocking, and returns their number
     /// @param pause blocks for the given nanoseconds
     IdlePolling(Clock clock, IntSupplier poll, LongConsumer pause) {
-        this.clock = clock;
+        this.busyPoll = new BusyPoll(clock::nanos, BUSY_POLL_NANOS, () -> poll.getAsInt() > 0);
         this.poll = poll;
         this.pause = pause;
     }
@@ -38,7 +39,7 @@ final class IdlePolling {
         if (mayPause && nanos >= PAUSE_NANOS + TIMER_SLACK_NANOS && pauseBackoff.isWorthTrying()) {
             return poll.getAsInt() > 0 || pauseAndPoll();
         }
-        return nanos >= BUSY_POLL_NANOS && busyPollBackoff.isWorthTrying() && busyPoll();
+        return nanos >= BUSY_POLL_NANOS && busyPoll.run();
     }
 
     private boolean pauseAndPoll() {
@@ -51,17 +52,5 @@ final class IdlePolling {
             pauseBackoff.recordMiss();
         }
         return events > 0;
-    }
-
-    private boolean busyPoll() {
-        long end = clock.nanos() + BUSY_POLL_NANOS;
-        while (poll.getAsInt() == 0) {
-            if (clock.nanos() - end >= 0) {
-                busyPollBackoff.recordMiss();
-                return false;
-            }
-        }
-        busyPollBackoff.recordHit();
-        return true;
     }
 }

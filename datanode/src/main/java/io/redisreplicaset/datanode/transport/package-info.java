@@ -17,7 +17,7 @@
 /// | file | responsibility |
 /// |---|---|
 /// | [MainEventLoop] | the main event loop |
-/// | `IdlePolling`, `PollBackoff` | polls before the loop sleeps; less often if that finds nothing |
+/// | `IdlePolling` | polls before the loop sleeps |
 /// | [ReadCoalescing] | when the loop may pause so that requests accumulate |
 /// | [IoThreads], [MainThreadQueue] | `io-threads`; their queue |
 /// | [QueryBufferPool] | reuses the arrays of query buffers |

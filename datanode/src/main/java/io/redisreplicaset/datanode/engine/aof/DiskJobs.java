@@ -137,6 +137,7 @@ final class DiskJobs {
         }
         attempt.isOver = true;
         mainThread.execute(() -> {});
+        disk.expectTask();
     }
 
     /// Runs all queued jobs, blocking the event loop.

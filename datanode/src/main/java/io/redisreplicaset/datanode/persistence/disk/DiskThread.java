@@ -1,7 +1,9 @@
 package io.redisreplicaset.datanode.persistence.disk;
 
+import io.redisreplicaset.datanode.polling.BusyPoll;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -19,6 +21,11 @@ public final class DiskThread implements DiskWorker {
 
     private static final long IDLE_THREAD_SECONDS = 10;
 
+    /// Long enough for the main thread to wake up, handle a result and submit the next task.
+    private static final long POLL_NANOS = 100_000;
+
+    private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>(MAX_TASKS);
+    private final BusyPoll nextTask = new BusyPoll(System::nanoTime, POLL_NANOS, this::hasTaskOrYields);
     private final ThreadPoolExecutor thread;
     private final Duration timeout;
 
@@ -33,7 +40,7 @@ public final class DiskThread implements DiskWorker {
                 1,
                 IDLE_THREAD_SECONDS,
                 TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(MAX_TASKS),
+                tasks,
                 Thread.ofPlatform().daemon().name(name).factory());
         thread.allowCoreThreadTimeOut(true);
     }
@@ -41,6 +48,20 @@ public final class DiskThread implements DiskWorker {
     @Override
     public void execute(Runnable task) {
         thread.execute(task);
+    }
+
+    @Override
+    public void expectTask() {
+        boolean _ = nextTask.run();
+    }
+
+    /// Yields because the kernel often wakes the main thread on this thread's CPU.
+    private boolean hasTaskOrYields() {
+        boolean hasTask = !tasks.isEmpty();
+        if (!hasTask) {
+            Thread.yield();
+        }
+        return hasTask;
     }
 
     @Override

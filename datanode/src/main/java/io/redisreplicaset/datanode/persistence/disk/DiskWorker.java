@@ -14,4 +14,8 @@ public interface DiskWorker extends Executor {
     ///
     /// @throws IOException on a disk error or timeout; after a timeout the task may still run
     void await(Work work) throws IOException;
+
+    /// Called at the end of a task, on the worker's thread, if another may follow within microseconds. The thread may
+    /// then poll for it, which leaves the disk idle for less time than a sleep and a wakeup.
+    default void expectTask() {}
 }

@@ -1,4 +1,4 @@
-package io.redisreplicaset.datanode.transport;
+package io.redisreplicaset.datanode.polling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

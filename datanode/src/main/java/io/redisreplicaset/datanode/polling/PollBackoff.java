@@ -1,9 +1,9 @@
-package io.redisreplicaset.datanode.transport;
+package io.redisreplicaset.datanode.polling;
 
-/// Decides whether the event loop polls for requests before it sleeps. Unsuccessful polls back off exponentially, so an
+/// Decides whether a thread polls for work before it sleeps. Unsuccessful polls back off exponentially, so an
 /// idle node uses almost no CPU.
-final class PollBackoff {
-    /// When polling keeps finding no requests, the event loop skips it up to this many times before trying again.
+public final class PollBackoff {
+    /// When polling keeps finding no work, the thread skips it up to this many times before trying again.
     private static final int MAX_SKIPPED_POLLS = 64;
 
     /// The number of unsuccessful polls tolerated before backoff starts.
@@ -13,7 +13,7 @@ final class PollBackoff {
     private int pollsToSkip;
 
     /// Whether to poll this time. Call it once before each sleep.
-    boolean isWorthTrying() {
+    public boolean isWorthTrying() {
         if (pollsToSkip > 0) {
             pollsToSkip--;
             return false;
@@ -21,11 +21,11 @@ final class PollBackoff {
         return true;
     }
 
-    void recordHit() {
+    public void recordHit() {
         misses = Math.max(0, misses - 1);
     }
 
-    void recordMiss() {
+    public void recordMiss() {
         misses = Math.min(misses + 1, TOLERATED_MISSES + Integer.numberOfTrailingZeros(MAX_SKIPPED_POLLS) + 1);
         pollsToSkip = misses <= TOLERATED_MISSES ? 0 : 1 << (misses - TOLERATED_MISSES - 1);
     }

@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.datanode.polling;
+
+import org.jspecify.annotations.NullMarked;
