@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.command;
 
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.replication.master.SendPacer.Occasion;
 import io.redisreplicaset.datanode.resp.RespWriter;
 
 /// The interface through which commands control replication.
@@ -45,6 +46,11 @@ public interface ReplicationControl {
 
     /// Asks all replicas to ack soon.
     void requestAcks();
+
+    /// Sends new and deferred writes to the replicas for which they are due on this occasion.
+    ///
+    /// @return whether any writes were waiting
+    boolean offerStream(Occasion occasion, long nowNanos);
 
     /// DEBUG REPLICATE: sends a command to the replicas without running it on this node.
     void replicate(byte[]... arguments);

@@ -14,6 +14,7 @@ import io.redisreplicaset.datanode.engine.dispatch.ReplicaStrayReply;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.replication.master.SendPacer.Occasion;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.function.Consumer;
@@ -139,6 +140,7 @@ public final class Engine implements ParkedClients.Service {
         passReplies(client);
         iteration.stampAnnouncements();
         writePath.replyGate().closeAfterReplies(client);
+        boolean _ = node.replication().offerStream(Occasion.MID_ITERATION, dispatcher.burstNanos());
     }
 
     /// Replies to malformed input with a protocol error, and disconnects the client.

@@ -11,6 +11,7 @@ import io.redisreplicaset.datanode.engine.port.EnginePorts;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.engine.state.Diagnostics;
+import io.redisreplicaset.datanode.replication.master.SendPacer.Occasion;
 
 /// The engine as the event loop sees it: what runs between requests, and how long the loop may sleep. Main thread only.
 public final class Scheduler {
@@ -70,6 +71,9 @@ public final class Scheduler {
             part.endOfIteration(now);
         }
         waiting.serve(now);
+        if (waiting.parked().hasAckWaiters()) {
+            flushStream();
+        }
         invalidations.endOfIteration();
         iteration.endCommands();
         writePath.replyGate().expire(now);
@@ -101,6 +105,19 @@ public final class Scheduler {
         return nanos;
     }
 
+    /// Sends what was deferred while requests kept arriving. Called when the event loop has found no more work.
+    ///
+    /// @param nanos the last result of [#maySleepNanos]
+    /// @return how long the event loop may sleep now
+    public long beforeSleep(long nanos) {
+        return ports.replication().offerStream(Occasion.BEFORE_SLEEP, clock.nanos()) ? maySleepNanos() : nanos;
+    }
+
+    /// Sends all deferred writes to all replicas.
+    public void flushStream() {
+        boolean _ = ports.replication().offerStream(Occasion.URGENT, clock.nanos());
+    }
+
     public long commandsProcessed() {
         return diagnostics.stats().commandsProcessed;
     }
@@ -108,7 +125,9 @@ public final class Scheduler {
     /// Whether the next event may be one that a write's reply waits for: an acknowledgement or an fsync on a master,
     /// the replication stream or a proxied reply on a replica.
     public boolean isOnCommitPath() {
-        return writePath.replyGate().heldReplies() > 0 || ports.replication().isReplica();
+        return writePath.replyGate().heldReplies() > 0
+                || waiting.parked().hasAckWaiters()
+                || ports.replication().isReplica();
     }
 
     /// Sets the callback that serves other clients during a long script.
@@ -122,6 +141,7 @@ public final class Scheduler {
     ///
     /// @param refusesClients whether clients get `-BUSY` instead of waiting
     void duringScript(boolean refusesClients) {
+        flushStream();
         dispatcher.scriptYield().holdClients(!refusesClients);
         dispatcher.scriptYield().serve(() -> {
             if (ports.membership().isMember()) {

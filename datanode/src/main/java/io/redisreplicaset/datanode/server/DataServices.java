@@ -73,7 +73,7 @@ record DataServices(
                 scheduler,
                 loads,
                 replication);
-        snapshots.beforeBlockingSave(replication::yieldDiskToSave);
+        snapshots.beforeBlockingSave(replication::beforeBlockingSave);
         return new DataServices(disk, loads, scheduler, replication, snapshots);
     }
 

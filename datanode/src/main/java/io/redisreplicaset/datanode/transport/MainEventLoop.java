@@ -34,6 +34,7 @@ public final class MainEventLoop {
     private final HostResolver resolver;
     private final MainThreadQueue inbox;
     private final byte[] scratch = new byte[READ_BYTES];
+    private final SharedReadBuffer readBuffer = new SharedReadBuffer(READ_BYTES);
     private final ReplyBatch replies = new ReplyBatch();
     private final IdlePolling idlePolling;
     private final ReadCoalescing readCoalescing = new ReadCoalescing();
@@ -109,6 +110,11 @@ public final class MainEventLoop {
         return scratch;
     }
 
+    /// A read buffer for connections on this event loop to share.
+    public SharedReadBuffer readBuffer() {
+        return readBuffer;
+    }
+
     /// All connections share one batch. A second one exists for the requests that are served during a long script.
     public RequestBatch borrowBatch() {
         return idleBatches.isEmpty() ? new RequestBatch() : idleBatches.pop();
@@ -161,6 +167,7 @@ public final class MainEventLoop {
         if (cause != null) {
             throw new IllegalStateException("internal error on the main thread", cause);
         }
+        scheduler.flushStream();
         for (int i = 0; i < unflushed.size(); i++) {
             unflushed.get(i).flush();
         }
@@ -179,7 +186,7 @@ public final class MainEventLoop {
         // Never poll with io_uring. It reports completed writes as events, which would be mistaken for new requests.
         boolean foundWork = !kind.defersWrites() && idlePolling.run(nanos, mayPause);
         if (!foundWork) {
-            loop.run(Math.min(MAX_SLEEP_NANOS, nanos));
+            loop.run(Math.clamp(scheduler.beforeSleep(nanos), 1, MAX_SLEEP_NANOS));
         }
     }
 
@@ -221,6 +228,7 @@ public final class MainEventLoop {
         while (!loop.isTerminated()) {
             loop.runNow();
         }
+        readBuffer.release();
     }
 
     /// Makes [#run] return after the current iteration. Thread-safe.

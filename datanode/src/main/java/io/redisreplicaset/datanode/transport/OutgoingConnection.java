@@ -9,7 +9,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
-import io.netty.channel.FixedRecvByteBufAllocator;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.failure.PlainReason;
 import io.redisreplicaset.datanode.resp.RespLimits;
@@ -80,7 +79,7 @@ public abstract class OutgoingConnection extends ChannelInboundHandlerAdapter {
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE))
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-                .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(MainEventLoop.READ_BYTES))
+                .option(ChannelOption.RECVBUF_ALLOCATOR, mainLoop.readBuffer())
                 .handler(this);
         configure(bootstrap);
         ChannelFuture connecting = bootstrap.connect(target);

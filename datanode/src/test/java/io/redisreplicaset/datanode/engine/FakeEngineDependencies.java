@@ -15,6 +15,7 @@ import io.redisreplicaset.datanode.engine.port.ProcessControl;
 import io.redisreplicaset.datanode.engine.port.ServerState;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.WriteVerdict;
+import io.redisreplicaset.datanode.replication.master.SendPacer.Occasion;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -235,6 +236,11 @@ public final class FakeEngineDependencies {
         public int replicasAt(long offset) {
             replicasCounted++;
             return offset <= ackedOffset ? replicasWithEverything : 0;
+        }
+
+        @Override
+        public boolean offerStream(Occasion occasion, long nowNanos) {
+            return false;
         }
 
         @Override

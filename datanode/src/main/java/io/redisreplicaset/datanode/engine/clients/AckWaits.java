@@ -41,6 +41,10 @@ final class AckWaits {
         }
     }
 
+    boolean isEmpty() {
+        return waits.isEmpty();
+    }
+
     void remove(Client client) {
         Wait wait = waits.remove(client);
         if (wait != null) {

@@ -71,6 +71,11 @@ public final class ParkedClients {
         others.remove(client);
     }
 
+    /// Whether a client is blocked in WAIT or WAITAOF.
+    public boolean hasAckWaiters() {
+        return !forAcks.isEmpty();
+    }
+
     /// Resumes or answers the clients whose wait is over.
     public void serve(long nowNanos) {
         held.release(nowNanos);

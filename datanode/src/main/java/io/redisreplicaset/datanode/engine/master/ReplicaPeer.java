@@ -10,6 +10,7 @@ import io.redisreplicaset.datanode.replication.master.CommitFeed;
 import io.redisreplicaset.datanode.replication.master.OutputLimitWatch;
 import io.redisreplicaset.datanode.replication.master.ProgressWatch;
 import io.redisreplicaset.datanode.replication.master.ReplicaSession;
+import io.redisreplicaset.datanode.replication.master.SendPacer;
 import org.jspecify.annotations.Nullable;
 
 /// The master's state for one replica: its REPLCONF options and, after PSYNC, its session and backlog reader.
@@ -53,6 +54,10 @@ public final class ReplicaPeer {
 
     final CatchUpThrottle throttle;
     final ProgressWatch progress;
+    public final SendPacer pacer;
+
+    /// Whether the pacer is holding back a part of the stream.
+    boolean isDeferred;
 
     /// Whether writers would wait for this replica rather than overflow its buffer.
     boolean holdsWriters;
@@ -79,6 +84,7 @@ public final class ReplicaPeer {
     ReplicaPeer(Client client, ReplicaOutput output, long nowNanos) {
         this.throttle = new CatchUpThrottle(nowNanos);
         this.progress = new ProgressWatch(nowNanos);
+        this.pacer = new SendPacer(nowNanos);
         this.client = client;
         this.output = output;
     }

@@ -1,7 +1,5 @@
 package io.redisreplicaset.datanode.engine.master;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
@@ -11,14 +9,12 @@ import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
-import io.redisreplicaset.datanode.replication.CommitNotice;
 import io.redisreplicaset.datanode.replication.backlog.Backlog;
 import io.redisreplicaset.datanode.replication.backlog.BacklogReader;
 import io.redisreplicaset.datanode.replication.master.AckLedger;
-import io.redisreplicaset.datanode.replication.master.ArchiveFeed;
-import io.redisreplicaset.datanode.replication.master.CommitFeed;
 import io.redisreplicaset.datanode.replication.master.OutputLimitWatch;
 import io.redisreplicaset.datanode.replication.master.ReplicaSession;
+import io.redisreplicaset.datanode.replication.master.SendPacer.Occasion;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -26,10 +22,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// The registry of this node's replicas: sends them the replication stream, records their acks, and disconnects those
 /// that fall too far behind.
@@ -46,7 +40,7 @@ public final class ReplicaRegistry {
     private final WritePath writePath;
     private final MemoryLimits memoryLimits;
     private final ReplicaOutput.Source outputs;
-    private final BooleanSupplier isServingMaster;
+    private final StreamSender sender;
     private final Backlog backlog;
     private final ReplicaBackPressure backPressure;
 
@@ -61,7 +55,6 @@ public final class ReplicaRegistry {
     private Consumer<FullSyncTransfer> abandonedTransferListener = fullSync -> {};
     private long emptySinceNanos;
     private long awaitedOffset;
-    private long pumpedOffset;
 
     // Whether any hash had field TTLs in the last event-loop iteration.
     private boolean hasFieldTimes;
@@ -79,7 +72,7 @@ public final class ReplicaRegistry {
             Backlog backlog,
             ReplicaOutput.Source outputs,
             BooleanSupplier isServingMaster) {
-        this.isServingMaster = isServingMaster;
+        this.sender = new StreamSender(env.clock(), stats, writePath, attached, isServingMaster);
         this.backlog = backlog;
         this.env = env;
         this.stats = stats;
@@ -183,41 +176,38 @@ public final class ReplicaRegistry {
 
     // ---- Sending the replication stream, and recording acks
 
-    /// Sends the pending replication stream to every online replica, until its connection is full.
+    /// Sends the pending replication stream to every online replica for which it is due.
     ///
-    /// @param commitOffset sent to the replicas that support a [CommitNotice]
-    public void pump(long commitOffset) {
+    /// @param commitOffset sent to the replicas that support commit notices
+    public void pump(long commitOffset, Occasion occasion, long nowNanos) {
         trackFieldTtls();
-        pumpedOffset = writePath.stream().offset();
-        for (int i = 0; i < attached.size(); i++) {
-            ReplicaPeer peer = attached.get(i);
-            // The time notices of a master that may have a successor would claim that nothing was written.
-            if (peer.archive == null || isServingMaster.getAsBoolean()) {
-                pump(peer, commitOffset);
-            }
-        }
+        sender.pump(commitOffset, occasion, nowNanos);
+    }
+
+    /// See [StreamSender#hasWorkFor].
+    public boolean hasWorkFor(Occasion occasion, long nowNanos) {
+        return sender.hasWorkFor(occasion, nowNanos);
     }
 
     /// Recomputes how far this master may get ahead of its replicas before client writes must wait.
     ///
-    /// @param commitOffset the offset that a quorum has acknowledged; [CommitNotice#UNTRACKED] unless this is a
+    /// @param commitOffset the offset that a quorum has acknowledged; `CommitNotice.UNTRACKED` unless this is a
     ///     master with `Quorum` durability
     public void limitWrites(long commitOffset, long nowNanos) {
         long maxBytes = memoryLimits.use().bufferLimits().outputBytes();
         backPressure.update(replicas, limits(env.settings(), maxBytes), commitOffset, nowNanos);
     }
 
-    /// How long the event loop may sleep. Returns 0 if writes ran after the last send to the replicas ([#pump]), so
-    /// that they are sent without delay.
-    public long nanosUntilNextRun() {
-        long nanos = backPressure.nanosUntilNextRun();
+    /// How long the event loop may sleep.
+    public long nanosUntilNextRun(long nowNanos) {
+        long nanos = Math.min(backPressure.nanosUntilNextRun(), sender.nanosUntilNextRun(nowNanos));
         for (int i = 0; i < attached.size(); i++) {
             FullSyncTransfer transfer = attached.get(i).transfer();
             if (transfer != null) {
                 nanos = Math.min(nanos, transfer.nanosUntilNextRun());
             }
         }
-        return !attached.isEmpty() && pumpedOffset != writePath.stream().offset() ? 0 : nanos;
+        return nanos;
     }
 
     /// Tracks the last offset with hash field TTLs, and disconnects replicas that may not support them. Those would
@@ -251,52 +241,6 @@ public final class ReplicaRegistry {
     /// Whether the stream from `fromOffset` may have hash field TTLs, which this replica may not support.
     boolean isTooOldFor(ReplicaPeer peer, long fromOffset) {
         return !peer.supportsFieldTtls && fromOffset <= lastFieldTtlOffset;
-    }
-
-    private void pump(ReplicaPeer peer, long commitOffset) {
-        BacklogReader reader = peer.reader();
-        if (reader == null || !peer.attachedSession().isOnline()) {
-            return;
-        }
-        ReplicaOutput output = peer.output();
-        boolean hasWritten = false;
-        while (output.canTakeMore()) {
-            ByteBuf slice = next(peer, reader, commitOffset);
-            if (slice == null) {
-                break;
-            }
-            stats.replicationOutputBytes += slice.readableBytes();
-            output.write(slice);
-            hasWritten = true;
-        }
-        if (hasWritten) {
-            output.flush();
-        }
-    }
-
-    /// Returns the next bytes to send: the replication stream, or a notice between two of its commands.
-    private @Nullable ByteBuf next(ReplicaPeer peer, BacklogReader reader, long commitOffset) {
-        if (peer.archive != null) {
-            return next(reader, peer.archive, commitOffset);
-        }
-        return peer.commits == null ? reader.nextUpTo(pumpedOffset) : next(reader, peer.commits, commitOffset);
-    }
-
-    private @Nullable ByteBuf next(BacklogReader reader, ArchiveFeed feed, long commitOffset) {
-        if (feed.beginIfDue(pumpedOffset, env.clock().unixMillis(), env.clock().nanos())) {
-            // The archiver may end a segment here, and resume without the last time record.
-            writePath.propagation().repeatTime();
-        }
-        byte[] notice = feed.finish(reader.nextOffset() - 1);
-        return notice == null ? reader.nextUpTo(feed.limit(commitOffset)) : Unpooled.wrappedBuffer(notice);
-    }
-
-    private @Nullable ByteBuf next(BacklogReader reader, CommitFeed commits, long commitOffset) {
-        OptionalLong notice =
-                commits.next(reader.nextOffset() - 1, writePath.stream().offset(), commitOffset);
-        return notice.isPresent()
-                ? Unpooled.wrappedBuffer(CommitNotice.encode(notice.getAsLong()))
-                : reader.nextUpTo(commits.boundary());
     }
 
     /// Records that the replica wants to be notified when a quorum has `offset`, so that it can release Pub/Sub

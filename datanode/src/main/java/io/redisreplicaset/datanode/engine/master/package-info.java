@@ -19,6 +19,7 @@
 /// | [ReplicaGroup] | the replicas that share one snapshot |
 /// | [FullSyncTransfer] | the RDB transfer to one replica |
 /// | [FunctionsOnlyRdb] | an RDB without keys, for `redis-cli --functions-rdb` |
+/// | `StreamSender` | writes the replication stream to the replicas' connections |
 @NullMarked
 package io.redisreplicaset.datanode.engine.master;
 

@@ -93,7 +93,7 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
 
     @Override
     public boolean acksEagerly() {
-        return true;
+        return !machine.acksAfterFsync();
     }
 
     @Override

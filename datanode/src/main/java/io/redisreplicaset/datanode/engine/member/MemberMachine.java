@@ -247,6 +247,11 @@ final class MemberMachine {
                 .withSavedSlots(shard.map(ShardControl::savedSlots).orElse(0L));
     }
 
+    /// Whether each batch of the stream is fsynced at once, which sends an ack.
+    boolean acksAfterFsync() {
+        return waitsForDisk && !lacksBase();
+    }
+
     private boolean lacksBase() {
         return waitsForDisk && writePath.aofBuffer().file().syncedOffset() < 0;
     }

@@ -21,6 +21,7 @@ record ReplicaReports(
 
     @Override
     public void memberAcked(ReplicaPeer peer, String nodeId, long epoch, long offset) {
+        peer.pacer.acked(offset, membership.announceableOffset());
         if (!membership.acked(nodeId, epoch, offset)) {
             log.warning("Disconnecting replica " + peer.name() + ": it sent an invalid acknowledgement");
             roster.drop(peer);

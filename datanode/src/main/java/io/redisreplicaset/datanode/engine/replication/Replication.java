@@ -42,6 +42,7 @@ import io.redisreplicaset.datanode.replication.BacklogReport;
 import io.redisreplicaset.datanode.replication.CommitNotice;
 import io.redisreplicaset.datanode.replication.backlog.Backlog;
 import io.redisreplicaset.datanode.replication.backlog.SegmentStore;
+import io.redisreplicaset.datanode.replication.master.SendPacer.Occasion;
 import io.redisreplicaset.datanode.replication.replica.UpstreamLink;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -174,8 +175,9 @@ public final class Replication
                 new ReplicaReports(env.log(), ports.membership(), roster, follower, cycles));
     }
 
-    /// See [Backlog#yieldToSave].
-    public void yieldDiskToSave() {
+    /// Sends what would otherwise wait for the whole save. See also [Backlog#yieldToSave].
+    public void beforeBlockingSave() {
+        flushStream();
         backlog.yieldToSave();
     }
 
@@ -493,9 +495,11 @@ public final class Replication
         snapshots.serve(nowNanos);
         cron.askForAcks();
         long commitOffset = ports.membership().announceableOffset();
-        roster.pump(commitOffset);
+        // A replica forwards at once: its upstream has batched the stream, and may be waiting for a relayed ack.
+        boolean isMaster = producesStream();
+        roster.pump(commitOffset, isMaster ? Occasion.END_OF_ITERATION : Occasion.URGENT, nowNanos);
         backlog.spill(nowNanos);
-        roster.limitWrites(producesStream() ? commitOffset : CommitNotice.UNTRACKED, nowNanos);
+        roster.limitWrites(isMaster ? commitOffset : CommitNotice.UNTRACKED, nowNanos);
         follower().requestCommit(awaitedOffset());
     }
 
@@ -509,7 +513,21 @@ public final class Replication
     /// survive a failover.
     @Override
     public void duringScript(long nowNanos) {
-        roster.pump(ports.membership().announceableOffset());
+        roster.pump(ports.membership().announceableOffset(), Occasion.URGENT, nowNanos);
+    }
+
+    @Override
+    public void flushStream() {
+        boolean _ = offerStream(Occasion.URGENT, env.clock().nanos());
+    }
+
+    @Override
+    public boolean offerStream(Occasion occasion, long nowNanos) {
+        boolean hasWork = roster.hasWorkFor(occasion, nowNanos);
+        if (hasWork) {
+            roster.pump(ports.membership().announceableOffset(), occasion, nowNanos);
+        }
+        return hasWork;
     }
 
     @Override
@@ -518,7 +536,7 @@ public final class Replication
             return 0;
         }
         return Math.min(
-                Math.min(follower().nanosUntilNextRun(nowNanos), roster.nanosUntilNextRun()),
+                Math.min(follower().nanosUntilNextRun(nowNanos), roster.nanosUntilNextRun(nowNanos)),
                 connected().failover().nanosUntilNextRun(nowNanos));
     }
 

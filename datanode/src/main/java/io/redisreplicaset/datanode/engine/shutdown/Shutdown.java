@@ -294,6 +294,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
     ///
     /// @throws ErrorReply the data could not be saved; the node keeps running
     private void finish() {
+        participants.replicas().flushStream();
         // Pause writes. A write that ran after the final save would be acknowledged and then lost.
         participants.writes().hold(true);
         reportReplicas();

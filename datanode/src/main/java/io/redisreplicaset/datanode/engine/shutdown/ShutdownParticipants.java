@@ -28,6 +28,9 @@ public record ShutdownParticipants(Writes writes, Replicas replicas, Member memb
 
         /// Asks all replicas to acknowledge their offset immediately.
         void requestAcks();
+
+        /// Sends the writes that were deferred for batching.
+        void flushStream();
     }
 
     /// The client connections that this node proxies to the master.

@@ -26,6 +26,7 @@
 /// | [CommitWindow], [CatchUpThrottle] | how far writes may get ahead of a quorum; of one lagging replica |
 /// | [ProgressWatch] | whether writers wait for a replica at all |
 /// | [OutputLimitWatch] | the replica output buffer limit |
+/// | [SendPacer] | when new writes are sent to a replica |
 @NullMarked
 package io.redisreplicaset.datanode.replication.master;
 

@@ -9,7 +9,6 @@ import io.redisreplicaset.datanode.resp.ReplyParser;
 import io.redisreplicaset.datanode.resp.RespValue;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
-import io.redisreplicaset.datanode.transport.SharedReadBuffer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -40,17 +39,15 @@ public final class LoopbackClient implements Closeable {
     public static LoopbackClient connect(Sessions sessions, MainEventLoop loop) throws IOException {
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             listener.setSoTimeout(TIMEOUT_MILLIS);
-            SharedReadBuffer readBuffer = new SharedReadBuffer(MainEventLoop.READ_BYTES);
             ChannelFuture dialing = new Bootstrap()
                     .group(loop.eventLoop())
                     .channelFactory(loop.kind()::client)
                     .option(ChannelOption.TCP_NODELAY, true)
                     .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-                    .option(ChannelOption.RECVBUF_ALLOCATOR, readBuffer)
+                    .option(ChannelOption.RECVBUF_ALLOCATOR, loop.readBuffer())
                     .option(ChannelOption.ALLOW_HALF_CLOSURE, true)
                     .handler(new ClientSession(sessions, loop, new SessionHandoff(sessions, Optional.empty())))
                     .connect(listener.getLocalSocketAddress());
-            ChannelFuture _ = dialing.channel().closeFuture().addListener(_ -> readBuffer.release());
             if (!dialing.awaitUninterruptibly(TIMEOUT_MILLIS) || !dialing.isSuccess()) {
                 throw new IOException("can't connect over the loopback interface", dialing.cause());
             }

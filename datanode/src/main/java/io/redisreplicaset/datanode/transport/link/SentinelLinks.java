@@ -3,7 +3,6 @@ package io.redisreplicaset.datanode.transport.link;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.netty.channel.ChannelOption;
 import io.netty.util.NetUtil;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.resp.RespValue;
@@ -12,7 +11,6 @@ import io.redisreplicaset.datanode.sentinel.ArrivingReplies;
 import io.redisreplicaset.datanode.sentinel.SentinelMachine;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
 import io.redisreplicaset.datanode.transport.OutgoingConnection;
-import io.redisreplicaset.datanode.transport.SharedReadBuffer;
 import io.redisreplicaset.datanode.transport.socket.SocketOptions;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -36,7 +34,6 @@ public final class SentinelLinks {
     private final Supplier<SentinelMachine> machine;
     private final Map<Long, Session> sessions = new HashMap<>();
     private final ArrivingReplies replies = new ArrivingReplies();
-    private final SharedReadBuffer readBuffer = new SharedReadBuffer(MainEventLoop.READ_BYTES);
 
     /// @param machine returns the Sentinel state machine after setting its clock to the current time; called for
     ///     each network event
@@ -87,7 +84,6 @@ public final class SentinelLinks {
 
         @Override
         protected void configure(Bootstrap bootstrap) {
-            bootstrap.option(ChannelOption.RECVBUF_ALLOCATOR, readBuffer);
             SocketOptions.bindToSourceAddress(bootstrap, settings);
         }
 

@@ -269,7 +269,6 @@ public final class Listeners {
     /// that the operator can connect while the main thread is busy. Each connection is then assigned to an event
     /// loop.
     private ServerBootstrap memberBootstrap(StandbyLoop loop, Optional<TlsDetectionHandler.Plain> tls) {
-        SharedReadBuffer readBuffer = new SharedReadBuffer(MainEventLoop.READ_BYTES);
         return listener()
                 .group(loop.eventLoop())
                 .childHandler(new ChannelInboundHandlerAdapter())
@@ -279,7 +278,8 @@ public final class Listeners {
                             : ioThreads.loops().next();
                     accepted.config()
                             .setAllocator(PooledByteBufAllocator.DEFAULT)
-                            .setRecvByteBufAllocator(ioThreads == null ? readBuffer : ioThreads.readBufferOf(home));
+                            .setRecvByteBufAllocator(
+                                    ioThreads == null ? mainLoop.readBuffer() : ioThreads.readBufferOf(home));
                     accepted.pipeline()
                             .addLast(initializer(
                                     tls,

@@ -15,6 +15,7 @@ import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.replication.CommitNotice;
 import io.redisreplicaset.datanode.replication.backlog.Backlogs;
 import io.redisreplicaset.datanode.replication.master.ReplicaSession.Phase;
+import io.redisreplicaset.datanode.replication.master.SendPacer.Occasion;
 import io.redisreplicaset.datanode.value.HashValue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -250,7 +251,7 @@ final class ReplicaSnapshotsTest {
         runIterations(5);
 
         expiringField();
-        registry.pump(CommitNotice.UNTRACKED);
+        registry.pump(CommitNotice.UNTRACKED, Occasion.URGENT, 0);
 
         assertThat(registry.attached()).containsExactly(ours);
         assertThat(((FakeConnection) other.client().connection()).isClosed).isTrue();
@@ -324,7 +325,7 @@ final class ReplicaSnapshotsTest {
 
         assertThat(digestOf(taken(first))).isEqualTo(expected);
         assertThat(digestOf(taken(late))).isEqualTo(expected);
-        registry.pump(CommitNotice.UNTRACKED);
+        registry.pump(CommitNotice.UNTRACKED, Occasion.URGENT, 0);
         assertThat(taken(late)).asString().isEqualTo("x");
     }
 
@@ -339,6 +340,27 @@ final class ReplicaSnapshotsTest {
         runIterations(5);
 
         assertThat(disk.loaded()).isEqualTo(node.digest());
+    }
+
+    @Test
+    void writes_that_are_deferred_after_a_full_sync_wake_the_event_loop_and_are_all_sent() {
+        ReplicaPeer replica = replica(false);
+        runIterations(5);
+        assertThat(digestOf(taken(replica))).isEqualTo(node.digest());
+        long now = node.clock.nanos();
+        for (int i = 0; i < 100; i++) {
+            node.core.writePath().stream().append(new byte[] {'x'}, 0, 1);
+            registry.pump(CommitNotice.UNTRACKED, Occasion.END_OF_ITERATION, now);
+        }
+        int sentAtOnce = taken(replica).length;
+        assertThat(sentAtOnce).isBetween(1, 99);
+        assertThat(registry.hasWorkFor(Occasion.BEFORE_SLEEP, now)).isTrue();
+        assertThat(registry.nanosUntilNextRun(now)).isEqualTo(1_000_000);
+
+        registry.pump(CommitNotice.UNTRACKED, Occasion.END_OF_ITERATION, now + 1_000_000);
+
+        assertThat(taken(replica)).hasSize(100 - sentAtOnce);
+        assertThat(registry.nanosUntilNextRun(now + 1_000_000)).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
@@ -400,7 +422,7 @@ final class ReplicaSnapshotsTest {
         ((FakeOutput) replica.output()).onFlush = () -> node.clock.advanceMillis(10);
         runIterations(10);
         assertThat(taken(replica).length).isBetween(1, 200_000);
-        assertThat(registry.nanosUntilNextRun()).isBetween(9_000_000L, 10_000_000L);
+        assertThat(registry.nanosUntilNextRun(node.clock.nanos())).isBetween(9_000_000L, 10_000_000L);
 
         node.clock.advanceMillis(10);
         runIterations(1);

@@ -52,6 +52,9 @@ final class ShutdownTest {
                 }
 
                 @Override
+                public void flushStream() {}
+
+                @Override
                 public void requestAcks() {
                     done.add("getack");
                 }
