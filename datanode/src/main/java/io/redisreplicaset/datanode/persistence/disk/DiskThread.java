@@ -56,6 +56,7 @@ public final class DiskThread implements DiskWorker {
     }
 
     /// Yields because the kernel often wakes the main thread on this thread's CPU.
+    @SuppressWarnings("ThreadPriorityCheck") // only speed depends on the scheduler
     private boolean hasTaskOrYields() {
         boolean hasTask = !tasks.isEmpty();
         if (!hasTask) {
