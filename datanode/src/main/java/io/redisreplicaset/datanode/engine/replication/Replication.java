@@ -42,6 +42,7 @@ import io.redisreplicaset.datanode.replication.BacklogReport;
 import io.redisreplicaset.datanode.replication.CommitNotice;
 import io.redisreplicaset.datanode.replication.backlog.Backlog;
 import io.redisreplicaset.datanode.replication.backlog.SegmentStore;
+import io.redisreplicaset.datanode.replication.master.SendPacer;
 import io.redisreplicaset.datanode.replication.master.SendPacer.Occasion;
 import io.redisreplicaset.datanode.replication.replica.UpstreamLink;
 import io.redisreplicaset.datanode.resp.RespWriter;
@@ -497,7 +498,10 @@ public final class Replication
         long commitOffset = ports.membership().announceableOffset();
         // A replica forwards at once: its upstream has batched the stream, and may be waiting for a relayed ack.
         boolean isMaster = producesStream();
-        roster.pump(commitOffset, isMaster ? Occasion.END_OF_ITERATION : Occasion.URGENT, nowNanos);
+        roster.pump(
+                commitOffset,
+                isMaster ? SendPacer.endOfIteration(writePath.replyGate().heldReplies()) : Occasion.URGENT,
+                nowNanos);
         backlog.spill(nowNanos);
         roster.limitWrites(isMaster ? commitOffset : CommitNotice.UNTRACKED, nowNanos);
         follower().requestCommit(awaitedOffset());

@@ -23,6 +23,10 @@ public final class SendPacer {
     /// at which [CatchUpThrottle] counts a replica as behind.
     static final long MAX_BATCH_BYTES = 48 * 1024;
 
+    /// So few waiting clients are limited by latency, not CPU time. They are faster if all replicas race for the
+    /// quorum.
+    static final int FEW_HELD_REPLIES = 4;
+
     /// Why the stream is offered to the replicas.
     public enum Occasion {
         /// One client's requests have run, and the event-loop iteration goes on.
@@ -40,6 +44,11 @@ public final class SendPacer {
 
     public SendPacer(long nowNanos) {
         nextSendNanos = nowNanos - BURST_SENDS * INTERVAL_NANOS;
+    }
+
+    /// The occasion at the end of a master's event-loop iteration.
+    public static Occasion endOfIteration(int heldReplies) {
+        return heldReplies > 0 && heldReplies <= FEW_HELD_REPLIES ? Occasion.URGENT : Occasion.END_OF_ITERATION;
     }
 
     /// Records an ack of the replica, or one that it relays.
