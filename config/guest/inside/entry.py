@@ -17,8 +17,10 @@ def main() -> None:
         result = function()
     except (Exception, SystemExit) as error:
         traceback.print_exc()
-        (OUTPUT / "kernel.log").write_text(command(BUSYBOX, "dmesg"))
-        result = Failure(f"{type(error).__name__}: {error}")
+        kernel_log = command(BUSYBOX, "dmesg")
+        (OUTPUT / "kernel.log").write_text(kernel_log)
+        cause = " (after an OOM kill)" if "invoked oom-killer" in kernel_log else ""
+        result = Failure(f"{type(error).__name__}: {error}{cause}")
     (OUTPUT / RESULT_FILE).write_bytes(pickle.dumps(result))
     print(CUT_POWER)
     threading.Event().wait()  # the function's threads and processes keep running until the cut

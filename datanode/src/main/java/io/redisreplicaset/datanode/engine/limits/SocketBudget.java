@@ -14,6 +14,9 @@ import java.util.function.Predicate;
 ///
 /// Between two measurements, only as much output is flushed as would fit if none of it were read. Otherwise a thousand
 /// large replies in one event-loop iteration could cause an OOM kill. Above the limit, slow readers are closed.
+///
+/// Flushed output that a socket has not taken yet needs no further reservation: Netty writes it whenever the socket
+/// has space, which all sockets can have at once. So that output is held to the same limit.
 public final class SocketBudget {
     /// While the total does not grow, the sockets are measured this rarely, because each takes a system call.
     private static final long RESCAN_NANOS = 1_000_000_000;
@@ -48,6 +51,9 @@ public final class SocketBudget {
     private volatile long maxFlushedBytes = Long.MAX_VALUE;
     private final AtomicLong largeReceiveBuffers = new AtomicLong();
     private volatile long allowanceBytes;
+    /// The sum of [AcceptedSocket#refillBytes] at the last measurement.
+    private long refillBytes;
+
     private long flushedAtMeasurement;
     private long measuredNanos;
 
@@ -108,14 +114,14 @@ public final class SocketBudget {
         if (isMeasurementDue(nowNanos)) {
             measure(nowNanos);
         }
-        lowestBytes = Math.min(lowestBytes, use.socketBytes());
+        lowestBytes = Math.min(lowestBytes, countedBytes());
         boolean isScanDue =
-                use.socketBytes() - lowestBytes >= RESCAN_GROWTH_BYTES || nowNanos - scannedNanos >= RESCAN_NANOS;
+                countedBytes() - lowestBytes >= RESCAN_GROWTH_BYTES || nowNanos - scannedNanos >= RESCAN_NANOS;
         if (headroomBytes() == 0 && isScanDue) {
             // Going below the limit leaves headroom for the other clients.
             closeSlowReaders(Math.max(use.budget().socketAllowanceBytes(), use.socketLimitBytes() / 4 * 3));
             measure(nowNanos);
-            lowestBytes = use.socketBytes();
+            lowestBytes = countedBytes();
             scannedNanos = nowNanos;
         }
         maxFlushedBytes = flushedAtMeasurement + headroomBytes() + TRICKLE_BYTES;
@@ -125,16 +131,22 @@ public final class SocketBudget {
     /// Input arrives without a reservation, so beyond the allowance the sockets are also measured periodically.
     private boolean isMeasurementDue(long nowNanos) {
         return (headroomBytes() > 0 && flushedBytes.get() - flushedAtMeasurement > headroomBytes() / 2)
-                || (use.socketBytes() >= use.budget().socketAllowanceBytes()
-                        && nowNanos - measuredNanos >= TRICKLE_NANOS);
+                || (countedBytes() >= use.budget().socketAllowanceBytes() && nowNanos - measuredNanos >= TRICKLE_NANOS);
+    }
+
+    /// The larger part counts, not the sum, because a refill mostly replaces output that has been sent. At worst the
+    /// sockets take twice their limit, which still fits in the memory budget.
+    private long countedBytes() {
+        return Math.max(use.socketBytes(), refillBytes);
     }
 
     private long headroomBytes() {
-        return Math.max(0, use.socketLimitBytes() - use.socketBytes());
+        return Math.max(0, use.socketLimitBytes() - countedBytes());
     }
 
     private void measure(long nowNanos) {
         flushedAtMeasurement = flushedBytes.get();
+        refillBytes = open.stream().mapToLong(AcceptedSocket::refillBytes).sum();
         measuredNanos = nowNanos;
         use.process().expireSocketBytes();
         use.measure();
@@ -160,12 +172,12 @@ public final class SocketBudget {
     }
 
     private boolean close(long floorBytes, long wantedBytes, Predicate<Share> mayClose) {
-        if (use.socketBytes() <= floorBytes) {
+        if (countedBytes() <= floorBytes) {
             return false;
         }
         List<Share> largestFirst = open.stream()
                 .filter(socket -> socket.client().map(ClientEviction::mayClose).orElse(true))
-                .map(socket -> new Share(socket, socket.kernelBytes()))
+                .map(socket -> new Share(socket, Math.max(socket.kernelBytes(), socket.refillBytes())))
                 .filter(share -> share.bytes > 0)
                 .sorted(Comparator.comparing(Share::isNoEvict).thenComparingLong(share -> -share.bytes))
                 .toList();

@@ -13,6 +13,9 @@ public interface AcceptedSocket {
     /// The kernel memory that [#reset] would free. Makes a system call.
     long kernelBytes();
 
+    /// How much flushed output the kernel could take at once, as soon as the socket has space.
+    long refillBytes();
+
     /// Whether output waits in the kernel because the client is not reading it. Makes a system call.
     boolean isSlowReader();
 

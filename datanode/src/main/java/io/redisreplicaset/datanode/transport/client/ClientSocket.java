@@ -97,14 +97,18 @@ public final class ClientSocket extends ChannelOutboundHandlerAdapter implements
     @Override
     public void flush(ChannelHandlerContext ctx) {
         ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer();
-        // If flushed output is left, the socket is full and takes no more memory.
+        // If flushed output is left, the socket is full, and the budget counts its refill instead.
         long bytes = buffer == null || !buffer.isEmpty() ? 0 : buffer.totalPendingWriteBytes();
-        if (bytes <= SMALL_FLUSH_BYTES || budget.reserve(Math.min(bytes, maxUnsentBytes + IN_FLIGHT_BYTES))) {
+        if (bytes <= SMALL_FLUSH_BYTES || budget.reserve(takenAtOnce(bytes))) {
             ctx.flush();
         } else if (!isFlushScheduled) {
             isFlushScheduled = true;
             var _ = ctx.executor().schedule(() -> retryFlush(ctx), FLUSH_RETRY_MILLIS, TimeUnit.MILLISECONDS);
         }
+    }
+
+    private long takenAtOnce(long outputBytes) {
+        return Math.min(outputBytes, maxUnsentBytes + IN_FLIGHT_BYTES);
     }
 
     private void retryFlush(ChannelHandlerContext ctx) {
@@ -140,6 +144,13 @@ public final class ClientSocket extends ChannelOutboundHandlerAdapter implements
     @Override
     public long kernelBytes() {
         return queuedBytes(channel) + queuedBytes(toMaster);
+    }
+
+    /// With I/O threads the result can be stale, which the next measurement corrects.
+    @Override
+    public long refillBytes() {
+        ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer();
+        return buffer == null || buffer.isEmpty() ? 0 : takenAtOnce(buffer.totalPendingWriteBytes());
     }
 
     private static long queuedBytes(@Nullable Channel socket) {

@@ -27,6 +27,7 @@ final class SocketBudgetTest {
         private final @Nullable ClientUnderTest owner;
         private final long mib;
         private final boolean isSlow;
+        long refillMib;
 
         Socket(@Nullable ClientUnderTest owner, long mib, boolean isSlow) {
             this.owner = owner;
@@ -48,6 +49,11 @@ final class SocketBudgetTest {
         @Override
         public long kernelBytes() {
             return mib * MIB;
+        }
+
+        @Override
+        public long refillBytes() {
+            return refillMib * MIB;
         }
 
         @Override
@@ -152,6 +158,35 @@ final class SocketBudgetTest {
         otherSocketBytes = 0;
         node.advanceTime(1);
         assertThat(budget.reserve(MIB)).isTrue();
+    }
+
+    @Test
+    void flushed_output_that_the_kernel_has_not_taken_yet_delays_further_flushes() {
+        SocketBudget budget = node.core.memoryLimits().pressure().sockets();
+        assertThat(budget.reserve(70 * MIB)).isTrue();
+        Socket reading = new Socket(node.client(), 1, false);
+        reading.refillMib = 70;
+
+        node.advanceTime(1);
+        assertThat(budget.reserve(MIB)).as("the trickle above the limit").isTrue();
+        assertThat(budget.reserve(MIB)).isFalse();
+        assertThat(open).containsExactly(reading);
+
+        reading.refillMib = 0;
+        node.advanceTime(10);
+        assertThat(budget.reserve(MIB)).isTrue();
+        assertThat(budget.reserve(MIB)).isTrue();
+    }
+
+    @Test
+    void a_slow_reader_is_closed_before_its_socket_can_refill_beyond_the_limit() {
+        assertThat(node.core.memoryLimits().pressure().sockets().reserve(70 * MIB))
+                .isTrue();
+        new Socket(node.client(), 1, true).refillMib = 70;
+
+        node.advanceTime(1);
+
+        assertThat(open).isEmpty();
     }
 
     @Test
