@@ -52,6 +52,9 @@ public interface ReplicationControl {
     /// @return whether any writes were waiting
     boolean offerStream(Occasion occasion, long nowNanos);
 
+    /// Sends all deferred writes to all replicas.
+    void flushStream();
+
     /// DEBUG REPLICATE: sends a command to the replicas without running it on this node.
     void replicate(byte[]... arguments);
 

@@ -115,7 +115,7 @@ public final class Scheduler {
 
     /// Sends all deferred writes to all replicas.
     public void flushStream() {
-        boolean _ = ports.replication().offerStream(Occasion.URGENT, clock.nanos());
+        ports.replication().flushStream();
     }
 
     public long commandsProcessed() {

@@ -239,6 +239,9 @@ public final class FakeEngineDependencies {
         }
 
         @Override
+        public void flushStream() {}
+
+        @Override
         public boolean offerStream(Occasion occasion, long nowNanos) {
             return false;
         }

@@ -132,6 +132,7 @@ public final class WiredNode {
                 scheduler,
                 loads,
                 replication);
+        snapshots.beforeBlockingSave(replication::beforeBlockingSave);
         made.add(new RealParts(replication, snapshots, member));
         List<EventLoopTask> all = new ArrayList<>(List.of(scheduler, snapshots, replication));
         member.ifPresent(all::add);

@@ -52,7 +52,9 @@ final class ShutdownTest {
                 }
 
                 @Override
-                public void flushStream() {}
+                public void flushStream() {
+                    isFlushedBeforeSave = !Files.exists(disk.file());
+                }
 
                 @Override
                 public void requestAcks() {
@@ -74,6 +76,7 @@ final class ShutdownTest {
     private TerminationGrace grace = new TerminationGrace(30);
     private long usedBytes;
     private int proxiedClients;
+    private boolean isFlushedBeforeSave;
     private boolean isDrainingProxiedClients;
     private SnapshotsOnDisk disk = new SnapshotsOnDisk(node, directory);
     private Shutdown shutdown = shutdown();
@@ -159,6 +162,14 @@ final class ShutdownTest {
                         "Saving the final RDB snapshot before exiting.",
                         "DB saved on disk",
                         "Redis is now ready to exit, bye bye...");
+    }
+
+    @Test
+    void replicas_get_the_deferred_writes_before_the_final_save() {
+        shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, true, false);
+
+        assertThat(isFlushedBeforeSave).isTrue();
+        assertThat(disk.file()).exists();
     }
 
     @Test

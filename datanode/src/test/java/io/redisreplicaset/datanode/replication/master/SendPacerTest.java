@@ -48,6 +48,13 @@ final class SendPacerTest {
     }
 
     @Test
+    void no_replica_is_deferred_while_only_a_few_replies_wait_for_the_quorum() {
+        assertThat(SendPacer.endOfIteration(0)).isEqualTo(Occasion.END_OF_ITERATION);
+        assertThat(SendPacer.endOfIteration(1)).isEqualTo(Occasion.URGENT);
+        assertThat(SendPacer.endOfIteration(SendPacer.FEW_HELD_REPLIES + 1)).isEqualTo(Occasion.END_OF_ITERATION);
+    }
+
+    @Test
     void urgent_writes_and_full_batches_are_never_deferred() {
         sendUntilDeferred(0);
         assertThat(isDue(100, 0)).isFalse();
