@@ -35,7 +35,7 @@ public final class DefaultResources {
     }
 
     /// Computes the default CPU and memory requests of a new replica set. The memory formula is documented for
-    /// users, and gives slightly more than [MemorySizing].
+    /// users, and gives more than [MemorySizing].
     ///
     /// @param admitted the pod as returned by admission control. If a LimitRange has filled in a resource, it gets
     ///     no request here, because a request above that limit would make the pod invalid

@@ -56,7 +56,8 @@ public final class GracePeriod {
     private static Optional<Long> maxMemoryCap(RedisReplicaSetSpec spec) {
         return Optional.ofNullable(spec.resources())
                 .map(resources -> resources.limits().get("memory"))
-                .map(limit ->
-                        MemorySizing.maxMemoryMibFor(limit.getNumericalAmount().longValue() >> 20) << 20);
+                .map(limit -> MemorySizing.CURRENT.maxMemoryMibFor(
+                                limit.getNumericalAmount().longValue() >> 20)
+                        << 20);
     }
 }

@@ -97,14 +97,14 @@ public final class MemoryReport {
         if (budget.configuredBytes() == 0) {
             return howToHold(suggestedMib);
         }
-        long limitMib = MemorySizing.limitMibFor(suggestedMib);
+        long limitMib = limitMibFor(suggestedMib);
         boolean fits = !hasLimit() || limitMib <= budget.limitBytes() / MIB;
         return "Raise maxmemory in spec.config, for example to " + suggestedMib + "mb"
                 + (fits ? "" : ", and " + LIMIT_FIELD + " to " + limitMib + "Mi");
     }
 
     private String howToHold(long dataMib) {
-        long limitMib = MemorySizing.limitMibFor(dataMib);
+        long limitMib = limitMibFor(dataMib);
         String action = hasLimit()
                 ? "Raise " + LIMIT_FIELD + " to " + limitMib + "Mi"
                 : "Use machines with " + limitMib + " MiB for each data node";
@@ -120,6 +120,10 @@ public final class MemoryReport {
                 + " caps it at " + size(maxBytes()) + ". " + howToHold(mib(budget.configuredBytes()))
                 + ", or lower or remove maxmemory in spec.config";
         return condition(ConditionType.MAX_MEMORY_FITS, false, Reason.MAX_MEMORY_CAPPED.word(), message);
+    }
+
+    private long limitMibFor(long dataMib) {
+        return MemorySizing.of(mib(budget.limitBytes()), maxBytes() / MIB).limitMibFor(dataMib);
     }
 
     private long maxBytes() {

@@ -86,7 +86,7 @@ final class PodCustomizationTest {
     void a_grace_period_that_is_too_short_for_the_final_save_causes_a_warning() {
         String large = "persistence: {enabled: true, size: 20Gi}\nresources: {limits: {memory: 8Gi}}\n";
 
-        assertThat(GracePeriod.warning(SpecYaml.spec(large)).orElseThrow()).contains("expected 143 ", "got 30");
+        assertThat(GracePeriod.warning(SpecYaml.spec(large)).orElseThrow()).contains("expected 144 ", "got 30");
         assertThat(GracePeriod.warning(SpecYaml.spec(large + "terminationGracePeriodSeconds: 143")))
                 .isEmpty();
         assertThat(GracePeriod.warning(SpecYaml.spec(large + "config: {maxmemory: 6GB}"))

@@ -31,7 +31,7 @@ public record MemoryBudget(
     private static final long MIB = 1 << 20;
 
     /// Reserved for JVM code, classes, stacks and compilers, and for dirty pages of files being written.
-    private static final long JVM_BYTES = 80 * MIB;
+    private static final long JVM_BYTES = 60 * MIB;
 
     /// Page tables and the allocator's metadata take up to 1/64 of the limit.
     private static final int METADATA_DIVISOR = 64;
@@ -40,7 +40,10 @@ public record MemoryBudget(
     private static final long LOADER_BYTES = 32 * MIB;
 
     /// The memory limit must be at least 1.2 times `maxmemory` plus this fixed overhead.
-    private static final long FIXED_BYTES = 160 * MIB;
+    private static final long FIXED_BYTES = 100 * MIB;
+
+    /// The least difference between the limit and `maxmemory`, because the heap and the buffers have minimum sizes.
+    private static final long MIN_OVERHEAD_BYTES = 140 * MIB;
 
     /// A running command may exceed `maxmemory` by 1/16 of the process's memory limit. That is enough for the
     /// largest allowed value.
@@ -65,7 +68,7 @@ public record MemoryBudget(
 
     private static MemoryBudget of(long limit, boolean isContainer, long defaultData) {
         long usable = limit - JVM_BYTES - limit / METADATA_DIVISOR;
-        long maxData = Math.max(MIB, (limit - FIXED_BYTES) * 5 / 6);
+        long maxData = Math.max(MIB, Math.min((limit - FIXED_BYTES) * 5 / 6, limit - MIN_OVERHEAD_BYTES));
         long ceiling = maxData + limit / OVERSHOOT_DIVISOR;
         return new MemoryBudget(
                 limit, isContainer, usable, usable - LOADER_BYTES, ceiling, maxData, Math.min(maxData, defaultData));
@@ -78,7 +81,8 @@ public record MemoryBudget(
 
     /// The smallest container limit, in MiB, that allows this `maxmemory`.
     public static long limitMibFor(long dataBytes) {
-        return Math.ceilDiv(dataBytes + Math.ceilDiv(dataBytes, 5) + FIXED_BYTES, MIB);
+        long overhead = Math.max(Math.ceilDiv(dataBytes, 5) + FIXED_BYTES, MIN_OVERHEAD_BYTES);
+        return Math.ceilDiv(dataBytes + overhead, MIB);
     }
 
     /// The effective `maxmemory` for a configured value; 0 selects the default.

@@ -15,7 +15,7 @@ import io.redisreplicaset.datanode.memory.Memory;
 public final class JvmMemory implements ProcessMemory, EventLoopTask {
     /// The native memory that the JVM itself is expected to use. The memory budget already reserves this amount,
     /// plus 1% of the data size for metadata.
-    private static final long EXPECTED_NATIVE_BYTES = 56L << 20;
+    private static final long EXPECTED_NATIVE_BYTES = 36L << 20;
 
     /// Memory counts as tight when the heap may grow by less than this. The kernel's memory statistics are then
     /// read ten times as often.

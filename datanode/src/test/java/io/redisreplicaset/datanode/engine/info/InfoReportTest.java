@@ -166,9 +166,9 @@ final class InfoReportTest {
                         "total_system_memory:" + 256 * megabyte,
                         "mem_limit_heap:" + 50 * megabyte,
                         "mem_limit_buffers:" + 40 * megabyte,
-                        "mem_limit_jvm:" + 84 * megabyte,
-                        "mem_limit_data:" + 96 * megabyte,
-                        "mem_limit_load:" + 140 * megabyte);
+                        "mem_limit_jvm:" + 64 * megabyte,
+                        "mem_limit_data:" + 132 * megabyte,
+                        "mem_limit_load:" + 160 * megabyte);
     }
 
     @Test

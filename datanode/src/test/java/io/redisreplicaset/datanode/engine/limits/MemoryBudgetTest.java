@@ -11,7 +11,7 @@ final class MemoryBudgetTest {
     private static final long MIB = 1L << 20;
 
     @ParameterizedTest
-    @CsvSource({"256, 80", "512, 293", "1024, 720", "4096, 3280", "16384, 13520"})
+    @CsvSource({"256, 116", "512, 343", "1024, 770", "4096, 3330", "16384, 13570"})
     void default_maxmemory_matches_the_documented_value_for_each_container_limit(long limitMib, long dataMib) {
         assertThat(MemoryBudget.ofContainer(limitMib * MIB).maxMemoryFor(0) / MIB)
                 .isEqualTo(dataMib);
@@ -33,7 +33,7 @@ final class MemoryBudgetTest {
         MemoryBudget machine = MemoryBudget.ofMachine(4096 * MIB, new BufferLimits(1024 * MIB, 1024 * MIB));
 
         assertThat(machine.maxMemoryFor(0)).isEqualTo(1464 * MIB);
-        assertThat(machine.maxMemoryFor(4000 * MIB)).isEqualTo(3280 * MIB);
+        assertThat(machine.maxMemoryFor(4000 * MIB)).isEqualTo(3330 * MIB);
     }
 
     @Test
