@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 /// Between two measurements, only as much output is flushed as would fit if none of it were read. Otherwise a thousand
 /// large replies in one event-loop iteration could cause an OOM kill. Above the limit, slow readers are closed.
 ///
-/// Flushed output that a socket has not taken yet needs no further reservation: Netty writes it whenever the socket
-/// has space, which all sockets can have at once. So that output is held to the same limit.
+/// Flushed output that a socket has not taken yet is written without a reservation whenever that socket has space,
+/// which all sockets can have at once. So this *refill* counts towards the limit too.
 public final class SocketBudget {
     /// While the total does not grow, the sockets are measured this rarely, because each takes a system call.
     private static final long RESCAN_NANOS = 1_000_000_000;
@@ -134,8 +134,8 @@ public final class SocketBudget {
                 || (countedBytes() >= use.budget().socketAllowanceBytes() && nowNanos - measuredNanos >= TRICKLE_NANOS);
     }
 
-    /// The larger part counts, not the sum, because a refill mostly replaces output that has been sent. At worst the
-    /// sockets take twice their limit, which still fits in the memory budget.
+    /// The larger part counts, not the sum, because a refill mostly replaces output that has been sent. The limit
+    /// leaves half of the spare memory for the case that it does not.
     private long countedBytes() {
         return Math.max(use.socketBytes(), refillBytes);
     }
@@ -156,7 +156,7 @@ public final class SocketBudget {
     ///
     /// @return whether any client was closed
     boolean closeSlowReaders() {
-        return closeSlowReaders(use.budget().socketAllowanceBytes());
+        return exceedsAllowance() && closeSlowReaders(use.budget().socketAllowanceBytes());
     }
 
     private boolean closeSlowReaders(long floorBytes) {
@@ -168,13 +168,16 @@ public final class SocketBudget {
     ///
     /// @return whether any client was closed
     boolean closeLargest(long wantedBytes, long minBytes) {
-        return close(use.budget().socketAllowanceBytes(), wantedBytes, share -> share.bytes >= minBytes);
+        return exceedsAllowance()
+                && close(use.budget().socketAllowanceBytes(), wantedBytes, share -> share.bytes >= minBytes);
+    }
+
+    /// Refills do not count here, because closing a client for them would free no memory.
+    private boolean exceedsAllowance() {
+        return use.socketBytes() > use.budget().socketAllowanceBytes();
     }
 
     private boolean close(long floorBytes, long wantedBytes, Predicate<Share> mayClose) {
-        if (countedBytes() <= floorBytes) {
-            return false;
-        }
         List<Share> largestFirst = open.stream()
                 .filter(socket -> socket.client().map(ClientEviction::mayClose).orElse(true))
                 .map(socket -> new Share(socket, Math.max(socket.kernelBytes(), socket.refillBytes())))

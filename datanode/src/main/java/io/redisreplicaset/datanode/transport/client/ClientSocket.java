@@ -149,7 +149,11 @@ public final class ClientSocket extends ChannelOutboundHandlerAdapter implements
     /// With I/O threads the result can be stale, which the next measurement corrects.
     @Override
     public long refillBytes() {
-        ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer();
+        return refillBytes(channel) + refillBytes(toMaster);
+    }
+
+    private long refillBytes(@Nullable Channel socket) {
+        ChannelOutboundBuffer buffer = socket == null ? null : socket.unsafe().outboundBuffer();
         return buffer == null || buffer.isEmpty() ? 0 : takenAtOnce(buffer.totalPendingWriteBytes());
     }
 
