@@ -89,7 +89,7 @@ public final class Admission {
             requireReplicable(flags);
             pressure.beforeStreamCommand(nowNanos);
             if (request.heapBytes() > FreeHeap.LARGE_BYTES) {
-                pressure.clearHeapForStream(heapForCopies(spec, request));
+                pressure.clearHeapForStream(heapForCopies(spec, request.heapBytes()));
             }
             // A replica may be configured to evict, but replicated commands run even if eviction fails.
             boolean _ = !servesDuringScript && now.isReplica() && evictIfNeeded.getAsBoolean();
@@ -185,28 +185,35 @@ public final class Admission {
         if (spec.acceptsOffHeap(request)) {
             return request;
         }
-        if (client.isUpstream()) {
-            pressure.clearHeapForStream(request.wireLength());
-        } else if (spec.has(CommandFlag.WRITE) || subscribes(spec)) {
+        if (!client.isUpstream() && (spec.has(CommandFlag.WRITE) || subscribes(spec))) {
             requireElementsWithinLimit(spec, request);
         }
-        if (request.wireLength() > Strings.MAX_BYTES || !pressure.reserveHeap(request.wireLength())) {
+        if (request.wireLength() > Strings.MAX_BYTES || !obtainHeap(spec, client, request.wireLength())) {
             throw noMemoryFor(request);
         }
         return request.onHeap();
     }
 
+    /// A refused replicated command costs a full sync, so it may use the margins that a client must leave. No later
+    /// check refuses its further copies, so they must fit now.
+    private boolean obtainHeap(CommandSpec spec, Client client, long bytes) {
+        return client.isUpstream()
+                ? pressure.clearHeapForStream(bytes + heapForCopies(spec, bytes))
+                : pressure.reserveHeap(bytes);
+    }
+
     private void requireHeapForCopies(CommandSpec spec, Request request) {
-        if (request.heapBytes() > FreeHeap.LARGE_BYTES && !pressure.reserveHeap(heapForCopies(spec, request))) {
+        if (request.heapBytes() > FreeHeap.LARGE_BYTES
+                && !pressure.reserveHeap(heapForCopies(spec, request.heapBytes()))) {
             throw noMemoryFor(request);
         }
     }
 
     /// The heap needed for copies of the request's arguments. Replication takes one copy. Collection commands such
     /// as LPUSH, and Pub/Sub commands, take a second.
-    private static long heapForCopies(CommandSpec spec, Request request) {
+    private static long heapForCopies(CommandSpec spec, long argumentBytes) {
         boolean isCopiedTwice = COLLECTIONS.contains(spec.group()) || spec.has(CommandFlag.PUBSUB);
-        return isCopiedTwice ? 2 * request.heapBytes() : request.heapBytes();
+        return isCopiedTwice ? 2 * argumentBytes : argumentBytes;
     }
 
     private static ErrorReply noMemoryFor(Request request) {

@@ -171,7 +171,13 @@ public final class MemoryPressure implements Memory.Guard {
         if (!isWithinCeiling(bytes)) {
             return false;
         }
-        return isPlentiful(bytes) || (isApplyingOrLoading.getAsBoolean() ? recover(bytes) : obtainForClient(bytes));
+        if (isPlentiful(bytes)) {
+            return true;
+        }
+        // A smaller write may take from the margin, which the next poll restores by closing slow readers.
+        return isApplyingOrLoading.getAsBoolean()
+                ? recover(bytes)
+                : obtainForClient(bytes, bytes >= SnapshotThrottle.LARGE_BYTES);
     }
 
     /// Whether the data set may grow by `moreBytes`. Always true for replicated writes, which the master has
@@ -248,7 +254,11 @@ public final class MemoryPressure implements Memory.Guard {
     }
 
     private boolean obtainForClient(long bytes) {
-        boolean isLarge = bytes >= LARGE_BYTES;
+        return obtainForClient(bytes, bytes >= LARGE_BYTES);
+    }
+
+    /// @param isLarge whether the allocation must leave the margin free
+    private boolean obtainForClient(long bytes, boolean isLarge) {
         boolean yieldsToSnapshot = isLarge && throttle.protectsSnapshot();
         // With a single margin left, the next small allocation would abort the snapshot.
         int margins = yieldsToSnapshot ? 2 : 1;
@@ -274,12 +284,18 @@ public final class MemoryPressure implements Memory.Guard {
     }
 
     /// Frees heap for a replicated command, disconnecting clients if needed. Must be called between commands.
-    public void clearHeapForStream(long bytes) {
-        boolean hasClosed = true;
-        while (hasClosed && !heap.hasForStream(bytes)) {
-            hasClosed = clients.closeLargest(bytes, SMALL_CLIENT_BYTES);
+    ///
+    /// @return whether the memory is available
+    public boolean clearHeapForStream(long bytes) {
+        boolean hasHeap = heap.hasForStream(bytes);
+        while (!hasHeap && clients.closeLargest(bytes, SMALL_CLIENT_BYTES)) {
+            hasHeap = heap.hasForStream(bytes);
         }
-        boolean _ = isPlentiful(bytes) || obtainForStream(bytes);
+        boolean fits = (isPlentiful(bytes) || obtainForStream(bytes)) && hasHeap;
+        if (fits) {
+            use.reserved(bytes);
+        }
+        return fits;
     }
 
     /// Defragments synchronously if memory is low, because replicated commands cannot wait for background

@@ -103,6 +103,22 @@ final class MemoryPressureTest {
     }
 
     @Test
+    void a_write_below_one_mib_may_use_the_margin_that_a_slow_reader_then_pays_for() {
+        large.connection.pendingBytes = 10 * MIB;
+        writer.send("SET a b");
+        MemoryUse use = node.core.memoryLimits().use();
+        use.measure();
+        liveBytes = use.freeBytes() - use.budget().marginBytes() - 1;
+        node.advanceTime(1);
+        assertThat(large.isDisconnected()).isFalse();
+
+        assertThat(writer.send("SET", "k", "x".repeat(MIB / 2))).isEqualTo("+OK");
+        node.advanceTime(1);
+
+        assertThat(large.isDisconnected()).isTrue();
+    }
+
+    @Test
     void a_pipeline_of_rejected_large_replies_forces_only_one_gc() {
         liveBytes = 94 * MIB;
         node.core.memoryLimits().use().measure();

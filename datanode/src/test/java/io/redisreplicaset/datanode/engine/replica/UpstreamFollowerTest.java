@@ -3,6 +3,8 @@ package io.redisreplicaset.datanode.engine.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.RequestText;
+import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.replication.FakeReplica;
 import io.redisreplicaset.datanode.server.WiredNode;
 import java.nio.file.Path;
@@ -40,6 +42,23 @@ final class UpstreamFollowerTest {
     private FakeUpstream cut(FakeUpstream upstream) {
         upstream.closes();
         return node.upstreams.last();
+    }
+
+    @Test
+    void a_large_replicated_element_may_use_the_memory_margin_that_clients_must_leave() {
+        FakeUpstream upstream = synced();
+        MemoryUse use = node.engine.core.memoryLimits().use();
+        use.budget(MemoryBudget.ofStore(160 << 20));
+        long otherBytes = use.freeBytes() - (9 << 20);
+        use.process(() -> otherBytes);
+        node.advance(1);
+        String half = "x".repeat(1 << 20);
+
+        upstream.arrives("*3\r\n$5\r\nRPUSH\r\n$1\r\nl\r\n$" + 2 * half.length() + "\r\n" + half);
+        upstream.arrives(half + "\r\n");
+        node.runUntilIdle();
+
+        assertThat(node.ask("LLEN l")).isEqualTo(":1");
     }
 
     // ------------------------------------------------------------------ the handshake
