@@ -33,9 +33,17 @@ final class StreamBatchingTest {
 
     @Test
     void the_write_is_sent_after_a_millisecond() {
+        assertThat(master.engine.scheduler.maySleepNanos()).isLessThanOrEqualTo(1_000_000);
         master.advance(1);
 
         assertThat(replica.stream()).contains(DEFERRED);
+    }
+
+    @Test
+    void a_full_batch_is_sent_before_the_event_loop_iteration_ends() {
+        writer.send("SET", "large", "x".repeat(64 * 1024));
+
+        assertThat(replica.client.receivedBytes()).contains("deferred");
     }
 
     @Test
