@@ -2369,7 +2369,7 @@ spec:
                           maxLength: 32
                           pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
                           x-kubernetes-int-or-string: true
-                        description: "Resource limits of each data node. The memory limit must be 1.2 times the data plus 100 MiB, and at least the data plus 140 MiB. maxmemory defaults to what the limit holds, and a higher one is capped at that."
+                        description: "Resource limits of each data node. The memory limit must be 1.2 times the data plus 100 MiB, and at least 1.1 times the data plus 132 MiB. maxmemory defaults to what the limit holds, and a higher one is capped at that."
                         maxProperties: 16
                         type: object
                       requests:

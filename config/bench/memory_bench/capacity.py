@@ -4,7 +4,7 @@ from .run import Run, mib
 
 VALUE_BYTES = 64
 SHARE_TARGETS = {256 << 20: 0.30, 512 << 20: 0.55, 1 << 30: 0.70, 4 << 30: 0.80}
-RATIO_TARGETS = {1 << 30: 1.0, 4 << 30: 1.1}
+RATIO_TARGETS = {256 << 20: 0.65, 512 << 20: 1.0, 1 << 30: 1.0, 4 << 30: 1.1}
 
 
 def measure(run: Run) -> None:

@@ -13,9 +13,9 @@ public record ResourcesSpec(
         @Size(max = Bounds.RESOURCE_ENTRIES)
         Map<String, Quantity> requests,
 
-        @JsonPropertyDescription(
-                "Resource limits of each data node. The memory limit must be 1.2 times the data "
-                        + "plus 100 MiB, and at least the data plus 140 MiB. maxmemory defaults to what the limit holds, and a higher one is capped at that.")
+        @JsonPropertyDescription("Resource limits of each data node. The memory limit must be 1.2 times the data "
+                + "plus 100 MiB, and at least 1.1 times the data plus 132 MiB. maxmemory defaults to "
+                + "what the limit holds, and a higher one is capped at that.")
         @Size(max = Bounds.RESOURCE_ENTRIES)
         Map<String, Quantity> limits) {
 

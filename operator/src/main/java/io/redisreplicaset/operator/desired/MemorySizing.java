@@ -1,22 +1,24 @@
 package io.redisreplicaset.operator.desired;
 
 /// Converts between a container's memory limit and the largest `maxmemory` that fits. The data node enforces these
-/// formulas. The operator uses them only to advise users.
+/// formulas. The operator uses them to advise users, and to size default storage requests.
 public enum MemorySizing {
-    CURRENT(100, 140),
+    CURRENT(100),
     /// Its limits are the higher ones, so they are enough for later data nodes too.
-    RELEASE_0_3(160, 160);
+    RELEASE_0_3(160);
 
+    /// The limit must also be 1.1 times `maxmemory` plus this, which matters only in small pods.
+    private static final long SMALL_POD_FIXED_MIB = 132;
+
+    /// The limit must be 1.2 times `maxmemory` plus this.
     private final long fixedMib;
-    private final long minOverheadMib;
 
-    /// The limit must be 1.2 times `maxmemory` plus `fixedMib`, and at least `minOverheadMib` above `maxmemory`.
-    MemorySizing(long fixedMib, long minOverheadMib) {
+    MemorySizing(long fixedMib) {
         this.fixedMib = fixedMib;
-        this.minOverheadMib = minOverheadMib;
     }
 
-    /// The formula that is known to be enough for a data node that runs with these values.
+    /// A formula that is enough for a running data node. Only a `maxmemory` above the cap of 0.3.0 proves that it
+    /// is of a later release.
     ///
     /// @param limitMib rounded up; 0 without a memory limit
     /// @param maxMemoryMib rounded down
@@ -26,12 +28,14 @@ public enum MemorySizing {
 
     /// The smallest memory limit that holds this `maxmemory`.
     public long limitMibFor(long maxMemoryMib) {
-        return maxMemoryMib + Math.max(Math.ceilDiv(maxMemoryMib, 5) + fixedMib, minOverheadMib);
+        return Math.max(
+                Math.ceilDiv(maxMemoryMib * 6, 5) + fixedMib,
+                Math.ceilDiv(maxMemoryMib * 11, 10) + SMALL_POD_FIXED_MIB);
     }
 
     /// Returns the largest `maxmemory` that a data node allows with this container memory limit. It is also the
     /// default.
     long maxMemoryMibFor(long limitMib) {
-        return Math.max(0, Math.min((limitMib - fixedMib) * 5 / 6, limitMib - minOverheadMib));
+        return Math.max(0, Math.min((limitMib - fixedMib) * 5 / 6, (limitMib - SMALL_POD_FIXED_MIB) * 10 / 11));
     }
 }

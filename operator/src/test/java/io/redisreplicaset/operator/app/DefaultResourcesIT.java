@@ -146,7 +146,7 @@ final class DefaultResourcesIT {
             // Without a kubelet the pods stay pending.
             here.kubelet().close();
             here.set().create("{replicas: 1, resources: {limits: {memory: 1Gi}}}");
-            awaitStorageRequest(here, new Quantity("2464Mi"));
+            awaitStorageRequest(here, new Quantity("2564Mi"));
 
             SERVER.client()
                     .resource(here.pods().getFirst())
@@ -161,7 +161,7 @@ final class DefaultResourcesIT {
             awaitStorageRequest(here, new Quantity("1Gi"));
             await().atMost(OperatedSet.TIMEOUT)
                     .untilAsserted(() -> assertThat(here.eventMessages("StorageRequestOmitted"))
-                            .anyMatch(message -> message.contains("2464Mi")));
+                            .anyMatch(message -> message.contains("2564Mi")));
         }
     }
 

@@ -87,14 +87,14 @@ final class PodCustomizationTest {
         String large = "persistence: {enabled: true, size: 20Gi}\nresources: {limits: {memory: 8Gi}}\n";
 
         assertThat(GracePeriod.warning(SpecYaml.spec(large)).orElseThrow()).contains("expected 144 ", "got 30");
-        assertThat(GracePeriod.warning(SpecYaml.spec(large + "terminationGracePeriodSeconds: 143")))
+        assertThat(GracePeriod.warning(SpecYaml.spec(large + "terminationGracePeriodSeconds: 144")))
                 .isEmpty();
         assertThat(GracePeriod.warning(SpecYaml.spec(large + "config: {maxmemory: 6GB}"))
                         .orElseThrow())
                 .contains("expected 132 ", "6144 MiB");
         assertThat(GracePeriod.warning(SpecYaml.spec(large + "config: {maxmemory: 20GB}"))
                         .orElseThrow())
-                .contains("6693 MiB");
+                .contains("6743 MiB");
     }
 
     /// The validation rules cannot see the pod builder, so each volume, port or variable that is added to the pod

@@ -32,8 +32,8 @@ final class MemoryReportTest {
     @CsvSource(delimiter = '|', textBlock = """
             720 | 0   | 1024 | Raise spec.resources.limits.memory to 1456Mi to hold 1080 MiB.
             770 | 0   | 1024 | Raise spec.resources.limits.memory to 1486Mi to hold 1155 MiB.
-            116 | 0   | 256  | Raise spec.resources.limits.memory to 314Mi to hold 174 MiB.
-            116 | 201 | 256  | Raise spec.resources.limits.memory to 342Mi to hold 201 MiB.
+            112 | 0   | 256  | Raise spec.resources.limits.memory to 317Mi to hold 168 MiB.
+            112 | 201 | 256  | Raise spec.resources.limits.memory to 354Mi to hold 201 MiB.
             80  | 201 | 256  | Raise spec.resources.limits.memory to 402Mi to hold 201 MiB.
             100 | 100 | 1024 | Raise maxmemory in spec.config, for example to 150mb.
             256 | 256 | 0    | Raise maxmemory in spec.config, for example to 384mb.

@@ -42,8 +42,9 @@ public record MemoryBudget(
     /// The memory limit must be at least 1.2 times `maxmemory` plus this fixed overhead.
     private static final long FIXED_BYTES = 100 * MIB;
 
-    /// The least difference between the limit and `maxmemory`, because the heap and the buffers have minimum sizes.
-    private static final long MIN_OVERHEAD_BYTES = 140 * MIB;
+    /// The limit must also be 1.1 times `maxmemory` plus this. That is more in small pods, because the heap and the JIT
+    /// compiler do not shrink with the data.
+    private static final long SMALL_POD_FIXED_BYTES = 132 * MIB;
 
     /// A running command may exceed `maxmemory` by 1/16 of the process's memory limit. That is enough for the
     /// largest allowed value.
@@ -54,6 +55,9 @@ public record MemoryBudget(
     private static final long MACHINE_RESERVE_BYTES = 96 * MIB;
 
     private static final long MAX_MARGIN_BYTES = 8 * MIB;
+
+    /// The native memory that C2 takes for a few seconds to compile a large method.
+    private static final long COMPILER_BYTES = 12 * MIB;
 
     public static MemoryBudget ofContainer(long limitBytes) {
         return of(limitBytes, true, Long.MAX_VALUE);
@@ -68,7 +72,8 @@ public record MemoryBudget(
 
     private static MemoryBudget of(long limit, boolean isContainer, long defaultData) {
         long usable = limit - JVM_BYTES - limit / METADATA_DIVISOR;
-        long maxData = Math.max(MIB, Math.min((limit - FIXED_BYTES) * 5 / 6, limit - MIN_OVERHEAD_BYTES));
+        long maxData =
+                Math.max(MIB, Math.min((limit - FIXED_BYTES) * 5 / 6, (limit - SMALL_POD_FIXED_BYTES) / 11 * 10));
         long ceiling = maxData + limit / OVERSHOOT_DIVISOR;
         return new MemoryBudget(
                 limit, isContainer, usable, usable - LOADER_BYTES, ceiling, maxData, Math.min(maxData, defaultData));
@@ -81,7 +86,8 @@ public record MemoryBudget(
 
     /// The smallest container limit, in MiB, that allows this `maxmemory`.
     public static long limitMibFor(long dataBytes) {
-        long overhead = Math.max(Math.ceilDiv(dataBytes, 5) + FIXED_BYTES, MIN_OVERHEAD_BYTES);
+        long overhead =
+                Math.max(Math.ceilDiv(dataBytes, 5) + FIXED_BYTES, Math.ceilDiv(dataBytes, 10) + SMALL_POD_FIXED_BYTES);
         return Math.ceilDiv(dataBytes + overhead, MIB);
     }
 
@@ -101,8 +107,12 @@ public record MemoryBudget(
 
     /// When free memory falls below this level, the node frees deleted values and runs a GC. Client writes wait
     /// meanwhile.
+    ///
+    /// Also in a small pod, one JIT compilation fits between this level and the margin, where snapshots are
+    /// aborted.
     long lowWaterBytes() {
-        return marginBytes() + usableBytes / 32;
+        long forCompiler = isContainer ? Math.min(COMPILER_BYTES, usableBytes / 16) : 0;
+        return marginBytes() + Math.max(usableBytes / 32, forCompiler);
     }
 
     /// The kernel memory that clients' sockets may take even if no memory is spare.

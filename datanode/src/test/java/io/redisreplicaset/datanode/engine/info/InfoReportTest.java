@@ -159,16 +159,16 @@ final class InfoReportTest {
     void reports_the_memory_limit_of_each_part_of_the_process() {
         long megabyte = 1L << 20;
         node.core.memoryLimits().use().bufferLimits(new BufferLimits(50 * megabyte, 40 * megabyte));
-        node.core.memoryLimits().use().budget(MemoryBudget.ofContainer(256 * megabyte));
+        node.core.memoryLimits().use().budget(MemoryBudget.ofContainer(640 * megabyte));
 
         assertThat(lines("memory"))
                 .contains(
-                        "total_system_memory:" + 256 * megabyte,
+                        "total_system_memory:" + 640 * megabyte,
                         "mem_limit_heap:" + 50 * megabyte,
                         "mem_limit_buffers:" + 40 * megabyte,
-                        "mem_limit_jvm:" + 64 * megabyte,
-                        "mem_limit_data:" + 132 * megabyte,
-                        "mem_limit_load:" + 160 * megabyte);
+                        "mem_limit_jvm:" + 70 * megabyte,
+                        "mem_limit_data:" + 490 * megabyte,
+                        "mem_limit_load:" + 538 * megabyte);
     }
 
     @Test

@@ -11,7 +11,7 @@ final class MemoryBudgetTest {
     private static final long MIB = 1L << 20;
 
     @ParameterizedTest
-    @CsvSource({"256, 116", "512, 343", "1024, 770", "4096, 3330", "16384, 13570"})
+    @CsvSource({"256, 112", "384, 229", "512, 343", "1024, 770", "4096, 3330", "16384, 13570"})
     void default_maxmemory_matches_the_documented_value_for_each_container_limit(long limitMib, long dataMib) {
         assertThat(MemoryBudget.ofContainer(limitMib * MIB).maxMemoryFor(0) / MIB)
                 .isEqualTo(dataMib);

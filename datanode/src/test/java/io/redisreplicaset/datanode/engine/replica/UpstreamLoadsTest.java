@@ -185,7 +185,7 @@ final class UpstreamLoadsTest {
         assertThat(load.take(masterSnapshot, 0, masterSnapshot.length)).isEqualTo(Progress.FAILED);
         assertThat(load.failure())
                 .isEqualTo("the data needs about 286.1 MB, and this node has 256.0 MB for it. Raise the"
-                        + " memory limit (spec.resources.limits.memory in Kubernetes) to at least 504Mi");
+                        + " memory limit (spec.resources.limits.memory in Kubernetes) to at least 447Mi");
         assertThat(hasOldData()).isTrue();
         assertThat(hasDiscardedData).isFalse();
     }

@@ -32,18 +32,21 @@ final class SystemMemoryTest {
     void default_maxmemory_follows_a_pod_resize() {
         EngineUnderTest node = new EngineUnderTest();
 
-        resize(node, 320 * MB);
+        resize(node, 308 * MB);
 
-        assertThat(node.core.memoryLimits().use().maxBytes()).isEqualTo(180 * MB);
+        assertThat(node.core.memoryLimits().use().maxBytes()).isEqualTo(160 * MB);
         assertThat(node.client().send("INFO memory"))
-                .contains("maxmemory:" + 180 * MB, "total_system_memory:" + 320 * MB, "mem_limit_data:" + 200 * MB);
+                .contains(
+                        "maxmemory:" + 160 * MB,
+                        "total_system_memory:" + 308 * MB,
+                        "mem_limit_data:" + (160 * MB + 308 * MB / 16));
     }
 
     @Test
     void an_explicit_maxmemory_is_kept_after_a_pod_resize() {
         EngineUnderTest node = new EngineUnderTest("maxmemory 50mb");
 
-        resize(node, 320 * MB);
+        resize(node, 308 * MB);
 
         assertThat(node.core.memoryLimits().use().maxBytes()).isEqualTo(50 * MB);
     }
@@ -54,10 +57,10 @@ final class SystemMemoryTest {
 
         resize(node, 256 * MB);
 
-        assertThat(node.core.memoryLimits().use().maxBytes()).isEqualTo(116 * MB);
+        assertThat(node.core.memoryLimits().use().maxBytes() / MB).isEqualTo(112);
         assertThat(node.client().send("CONFIG GET maxmemory")).contains("" + 180 * MB);
         assertThat(node.client().send("CONFIG SET maxmemory 100gb")).isEqualTo("+OK");
-        assertThat(node.core.memoryLimits().use().maxBytes()).isEqualTo(116 * MB);
+        assertThat(node.core.memoryLimits().use().maxBytes() / MB).isEqualTo(112);
     }
 
     @Test
