@@ -190,7 +190,7 @@ public final class SocketBudget {
         long freed = 0;
         for (Share share : largestFirst) {
             if (freed < excess && mayClose.test(share)) {
-                closer.accept(share.socket, share.bytes);
+                closer.accept(share.socket, share.socket.kernelBytes());
                 freed += share.bytes;
             }
         }
