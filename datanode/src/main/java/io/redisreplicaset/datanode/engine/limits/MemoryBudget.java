@@ -57,7 +57,7 @@ public record MemoryBudget(
     private static final long MAX_MARGIN_BYTES = 8 * MIB;
 
     /// The native memory that C2 takes for a few seconds to compile a large method.
-    private static final long COMPILER_BYTES = 12 * MIB;
+    private static final long COMPILER_BYTES = 16 * MIB;
 
     public static MemoryBudget ofContainer(long limitBytes) {
         return of(limitBytes, true, Long.MAX_VALUE);
@@ -111,7 +111,7 @@ public record MemoryBudget(
     /// Also in a small pod, one JIT compilation fits between this level and the margin, where snapshots are
     /// aborted.
     long lowWaterBytes() {
-        long forCompiler = isContainer ? Math.min(COMPILER_BYTES, usableBytes / 16) : 0;
+        long forCompiler = reservedBytes() > 0 ? Math.min(COMPILER_BYTES, usableBytes / 16) : 0;
         return marginBytes() + Math.max(usableBytes / 32, forCompiler);
     }
 

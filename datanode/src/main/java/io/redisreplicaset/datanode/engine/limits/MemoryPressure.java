@@ -38,6 +38,9 @@ public final class MemoryPressure implements Memory.Guard {
     /// The backoff after failing to recover enough memory. An immediate retry would only waste main thread time.
     private static final long RETRY_NANOS = 100_000_000;
 
+    /// The interval between polls while a shortage is tolerated, because each of them scans all clients.
+    private static final long TOLERATING_NANOS = 10_000_000;
+
     /// The time that I/O threads get to close sockets, before a snapshot or a replica is given up for the same memory.
     private static final long CLOSING_NANOS = 10_000_000;
 
@@ -138,13 +141,20 @@ public final class MemoryPressure implements Memory.Guard {
         }
         keyspace.beginCompaction(true);
 
-        if (!recover(use.budget().marginBytes())) {
+        if (!recover(use.budget().marginBytes(), toleratedBytes())) {
             // An I/O thread frees the buffers of a closed client only later, so the next round may find enough.
             if (!hasClosedClients) {
                 use.lowerDataLimit();
             }
             nextMeasureNanos = nowNanos + RETRY_NANOS;
+        } else if (use.freeBytes() < use.budget().marginBytes()) {
+            nextMeasureNanos = nowNanos + TOLERATING_NANOS;
         }
+    }
+
+    /// How much of the margin may stay in use, because waiting frees it at less cost than a snapshot or a replica.
+    private long toleratedBytes() {
+        return Math.min(use.process().transientBytes(), use.budget().marginBytes() / 4 * 3);
     }
 
     /// Takes memory back for a snapshot that writes are waiting for: garbage, and if none is left, the buffers of
@@ -317,9 +327,15 @@ public final class MemoryPressure implements Memory.Guard {
     // ---- Freeing memory during a shortage
 
     private boolean recover(long bytes) {
+        return recover(bytes, 0);
+    }
+
+    /// @param toleratedBytes a shortage that is worth closing only slow readers and large clients
+    private boolean recover(long bytes, long toleratedBytes) {
         return reclaim(bytes, bytes > use.budget().marginBytes())
                 || repeat(sockets::closeSlowReaders, bytes)
                 || repeat(() -> closeLargest(bytes - use.freeBytes(), LARGE_CLIENT_BYTES), bytes)
+                || use.freeBytes() >= bytes - toleratedBytes
                 || repeat(this::endSnapshot, bytes)
                 || repeat(dropLaggingReplica, bytes)
                 || repeat(() -> closeLargest(bytes - use.freeBytes(), SMALL_CLIENT_BYTES), bytes);

@@ -26,6 +26,11 @@ public interface ProcessMemory {
         return 0;
     }
 
+    /// The part of [#usedBytes] that will probably be returned within seconds, such as the JIT compiler's.
+    default long transientBytes() {
+        return 0;
+    }
+
     /// Collects garbage and returns free pages to the system, which pauses the process for some milliseconds.
     ///
     /// @param isForced do it even if it was just done and nothing has grown since

@@ -32,6 +32,9 @@ public final class JvmMemory implements ProcessMemory, EventLoopTask {
     /// The longest time between two readings of the cgroup. Output to clients causes further ones.
     private static final long CGROUP_NANOS = 50_000_000;
 
+    /// Native memory that has grown faster than this per timer tick counts as transient.
+    private static final long SETTLING_BYTES = 32 * 1024;
+
     private final boolean chargesSockets = Cgroup.OF_PROCESS.isLimited();
     private final JavaHeap heap = JavaHeap.OF_PROCESS;
     private final long initialHeapBytes = heap.committedBytes();
@@ -49,6 +52,7 @@ public final class JvmMemory implements ProcessMemory, EventLoopTask {
     private long ticks;
     private boolean isTight;
     private long otherBytes;
+    private long settledOtherBytes;
     private long userSpaceBytes;
     private long shrunkBytes = initialHeapBytes;
     private long shrunkNanos;
@@ -105,6 +109,11 @@ public final class JvmMemory implements ProcessMemory, EventLoopTask {
     }
 
     @Override
+    public long transientBytes() {
+        return Math.max(0, otherBytes - settledOtherBytes);
+    }
+
+    @Override
     public void shrink(boolean isForced) {
         if (!isForced && reclaimableBytes() < MIN_GROWTH_BYTES && clock.nanos() - shrunkNanos < SHRINK_PAUSE_NANOS) {
             return;
@@ -133,6 +142,7 @@ public final class JvmMemory implements ProcessMemory, EventLoopTask {
         if (++ticks % RELAXED_TICKS == 0 || isTight) {
             readKernelStats();
         }
+        settledOtherBytes = Math.min(otherBytes, settledOtherBytes + SETTLING_BYTES);
     }
 
     private void readKernelStats() {

@@ -22,6 +22,7 @@ final class MemoryPressureTest {
     private final ClientUnderTest small = node.client();
     private long liveBytes;
     private long garbageBytes;
+    private long compilerBytes;
     private long replicaBytes;
     private int forcedCollections;
 
@@ -33,10 +34,16 @@ final class MemoryPressureTest {
             public long usedBytes() {
                 return liveBytes
                         + garbageBytes
+                        + compilerBytes
                         + replicaBytes
                         + large.connection.pendingBytes
                         + small.connection.pendingBytes
                         + (large.isDisconnected() ? 0 : large.connection.inputBytes);
+            }
+
+            @Override
+            public long transientBytes() {
+                return compilerBytes;
             }
 
             @Override
@@ -116,6 +123,18 @@ final class MemoryPressureTest {
         node.advanceTime(1);
 
         assertThat(large.isDisconnected()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, true", "9, false"})
+    void a_jit_compilation_aborts_a_snapshot_only_if_it_takes_almost_the_whole_margin(long mib, boolean survives) {
+        holdInSnapshot(10 * MIB);
+        liveBytes = 80 * MIB;
+        compilerBytes = mib * MIB;
+
+        node.advanceTime(1);
+
+        assertThat(memory.hasSnapshot()).isEqualTo(survives);
     }
 
     @Test
