@@ -239,6 +239,11 @@ public final class MemoryUse {
                 budget.usableBytes() - (processBytes - socketBytes()) - 2 * budget.lowWaterBytes());
     }
 
+    /// Whether no memory is spare while a large value that no key owns is being received or sent.
+    public boolean isShortDuringTransfer() {
+        return spareBytes() < 0 && memory.detachedBytes() > 0;
+    }
+
     /// Whether defragmentation is urgent: the memory lost to fragmentation is more than half as large as the free
     /// memory.
     public boolean isDefragUrgent() {

@@ -84,6 +84,7 @@ public final class SnapshotScheduler implements EventLoopTask {
     private static final long SCHEDULE_NANOS = 2_000_000;
 
     private static final long MAX_DEFRAG_WAIT_NANOS = 60_000_000_000L;
+    private static final long MAX_TRANSFER_WAIT_NANOS = 5_000_000_000L;
 
     /// The snapshot thread stops yielding the CPU once it has used 1/4 of its budget, or a write has had to wait.
     private static final int HURRY_DIVISOR = 4;
@@ -104,7 +105,7 @@ public final class SnapshotScheduler implements EventLoopTask {
     private long backoffUntilNanos;
     private long lastHeldBytes;
     private boolean isReserved;
-    private long defragWaitStartNanos;
+    private long waitStartNanos;
 
     /// The state of the running snapshot job.
     private static final class Running {
@@ -181,7 +182,7 @@ public final class SnapshotScheduler implements EventLoopTask {
         this.budget = budget;
         this.cooldown = new SaveCooldown(env.clock().nanos());
         this.backoffUntilNanos = env.clock().nanos();
-        this.defragWaitStartNanos = backoffUntilNanos;
+        this.waitStartNanos = backoffUntilNanos;
     }
 
     /// Registers a consumer, which is offered every snapshot that starts.
@@ -197,7 +198,7 @@ public final class SnapshotScheduler implements EventLoopTask {
 
     /// Whether an automatic snapshot may start now.
     public boolean mayBegin(long nowNanos) {
-        return running == null && nowNanos - backoffUntilNanos >= 0 && !awaitsDefrag(nowNanos);
+        return running == null && nowNanos - backoffUntilNanos >= 0 && !awaitsMemory(nowNanos);
     }
 
     /// Whether save points and rewrites of a grown AOF must wait, because a backup is about to need a snapshot.
@@ -209,10 +210,18 @@ public final class SnapshotScheduler implements EventLoopTask {
         isReserved = enabled;
     }
 
-    /// Whether to let defragmentation finish first. A snapshot stops it and cannot use fragmented memory, so writes
-    /// might have to wait from the snapshot's start to its end.
-    boolean awaitsDefrag(long nowNanos) {
-        return needsDefrag() && nowNanos - defragWaitStartNanos < MAX_DEFRAG_WAIT_NANOS;
+    /// Whether to let defragmentation, or the transfer of a large value, finish first. A snapshot cannot get their
+    /// memory back, so writes might have to wait from its start to its end.
+    boolean awaitsMemory(long nowNanos) {
+        long maxNanos = maxWaitNanos();
+        return maxNanos > 0 && nowNanos - waitStartNanos < maxNanos;
+    }
+
+    private long maxWaitNanos() {
+        if (needsDefrag()) {
+            return MAX_DEFRAG_WAIT_NANOS;
+        }
+        return memoryLimits.use().isShortDuringTransfer() ? MAX_TRANSFER_WAIT_NANOS : 0;
     }
 
     /// See [SaveCooldown].
@@ -447,8 +456,8 @@ public final class SnapshotScheduler implements EventLoopTask {
                 memoryLimits.pressure().reclaimForSnapshot();
             }
         }
-        if (present != null || !needsDefrag()) {
-            defragWaitStartNanos = nowNanos;
+        if (present != null || maxWaitNanos() == 0) {
+            waitStartNanos = nowNanos;
         }
         abortIfStalled(nowNanos);
     }

@@ -209,7 +209,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
         return !isExpedited
                 && !fileHasFlushedKeys
                 && (scheduler.isCoolingDown()
-                        || scheduler.awaitsDefrag(env.clock().nanos()));
+                        || scheduler.awaitsMemory(env.clock().nanos()));
     }
 
     private void begin() {

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.engine.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.SavePoint;
@@ -490,6 +491,23 @@ final class SnapshotsTest {
         disk.runIterations(3);
 
         assertThat(disk.info()).contains("rdb_saves:1");
+    }
+
+    @Test
+    void a_background_save_waits_up_to_five_seconds_for_an_upload_that_takes_the_spare_memory() {
+        Keyspace keyspace = node.core.dataset().keyspace();
+        SharedBytes upload = keyspace.allocateDetached(SharedBytes.MIN_BYTES);
+        node.core
+                .memoryLimits()
+                .use()
+                .budget(MemoryBudget.ofStore(keyspace.memory().takenBytes()));
+
+        assertThat(disk.snapshots.saveInBackground(false, false)).isEqualTo("Background saving scheduled");
+        node.clock.advanceMillis(5000);
+        disk.runIterations(3);
+
+        assertThat(disk.info()).contains("rdb_saves:1");
+        upload.release();
     }
 
     /// Leaves no memory free but the unused slots, and starts defragmentation.
