@@ -57,10 +57,10 @@ final class SystemMemoryTest {
 
         resize(node, 256 * MB);
 
-        assertThat(node.core.memoryLimits().use().maxBytes() / MB).isEqualTo(112);
+        assertThat(node.core.memoryLimits().use().maxBytes()).isEqualTo(118_203_110);
         assertThat(node.client().send("CONFIG GET maxmemory")).contains("" + 180 * MB);
         assertThat(node.client().send("CONFIG SET maxmemory 100gb")).isEqualTo("+OK");
-        assertThat(node.core.memoryLimits().use().maxBytes() / MB).isEqualTo(112);
+        assertThat(node.core.memoryLimits().use().maxBytes()).isEqualTo(118_203_110);
     }
 
     @Test
