@@ -46,13 +46,22 @@ final class UpstreamFollowerTest {
 
     @Test
     void a_large_replicated_element_may_use_the_memory_margin_that_clients_must_leave() {
+        assertAppliesElement(2, 9);
+    }
+
+    @Test
+    void a_large_replicated_element_is_applied_if_only_its_first_copy_and_the_margin_fit() {
+        assertAppliesElement(8, 26);
+    }
+
+    private void assertAppliesElement(int elementMib, long freeMib) {
         FakeUpstream upstream = synced();
         MemoryUse use = node.engine.core.memoryLimits().use();
         use.budget(MemoryBudget.ofStore(160 << 20));
-        long otherBytes = use.freeBytes() - (9 << 20);
+        long otherBytes = use.freeBytes() - (freeMib << 20);
         use.process(() -> otherBytes);
         node.advance(1);
-        String half = "x".repeat(1 << 20);
+        String half = "x".repeat((elementMib << 20) / 2);
 
         upstream.arrives("*3\r\n$5\r\nRPUSH\r\n$1\r\nl\r\n$" + 2 * half.length() + "\r\n" + half);
         upstream.arrives(half + "\r\n");
