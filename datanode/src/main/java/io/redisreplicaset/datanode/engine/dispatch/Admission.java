@@ -194,11 +194,15 @@ public final class Admission {
         return request.onHeap();
     }
 
-    /// A refused command from the stream or the AOF fails the sync or the load. So it may use the margins that a
-    /// client must leave, if its further copies fit too. Otherwise the first copy is enough, as for a client.
+    /// A refused replicated command costs a full sync, so it may use the margins that a client must leave. No later
+    /// check refuses its further copies, so they must fit too. For an AOF one is enough, or the node could not
+    /// start.
     private boolean obtainHeap(CommandSpec spec, Client client, long bytes) {
-        return (client.isUpstream() && pressure.clearHeapForStream(bytes + heapForCopies(spec, bytes)))
-                || pressure.reserveHeap(bytes);
+        if (!client.isUpstream()) {
+            return pressure.reserveHeap(bytes);
+        }
+        return pressure.reserveHeapForStream(bytes, heapForCopies(spec, bytes))
+                || (now.isLoading() && pressure.reserveHeap(bytes));
     }
 
     private void requireHeapForCopies(CommandSpec spec, Request request) {

@@ -108,11 +108,17 @@ public record MemoryBudget(
     /// When free memory falls below this level, the node frees deleted values and runs a GC. Client writes wait
     /// meanwhile.
     ///
-    /// Also in a small pod, one JIT compilation fits between this level and the margin, where snapshots are
-    /// aborted.
+    /// In a small pod it is higher, so that a JIT compilation does not reach the margin, where snapshots are
+    /// aborted. That takes at most 1/16 of the usable memory.
     long lowWaterBytes() {
-        long forCompiler = reservedBytes() > 0 ? Math.min(COMPILER_BYTES, usableBytes / 16) : 0;
-        return marginBytes() + Math.max(usableBytes / 32, forCompiler);
+        boolean includesJvm = reservedBytes() > 0;
+        long forCompiler = includesJvm ? Math.min(COMPILER_BYTES, usableBytes / 16) : 0;
+        return Math.max(headroomBytes(), marginBytes() + forCompiler);
+    }
+
+    /// The part of [#lowWaterBytes] that is worth evicting keys for.
+    long headroomBytes() {
+        return marginBytes() + usableBytes / 32;
     }
 
     /// The kernel memory that clients' sockets may take even if no memory is spare.

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryPressure implements Memory.Guard {
     private static final long MEASURE_NANOS = 1_000_000;
 
-    /// Allocations of at least this size must leave a safety margin of memory free. Smaller ones may use that margin.
+    /// Allocations of at least this size must leave a safety margin of memory free. For writes, see [#isLargeWrite].
     private static final long LARGE_BYTES = 256 * 1024;
 
     /// When memory is short, clients whose buffers reach this size are disconnected first. A normal client stays
@@ -184,10 +184,13 @@ public final class MemoryPressure implements Memory.Guard {
         if (isPlentiful(bytes)) {
             return true;
         }
-        // A smaller write may take from the margin, which the next poll restores by closing slow readers.
-        return isApplyingOrLoading.getAsBoolean()
-                ? recover(bytes)
-                : obtainForClient(bytes, bytes >= SnapshotThrottle.LARGE_BYTES);
+        return isApplyingOrLoading.getAsBoolean() ? recover(bytes) : obtainForClient(bytes, isLargeWrite(bytes));
+    }
+
+    /// Unless a snapshot depends on the margin, writes of medium size may use it too. The next poll restores it by
+    /// closing slow readers.
+    private boolean isLargeWrite(long bytes) {
+        return bytes >= (throttle.protectsSnapshot() ? LARGE_BYTES : SnapshotThrottle.LARGE_BYTES);
     }
 
     /// Whether the data set may grow by `moreBytes`. Always true for replicated writes, which the master has
@@ -294,14 +297,20 @@ public final class MemoryPressure implements Memory.Guard {
     }
 
     /// Frees heap for a replicated command, disconnecting clients if needed. Must be called between commands.
+    public void clearHeapForStream(long bytes) {
+        boolean _ = reserveHeapForStream(bytes, 0);
+    }
+
+    /// Like [#clearHeapForStream], and returns whether the memory is available.
     ///
-    /// @return whether the memory is available
-    public boolean clearHeapForStream(long bytes) {
-        boolean hasHeap = heap.hasForStream(bytes);
-        while (!hasHeap && clients.closeLargest(bytes, SMALL_CLIENT_BYTES)) {
-            hasHeap = heap.hasForStream(bytes);
+    /// @param copyBytes further short-lived copies, which must fit the memory limit but may use the heap's reserve
+    public boolean reserveHeapForStream(long bytes, long copyBytes) {
+        long total = bytes + copyBytes;
+        boolean hasHeap = heap.hasForStream(total);
+        while (!hasHeap && clients.closeLargest(total, SMALL_CLIENT_BYTES)) {
+            hasHeap = heap.hasForStream(total);
         }
-        boolean fits = (isPlentiful(bytes) || obtainForStream(bytes)) && hasHeap;
+        boolean fits = (isPlentiful(total) || obtainForStream(total)) && (hasHeap || heap.has(bytes));
         if (fits) {
             use.reserved(bytes);
         }

@@ -232,11 +232,11 @@ public final class MemoryUse {
     }
 
     /// The largest data set that fits, given the memory that the rest of the process uses now. It leaves two
-    /// reserves of `lowWaterBytes` each: one stays free, and one covers unavoidable fragmentation.
+    /// reserves of `headroomBytes` each: one stays free, and one covers unavoidable fragmentation.
     private long affordableDataBytes() {
         return Math.min(
                 usualCompactedBytes(),
-                budget.usableBytes() - (processBytes - socketBytes()) - 2 * budget.lowWaterBytes());
+                budget.usableBytes() - (processBytes - socketBytes()) - 2 * budget.headroomBytes());
     }
 
     /// Whether no memory is spare while a large value that no key owns is being received or sent.

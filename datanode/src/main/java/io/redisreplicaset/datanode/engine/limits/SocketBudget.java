@@ -172,7 +172,7 @@ public final class SocketBudget {
                 && close(use.budget().socketAllowanceBytes(), wantedBytes, share -> share.bytes >= minBytes);
     }
 
-    /// Refills do not count here, because closing a client for them would free no memory.
+    /// Refills alone are no reason to close a client during a shortage, because they take no kernel memory yet.
     private boolean exceedsAllowance() {
         return use.socketBytes() > use.budget().socketAllowanceBytes();
     }

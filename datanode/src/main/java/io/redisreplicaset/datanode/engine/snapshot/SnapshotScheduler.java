@@ -212,6 +212,8 @@ public final class SnapshotScheduler implements EventLoopTask {
 
     /// Whether to let defragmentation, or the transfer of a large value, finish first. A snapshot cannot get their
     /// memory back, so writes might have to wait from its start to its end.
+    ///
+    /// Both limits count from the same moment, so that the two causes cannot delay a snapshot in turns forever.
     boolean awaitsMemory(long nowNanos) {
         long maxNanos = maxWaitNanos();
         return maxNanos > 0 && nowNanos - waitStartNanos < maxNanos;

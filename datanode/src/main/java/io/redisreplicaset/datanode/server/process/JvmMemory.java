@@ -32,8 +32,8 @@ public final class JvmMemory implements ProcessMemory, EventLoopTask {
     /// The longest time between two readings of the cgroup. Output to clients causes further ones.
     private static final long CGROUP_NANOS = 50_000_000;
 
-    /// Native memory that has grown faster than this per timer tick counts as transient.
-    private static final long SETTLING_BYTES = 32 * 1024;
+    /// Native memory that has grown faster than this counts as transient.
+    private static final long SETTLING_BYTES_PER_MILLI = 320;
 
     private final boolean chargesSockets = Cgroup.OF_PROCESS.isLimited();
     private final JavaHeap heap = JavaHeap.OF_PROCESS;
@@ -53,6 +53,7 @@ public final class JvmMemory implements ProcessMemory, EventLoopTask {
     private boolean isTight;
     private long otherBytes;
     private long settledOtherBytes;
+    private long settledNanos;
     private long userSpaceBytes;
     private long shrunkBytes = initialHeapBytes;
     private long shrunkNanos;
@@ -60,6 +61,7 @@ public final class JvmMemory implements ProcessMemory, EventLoopTask {
     public JvmMemory(Memory store, Clock clock) {
         this.store = store;
         this.clock = clock;
+        this.settledNanos = clock.nanos();
         this.shrunkNanos = clock.nanos();
         this.nextCgroupNanos = clock.nanos();
     }
@@ -142,7 +144,9 @@ public final class JvmMemory implements ProcessMemory, EventLoopTask {
         if (++ticks % RELAXED_TICKS == 0 || isTight) {
             readKernelStats();
         }
-        settledOtherBytes = Math.min(otherBytes, settledOtherBytes + SETTLING_BYTES);
+        long elapsedMillis = (nowNanos - settledNanos) / 1_000_000;
+        settledOtherBytes = Math.min(otherBytes, settledOtherBytes + elapsedMillis * SETTLING_BYTES_PER_MILLI);
+        settledNanos = nowNanos;
     }
 
     private void readKernelStats() {

@@ -2,6 +2,8 @@ package io.redisreplicaset.datanode.engine.aof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFailure;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
 import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
@@ -60,6 +62,20 @@ final class AofStartupLoaderTest {
 
         assertThat(AofNode.standalone(directory).log()).endsWith("and it is not the last AOF file. Exiting.");
         assertThat(first.part("1.incr.aof")).hasSize(6);
+    }
+
+    @Test
+    void a_large_element_is_loaded_if_only_its_first_copy_and_the_margin_fit() throws IOException {
+        String element = "x".repeat(8 << 20);
+        Files.writeString(
+                AofNode.standalone(directory).part("1.incr.aof"),
+                "*3\r\n$5\r\nRPUSH\r\n$1\r\nl\r\n$" + element.length() + "\r\n" + element + "\r\n");
+        AofNode again = new AofNode(directory, false);
+        MemoryUse use = again.node.core.memoryLimits().use();
+        use.budget(MemoryBudget.ofStore(160 << 20));
+        use.process(() -> 133L << 20);
+
+        assertThat(again.started().ask("LLEN l")).as(again.log()).isEqualTo(":1");
     }
 
     @Test

@@ -125,6 +125,32 @@ final class MemoryPressureTest {
         assertThat(large.isDisconnected()).isTrue();
     }
 
+    @Test
+    void a_write_below_one_mib_leaves_the_margin_to_a_running_snapshot() {
+        holdInSnapshot(10 * MIB);
+        MemoryUse use = node.core.memoryLimits().use();
+        liveBytes = use.freeBytes() - use.budget().marginBytes();
+        use.measure();
+
+        assertThat(node.core.memoryLimits().pressure().affords(MIB / 2)).isFalse();
+        assertThat(memory.hasSnapshot()).isTrue();
+    }
+
+    @Test
+    void a_shortage_in_a_small_pod_costs_no_keys_for_the_reserve_of_the_jit_compiler() {
+        MemoryUse use = node.core.memoryLimits().use();
+        use.budget(MemoryBudget.ofContainer(256L * MIB));
+        writer.send("SETRANGE key 20000000 x");
+        liveBytes = use.freeBytes();
+        node.advanceTime(100);
+        assertThat(use.isOverLimit()).isTrue();
+
+        liveBytes -= 30 * MIB;
+        node.advanceTime(100);
+
+        assertThat(use.isOverLimit()).isFalse();
+    }
+
     @ParameterizedTest
     @CsvSource({"7, true", "9, false"})
     void a_jit_compilation_aborts_a_snapshot_only_if_it_takes_almost_the_whole_margin(long mib, boolean survives) {

@@ -46,16 +46,20 @@ final class UpstreamFollowerTest {
 
     @Test
     void a_large_replicated_element_may_use_the_memory_margin_that_clients_must_leave() {
-        assertAppliesElement(2, 9);
+        sendElement(synced(), 2, 9);
+
+        assertThat(node.ask("LLEN l")).isEqualTo(":1");
     }
 
     @Test
-    void a_large_replicated_element_is_applied_if_only_its_first_copy_and_the_margin_fit() {
-        assertAppliesElement(8, 26);
+    void a_replicated_element_whose_copies_would_exceed_the_memory_limit_closes_the_link() {
+        sendElement(synced(), 8, 26);
+
+        assertThat(node.ask("LLEN l")).isEqualTo(":0");
+        assertThat(node.ask("INFO replication")).contains("master_link_status:down");
     }
 
-    private void assertAppliesElement(int elementMib, long freeMib) {
-        FakeUpstream upstream = synced();
+    private void sendElement(FakeUpstream upstream, int elementMib, long freeMib) {
         MemoryUse use = node.engine.core.memoryLimits().use();
         use.budget(MemoryBudget.ofStore(160 << 20));
         long otherBytes = use.freeBytes() - (freeMib << 20);
@@ -66,8 +70,6 @@ final class UpstreamFollowerTest {
         upstream.arrives("*3\r\n$5\r\nRPUSH\r\n$1\r\nl\r\n$" + 2 * half.length() + "\r\n" + half);
         upstream.arrives(half + "\r\n");
         node.runUntilIdle();
-
-        assertThat(node.ask("LLEN l")).isEqualTo(":1");
     }
 
     // ------------------------------------------------------------------ the handshake
