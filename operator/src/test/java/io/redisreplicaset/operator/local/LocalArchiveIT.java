@@ -16,11 +16,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Archives a `Quorum` set to MinIO through faults, and restores it to random times.
@@ -61,8 +63,10 @@ final class LocalArchiveIT {
         restoreAfterFaults(1, 300, 6);
     }
 
+    /// The paced writes alone take half of the default timeout, and each target starts two servers.
     @Test
     @Tag("long")
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void a_hundred_random_times_do_so_after_many_faults_and_long_outages() throws IOException {
         restoreAfterFaults(4, 5_000, 100);
     }
