@@ -87,6 +87,7 @@ public final class StreamApplier {
     ///     is the most severe one
     @Nullable
     public UnappliedCommand apply(Client upstream, Request request, RespWriter discarded) {
+        memoryLimits.upstreamThrottle().commandEnded();
         isApplying = true;
         dispatcher.run(upstream, request, discarded);
         isApplying = false;
@@ -123,6 +124,7 @@ public final class StreamApplier {
     }
 
     public void disconnected(Client upstream) {
+        memoryLimits.upstreamThrottle().commandEnded();
         sessions.disconnected(upstream);
     }
 }

@@ -10,7 +10,13 @@ public final class UpstreamThrottle {
 
     private final WriteThrottle throttle;
     private final Memory memory;
+
+    /// The large argument that the stream waits to have memory for; 0 if there is none.
     private int argumentBytes;
+
+    /// The last large argument of the command that is being received. Its copies are still to come.
+    private int receivingBytes;
+
     private OptionalLong heldSinceNanos = OptionalLong.empty();
     private boolean isExempt;
     /// Whether the running snapshot, and the previous one, could finish only by a longer delay.
@@ -28,6 +34,7 @@ public final class UpstreamThrottle {
         previousNeededLongDelay = needsLongDelay;
         needsLongDelay = false;
         reset();
+        argumentBytes = receivingBytes;
     }
 
     private void reset() {
@@ -38,8 +45,14 @@ public final class UpstreamThrottle {
 
     /// Whether a large replicated argument must wait. If so, [#holds] is true until it fits.
     public boolean pausesArgument(int length) {
+        receivingBytes = length;
         argumentBytes = !isExempt && throttle.argumentWaitsForSnapshot(length) ? length : 0;
         return argumentBytes > 0;
+    }
+
+    /// Must be called when a command has been received, or its link has closed.
+    public void commandEnded() {
+        receivingBytes = 0;
     }
 
     /// @param isAwaited whether the master's clients wait for this replica. A snapshot then holds the stream only

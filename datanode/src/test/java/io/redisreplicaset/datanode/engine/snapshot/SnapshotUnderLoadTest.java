@@ -177,6 +177,27 @@ final class SnapshotUnderLoadTest {
     }
 
     @Test
+    void a_large_replicated_write_waits_for_a_snapshot_that_begins_while_it_is_received() {
+        assertThat(node.applier.arguments().defers(5 * MIB)).isFalse();
+
+        fillAndBegin("SET key", VALUE);
+
+        assertThat(node.applier.holdReason()).contains("a snapshot");
+        assertFinishes();
+        assertThat(node.applier.holdReason()).isEmpty();
+    }
+
+    @Test
+    void a_large_write_from_a_closed_link_does_not_delay_the_stream_in_a_later_snapshot() {
+        assertThat(node.applier.arguments().defers(5 * MIB)).isFalse();
+        node.applier.disconnected(node.client().client());
+
+        fillAndBegin("SET key", VALUE);
+
+        assertThat(node.applier.holdReason()).isEmpty();
+    }
+
+    @Test
     void reading_a_large_request_pauses_until_memory_is_available() {
         fillAndBegin("SET key", VALUE);
 
