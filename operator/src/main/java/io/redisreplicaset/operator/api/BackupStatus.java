@@ -72,7 +72,7 @@ public record BackupStatus(
             new BackupStatus(null, "", 0, null, null, null, null, null, null, null, List.of());
 
     public BackupStatus {
-        message = Absent.orEmpty(message, SetCondition.MAX_MESSAGE_CHARS);
+        message = MessageText.abbreviate(message, SetCondition.MAX_MESSAGE_CHARS);
         conditions = Absent.orEmpty(conditions);
         shardNodes = Absent.orEmpty(shardNodes);
     }
@@ -104,7 +104,7 @@ public record BackupStatus(
                 "Completed",
                 ConditionStatus.of(next == BackupPhase.COMPLETED),
                 next.word(),
-                Absent.orEmpty(why, SetCondition.MAX_MESSAGE_CHARS),
+                MessageText.abbreviate(why, SetCondition.MAX_MESSAGE_CHARS),
                 phaseSince().filter(_ -> next == phase).orElse(now.truncatedTo(ChronoUnit.SECONDS)));
         return new BackupStatus(
                 next,

@@ -147,10 +147,10 @@ public record RedisReplicaSetStatus(
     static final int MAX_NODES = 2 * Bounds.MAX_REPLICAS;
 
     static final int MAX_CONDITIONS = 32;
-    static final int MAX_PHASE_REASON_CHARS = 1_024;
+    public static final int MAX_PHASE_REASON_CHARS = 1_024;
 
     public RedisReplicaSetStatus {
-        phaseReason = phaseReason == null ? null : Absent.orEmpty(phaseReason, MAX_PHASE_REASON_CHARS);
+        phaseReason = phaseReason == null ? null : MessageText.abbreviate(phaseReason, MAX_PHASE_REASON_CHARS);
         nodes = Absent.orEmpty(nodes);
         conditions = Absent.orEmpty(conditions).stream()
                 .filter(RedisReplicaSetStatus::typeIsKnown)

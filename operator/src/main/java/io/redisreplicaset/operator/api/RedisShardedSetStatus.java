@@ -97,7 +97,7 @@ public record RedisShardedSetStatus(
             new RedisShardedSetStatus(0, null, "", 0, 0, null, 0, "", 0, 0, List.of(), List.of(), null, List.of());
 
     public RedisShardedSetStatus {
-        phaseReason = Absent.orEmpty(phaseReason, RedisReplicaSetStatus.MAX_PHASE_REASON_CHARS);
+        phaseReason = MessageText.abbreviate(phaseReason, RedisReplicaSetStatus.MAX_PHASE_REASON_CHARS);
         slotState = Absent.orEmpty(slotState, MAX_SLOT_STATE_CHARS);
         shards = Absent.orEmpty(shards);
         migrations = Absent.orEmpty(migrations);

@@ -41,7 +41,7 @@ public record SetCondition(
     static final int MAX_MESSAGE_CHARS = 1_024;
 
     public SetCondition {
-        message = Absent.orEmpty(message, MAX_MESSAGE_CHARS);
+        message = MessageText.abbreviate(message, MAX_MESSAGE_CHARS);
     }
 
     public static SetCondition of(

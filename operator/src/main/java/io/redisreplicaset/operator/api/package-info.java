@@ -63,6 +63,7 @@
 /// | `YamlReader`, `YamlTabs` | YAML to JSON, with aliases and merge keys; tabs between tokens |
 /// | `SetName`, `LabelSyntax`, `QuantitySyntax` | syntax of names, labels and quantities |
 /// | `Absent`, `CelList` | defaults omitted collections to empty; lists from the CRD's CEL rules |
+/// | [MessageText] | shortens a message and keeps its remedy |
 /// | `AuthRules` | validation of `spec.auth` |
 /// | [ExternalSpec], [ExternalStatus] | access to a sharded set from outside the Kubernetes cluster |
 /// | [RedisShardedSet], [RedisShardedSetSpec], [ShardSpec] | the resource for cluster mode; its spec; `spec.shard` |

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.page;
 
+import io.redisreplicaset.operator.api.MessageText;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.FailoverTimeline;
@@ -25,7 +26,7 @@ public final class SetJournal {
 
     public synchronized void add(Action.Emit event, Instant at) {
         String message = event.message();
-        String clipped = message.length() > MAX_MESSAGE_CHARS ? message.substring(0, MAX_MESSAGE_CHARS) + "…" : message;
+        String clipped = MessageText.abbreviate(message, MAX_MESSAGE_CHARS);
         keep(events, new Entry(at, event.reason(), clipped), MAX_EVENTS);
     }
 

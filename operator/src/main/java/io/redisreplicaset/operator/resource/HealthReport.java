@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.resource;
 
 import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.MessageText;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
@@ -25,9 +26,7 @@ public final class HealthReport {
 
     private static final String SEPARATOR = "; ";
 
-    /// The existing `phaseReason` is cut to this length before an error message is appended, so that the result
-    /// fits the field's length limit.
-    private static final int MAX_PREFIX_CHARS = 300;
+    private static final int MAX_CHARS = RedisReplicaSetStatus.MAX_PHASE_REASON_CHARS;
 
     private final RedisReplicaSetStatus status;
     private final List<Obstacle> obstacles;
@@ -84,8 +83,10 @@ public final class HealthReport {
         if (error.isEmpty()) {
             return before == null ? null : own;
         }
-        String prefix = own.isEmpty() ? "" : own.substring(0, Math.min(own.length(), MAX_PREFIX_CHARS)) + SEPARATOR;
-        return prefix + MARKER + error.get();
+        String suffix = (own.isEmpty() ? "" : SEPARATOR) + MARKER + error.get();
+        // Each part may take half of the field, and whatever the other one leaves.
+        String prefix = MessageText.abbreviate(own, Math.max(MAX_CHARS / 2, MAX_CHARS - suffix.length()));
+        return prefix + MessageText.abbreviate(suffix, MAX_CHARS - prefix.length());
     }
 
     private static Optional<Finding> needsUser(RedisReplicaSetStatus status) {

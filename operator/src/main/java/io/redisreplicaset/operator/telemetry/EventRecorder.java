@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.redisreplicaset.operator.api.MessageText;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import java.net.HttpURLConnection;
@@ -93,7 +94,7 @@ public final class EventRecorder implements AutoCloseable {
 
     private static EventAggregator.Subject subject(
             SetReference set, Reason reason, String message, Optional<String> node) {
-        String text = message.length() <= MAX_MESSAGE_CHARS ? message : message.substring(0, MAX_MESSAGE_CHARS);
+        String text = MessageText.abbreviate(message, MAX_MESSAGE_CHARS);
         return new EventAggregator.Subject(set, reason, node, text);
     }
 

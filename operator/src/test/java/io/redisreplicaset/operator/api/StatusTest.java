@@ -94,12 +94,12 @@ final class StatusTest {
     }
 
     @Test
-    void a_message_longer_than_the_schema_allows_is_truncated() {
-        String text = "x".repeat(5_000);
+    void a_message_longer_than_the_schema_allows_loses_its_middle() {
+        String text = "problem" + "x".repeat(5_000) + "remedy";
 
         SetCondition condition = new SetCondition(ConditionType.READY, ConditionStatus.TRUE, "A", text, TEN, 1);
 
-        assertThat(condition.message()).hasSize(SetCondition.MAX_MESSAGE_CHARS).endsWith("…");
+        assertThat(condition.message()).hasSize(SetCondition.MAX_MESSAGE_CHARS).matches("problemx+…x+remedy");
         assertThat(RedisReplicaSetStatus.empty().toBuilder()
                         .phaseReason(text)
                         .build()

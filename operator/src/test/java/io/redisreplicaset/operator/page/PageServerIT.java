@@ -80,7 +80,7 @@ final class PageServerIT {
         List<String> messages = visit.frame("").at("/set/events").findValuesAsText("message");
 
         assertThat(messages).hasSize(SetJournal.MAX_EVENTS);
-        assertThat(messages.getFirst()).startsWith("100").hasSize(SetJournal.MAX_MESSAGE_CHARS + 1);
+        assertThat(messages.getFirst()).startsWith("100").hasSize(SetJournal.MAX_MESSAGE_CHARS);
     }
 
     @Test

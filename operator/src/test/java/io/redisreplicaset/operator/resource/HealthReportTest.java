@@ -72,6 +72,24 @@ final class HealthReportTest {
                 .endsWith("Raise the ResourceQuota, or fit the spec to it");
     }
 
+    @ParameterizedTest
+    @CsvSource({"280, 10", "280, 2000", "2000, 10", "2000, 2000"})
+    void an_obstacle_leaves_the_command_at_the_end_of_the_phase_reason_whole(int reasonChars, int errorChars) {
+        String command = "run: kubectl annotate --overwrite -n %s rrs %s redisreplicaset.io/allow-data-loss=12"
+                .formatted("n".repeat(63), "s".repeat(63));
+        RedisReplicaSetStatus blocked = running.toBuilder()
+                .phaseReason("x".repeat(reasonChars) + command)
+                .build();
+        Obstacle quota = Obstacle.of("exceeded quota " + "y".repeat(errorChars));
+
+        RedisReplicaSetStatus obstructed = describe(blocked, quota);
+
+        assertThat(obstructed.phaseReason())
+                .contains(command + "; obstructed: exceeded quota")
+                .endsWith("fit the spec to it");
+        assertThat(describe(obstructed, quota)).isEqualTo(obstructed);
+    }
+
     @Test
     void a_ready_set_is_reconciling_until_its_pods_are_up_to_date() {
         assertThat(summary(describe(running.toBuilder().updatedReplicas(0).build())))
