@@ -11,11 +11,11 @@ public final class UpstreamThrottle {
     private final WriteThrottle throttle;
     private final Memory memory;
 
-    /// The large argument that the stream waits to have memory for; 0 if there is none.
-    private int argumentBytes;
+    /// The memory that the stream waits for because of a large argument; 0 if there is none.
+    private long argumentBytes;
 
-    /// The last large argument of the command that is being received. Its copies are still to come.
-    private int receivingBytes;
+    /// The memory that the argument being received has yet to take. A new snapshot must allow for it.
+    private long upcomingBytes;
 
     private OptionalLong heldSinceNanos = OptionalLong.empty();
     private boolean isExempt;
@@ -34,7 +34,7 @@ public final class UpstreamThrottle {
         previousNeededLongDelay = needsLongDelay;
         needsLongDelay = false;
         reset();
-        argumentBytes = receivingBytes;
+        argumentBytes = upcomingBytes;
     }
 
     private void reset() {
@@ -45,14 +45,17 @@ public final class UpstreamThrottle {
 
     /// Whether a large replicated argument must wait. If so, [#holds] is true until it fits.
     public boolean pausesArgument(int length) {
-        receivingBytes = length;
-        argumentBytes = !isExempt && throttle.argumentWaitsForSnapshot(length) ? length : 0;
-        return argumentBytes > 0;
+        long peakBytes = throttle.peakBytes(length);
+        boolean pauses = !isExempt && throttle.streamWaitsForSnapshot(peakBytes);
+        argumentBytes = pauses ? peakBytes : 0;
+        upcomingBytes = pauses ? peakBytes : peakBytes - length;
+        return pauses;
     }
 
     /// Must be called when a command has been received, or its link has closed.
     public void commandEnded() {
-        receivingBytes = 0;
+        argumentBytes = 0;
+        upcomingBytes = 0;
     }
 
     /// @param isAwaited whether the master's clients wait for this replica. A snapshot then holds the stream only
@@ -61,7 +64,7 @@ public final class UpstreamThrottle {
         if (isExempt) {
             return false;
         }
-        if (!throttle.argumentWaitsForSnapshot(argumentBytes)) {
+        if (!throttle.streamWaitsForSnapshot(argumentBytes)) {
             reset();
             return false;
         }

@@ -94,12 +94,12 @@ public final class WriteThrottle {
     }
 
     /// A replicated argument does not wait through a stall, because the whole stream would wait behind it.
-    boolean argumentWaitsForSnapshot(int length) {
-        return snapshot != null && !snapshot.isStalled() && waitsForSnapshot(peakBytes(length));
+    boolean streamWaitsForSnapshot(long bytes) {
+        return snapshot != null && !snapshot.isStalled() && waitsForSnapshot(bytes);
     }
 
     /// The most memory that a large argument may need. Its command is not known yet.
-    private long peakBytes(int length) {
+    long peakBytes(int length) {
         return length <= use.bufferLimits().elementsBytes() ? (long) ELEMENT_COPIES * length : length;
     }
 

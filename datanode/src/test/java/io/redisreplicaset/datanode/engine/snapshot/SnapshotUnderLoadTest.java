@@ -198,6 +198,16 @@ final class SnapshotUnderLoadTest {
     }
 
     @Test
+    void the_stream_stops_waiting_for_a_large_write_when_its_link_closes() {
+        fillAndBegin("SET key", VALUE);
+        assertThat(node.applier.arguments().defers(5 * MIB)).isTrue();
+
+        node.applier.disconnected(node.client().client());
+
+        assertThat(node.applier.holdReason()).isEmpty();
+    }
+
+    @Test
     void reading_a_large_request_pauses_until_memory_is_available() {
         fillAndBegin("SET key", VALUE);
 
