@@ -46,11 +46,13 @@ record ShardedPhase(Phase phase, String reason, boolean needsUser, boolean isSte
             return found;
         }
         String more = failures.size() > 1 ? " (and " + (failures.size() - 1) + " more)" : "";
+        String alsoBlocked = found.phase == Phase.BLOCKED ? "; " + found.reason : "";
         Phase retrying = found.phase == Phase.RUNNING ? Phase.DEGRADED : found.phase;
         return failures.stream()
                 .filter(obstacle -> obstacle.cause().isRefusal() || obstacle.cause() == Obstacle.Cause.NAME_CONFLICT)
                 .findFirst()
-                .map(refusal -> new ShardedPhase(Phase.BLOCKED, refusal.message() + more, found.needsUser, false))
+                .map(refusal ->
+                        new ShardedPhase(Phase.BLOCKED, refusal.message() + more + alsoBlocked, found.needsUser, false))
                 .orElseGet(() -> new ShardedPhase(
                         retrying, failures.getFirst().message() + more + "; " + found.reason, found.needsUser, false));
     }

@@ -91,6 +91,17 @@ final class ShardConditionsTest {
         assertThat(shown(ConditionType.STALLED).reason()).isEqualTo("QuotaExceeded");
     }
 
+    @Test
+    void a_quota_does_not_hide_why_another_shard_is_blocked() {
+        set.refusesCreation = true;
+        set.apply("shards: 4");
+
+        set.shard(1).report(Phase.BLOCKED);
+        set.signalChange();
+
+        assertThat(set.status.phaseReason()).contains("ResourceQuota", "; catalog-s1: ");
+    }
+
     private void report(int index, ConditionType type, boolean holds, String reason, String message) {
         RedisReplicaSet shard = set.shard(index).resource;
         shard.setStatus(shard.getStatus().toBuilder()
