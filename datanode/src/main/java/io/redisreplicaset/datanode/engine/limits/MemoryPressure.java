@@ -303,14 +303,17 @@ public final class MemoryPressure implements Memory.Guard {
 
     /// Like [#clearHeapForStream], and returns whether the memory is available.
     ///
-    /// @param copyBytes further short-lived copies, which must fit the memory limit but may use the heap's reserve
+    /// @param copyBytes further short-lived copies, which may use the heap's reserve
     public boolean reserveHeapForStream(long bytes, long copyBytes) {
         long total = bytes + copyBytes;
         boolean hasHeap = heap.hasForStream(total);
         while (!hasHeap && clients.closeLargest(total, SMALL_CLIENT_BYTES)) {
             hasHeap = heap.hasForStream(total);
         }
-        boolean fits = (isPlentiful(total) || obtainForStream(total)) && (hasHeap || heap.has(bytes));
+        // The master had a margin free. Borrowing another from the JVM's reserve covers a JIT compilation here.
+        long borrowed = Math.min(copyBytes, use.budget().marginBytes());
+        boolean hasMemory = isPlentiful(total) || obtainForStream(total) || isFree(total - borrowed);
+        boolean fits = hasMemory && (hasHeap || heap.has(bytes));
         if (fits) {
             use.reserved(bytes);
         }

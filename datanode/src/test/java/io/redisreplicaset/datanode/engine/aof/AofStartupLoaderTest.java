@@ -66,14 +66,14 @@ final class AofStartupLoaderTest {
 
     @Test
     void a_large_element_is_loaded_if_only_its_first_copy_and_the_margin_fit() throws IOException {
-        String element = "x".repeat(8 << 20);
+        String element = "x".repeat(12 << 20);
         Files.writeString(
                 AofNode.standalone(directory).part("1.incr.aof"),
                 "*3\r\n$5\r\nRPUSH\r\n$1\r\nl\r\n$" + element.length() + "\r\n" + element + "\r\n");
         AofNode again = new AofNode(directory, false);
         MemoryUse use = again.node.core.memoryLimits().use();
         use.budget(MemoryBudget.ofStore(160 << 20));
-        use.process(() -> 133L << 20);
+        use.process(() -> 125L << 20);
 
         assertThat(again.started().ask("LLEN l")).as(again.log()).isEqualTo(":1");
     }

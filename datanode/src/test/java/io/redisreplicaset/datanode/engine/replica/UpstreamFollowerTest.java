@@ -52,8 +52,15 @@ final class UpstreamFollowerTest {
     }
 
     @Test
-    void a_replicated_element_whose_copies_would_exceed_the_memory_limit_closes_the_link() {
+    void the_copies_of_a_replicated_element_may_briefly_exceed_the_budget_by_one_margin() {
         sendElement(synced(), 8, 26);
+
+        assertThat(node.ask("LLEN l")).isEqualTo(":1");
+    }
+
+    @Test
+    void a_replicated_element_whose_copies_would_exceed_the_memory_limit_closes_the_link() {
+        sendElement(synced(), 12, 34);
 
         assertThat(node.ask("LLEN l")).isEqualTo(":0");
         assertThat(node.ask("INFO replication")).contains("master_link_status:down");
