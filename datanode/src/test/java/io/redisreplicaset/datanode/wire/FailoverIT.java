@@ -91,8 +91,15 @@ final class FailoverIT {
 
             replica.signal("CONT");
             replica.awaitSyncedWith(master);
+
+            // As in Redis, a write is held only if it arrives before the replica has caught up.
+            replica.signal("STOP");
+            toMaster.callText("SET", "key", "unreplicated");
             assertThat(toMaster.callText("FAILOVER")).isEqualTo("OK");
-            assertThat(toMaster.callText("INCR", "count")).isEqualTo("4");
+            toMaster.send("INCR", "count");
+            master.awaitInfo("blocked_clients", "1");
+            replica.signal("CONT");
+            assertThat(toMaster.readText()).isEqualTo("4");
             assertThat(master.log()).contains("Failover target rejected psync request");
         });
     }
