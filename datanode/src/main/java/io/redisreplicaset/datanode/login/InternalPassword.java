@@ -123,7 +123,7 @@ public final class InternalPassword {
     /// @param address the local `ip:port` of the connection
     /// @param callerNonce must satisfy [#isNonce]
     public LoginChallenge challenge(InternalUser user, String address, String callerNonce) {
-        return new LoginChallenge(user, keys(user).getFirst(), address, callerNonce, newNonce());
+        return new LoginChallenge(this, user, address, callerNonce, newNonce());
     }
 
     private String newNonce() {

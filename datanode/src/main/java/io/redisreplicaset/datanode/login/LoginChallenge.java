@@ -6,15 +6,17 @@ import java.security.MessageDigest;
 
 /// The server side of one challenge-response login. Valid for a single attempt.
 public final class LoginChallenge {
+    private final InternalPassword password;
     private final InternalUser user;
     private final byte[] key;
     private final String address;
     private final String callerNonce;
     private final String nodeNonce;
 
-    LoginChallenge(InternalUser user, byte[] key, String address, String callerNonce, String nodeNonce) {
+    LoginChallenge(InternalPassword password, InternalUser user, String address, String callerNonce, String nodeNonce) {
+        this.password = password;
         this.user = user;
-        this.key = key;
+        this.key = password.keys(user).getFirst();
         this.address = address;
         this.callerNonce = callerNonce;
         this.nodeNonce = nodeNonce;
@@ -32,9 +34,10 @@ public final class LoginChallenge {
                 + InternalPassword.proof(key, "node", address, callerNonce, nodeNonce);
     }
 
-    /// Whether the caller's proof is valid. Compares in constant time.
+    /// Whether the caller's proof is valid, and its password has not been removed since the challenge.
+    /// Compares in constant time.
     public boolean verify(byte[] proof) {
         String expected = InternalPassword.proof(key, "caller", address, callerNonce, nodeNonce);
-        return MessageDigest.isEqual(expected.getBytes(StandardCharsets.US_ASCII), proof);
+        return MessageDigest.isEqual(expected.getBytes(StandardCharsets.US_ASCII), proof) && password.is(user, key);
     }
 }

@@ -31,6 +31,19 @@ final class LoginTest {
     }
 
     @Test
+    void a_login_under_way_fails_once_its_password_is_removed() {
+        LoginCall call = ours.call(ADDRESS);
+        LoginChallenge challenge = answerTo(call, sameElsewhere, ADDRESS);
+        byte[] proof = bytes(call.proof(challenge.reply()).orElseThrow().getLast());
+
+        sameElsewhere.replace(List.of("next", "of-the-set"));
+        assertThat(challenge.verify(proof)).as("during the rotation").isTrue();
+
+        sameElsewhere.replace(List.of("next"));
+        assertThat(challenge.verify(proof)).isFalse();
+    }
+
+    @Test
     void peers_with_the_same_password_authenticate_each_other() {
         LoginCall call = ours.call(ADDRESS);
         LoginChallenge challenge = answerTo(call, sameElsewhere, ADDRESS);
