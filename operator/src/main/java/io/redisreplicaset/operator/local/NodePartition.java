@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Simulates a two-way network partition between one node and its peers and coordinator. Its clients stay connected.
 ///
@@ -42,18 +42,18 @@ final class NodePartition {
         this.profile = profile;
     }
 
+    /// Closes the node's outgoing connections first. Closing the incoming ones starts a failover, and a heartbeat reply
+    /// would then tell the node of the new master.
     void make() throws IOException {
         try (NodeConnection node = open()) {
             givePassword(node, "TRY", partitionPassword);
-        }
-        closeConnectionsOfTheSet();
-        try (NodeConnection node = open()) {
             // Clear the node's peer list to make it close its heartbeat connections, then restore the list. The node
             // cannot reconnect, because it now has the wrong password.
             List<String> peers = peers(StatusMap.of(call(node, List.of("REPLICASET", "STATUS"))));
             call(node, List.of("REPLICASET", "PEERS", setId));
             call(node, peers);
         }
+        closeConnectionsOfTheSet();
     }
 
     /// Kills the node's internal connections. Connects as an ordinary client, which needs no password in local mode,
@@ -61,9 +61,17 @@ final class NodePartition {
     private void closeConnectionsOfTheSet() throws IOException {
         try (NodeConnection client = NodeConnection.open(LocalSet.HOST, port, List.of(), COMMAND)) {
             String clients = StatusMap.text(call(client, List.of("CLIENT", "LIST")), "CLIENT LIST");
-            for (MatchResult internalClient :
-                    INTERNAL_CLIENT.matcher(clients).results().toList()) {
-                call(client, List.of("CLIENT", "KILL", "ID", internalClient.group(1)));
+            List<String> ids = INTERNAL_CLIENT
+                    .matcher(clients)
+                    .results()
+                    .map(match -> match.group(1))
+                    .toList();
+            if (!ids.isEmpty()) {
+                // One command, or the coordinator could fence the node over a connection that is still open.
+                call(
+                        client,
+                        Stream.concat(Stream.of("CLIENT", "KILL", "ID"), ids.stream())
+                                .toList());
             }
             call(client, List.of("CLIENT", "KILL", "TYPE", "master"));
         }
