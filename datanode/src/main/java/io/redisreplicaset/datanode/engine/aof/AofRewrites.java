@@ -230,7 +230,15 @@ final class AofRewrites {
                 && aofBuffer.writeError().isEmpty();
     }
 
+    /// Deletes the replaced files first, so that a client whose WAITAOF the new base satisfies finds the rewrite
+    /// ended, as in Redis. Meanwhile the writer appends nothing that it does not fsync.
     private void listed(Rewrite rewrite) {
+        if (running == rewrite) {
+            removeReplaced(() -> succeed(rewrite));
+        }
+    }
+
+    private void succeed(Rewrite rewrite) {
         if (running != rewrite) {
             return;
         }
@@ -238,7 +246,7 @@ final class AofRewrites {
         baseBytes = writer.directory().bytes();
         failures = 0;
         env.log().notice("Background AOF rewrite finished successfully");
-        removeReplaced(() -> end(rewrite));
+        end(rewrite);
     }
 
     /// Removes the AOF files superseded by a rewrite, unless `aof-disable-auto-gc` is on.

@@ -127,6 +127,22 @@ final class AppendOnlyFileTest {
     }
 
     @Test
+    void waitaof_for_a_new_aof_returns_only_when_its_first_rewrite_has_ended() {
+        AofNode aof = AofNode.standalone(directory, "appendonly no");
+        aof.client.send("CONFIG SET appendonly yes");
+        aof.client.send("SET a 1");
+
+        String reply = aof.client.send("WAITAOF 1 0 0");
+        for (int i = 0; i < 20 && reply.isEmpty(); i++) {
+            aof.runIteration();
+            reply = aof.client.received();
+        }
+
+        assertThat(reply).isEqualTo("[:1, :0]");
+        assertThat(aof.info()).contains("aof_rewrite_in_progress:0");
+    }
+
+    @Test
     void a_blocked_waitaof_gets_an_error_when_appendonly_is_disabled() {
         AofNode aof = AofNode.standalone(directory, "appendfsync no");
         aof.client.send("SET a 1");
