@@ -7,16 +7,18 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class JvmOptionsTest {
-    private static final String DONT_INLINE = "-XX:CompileCommand=dontinline,";
+    private static final Pattern ONE_METHOD = Pattern.compile("-XX:CompileCommand=\\w+,([\\w.$]+::\\w+)");
 
     static List<String> methodPatterns() throws IOException {
-        return Files.readAllLines(Path.of("src/main/dist/lib/jvm.options")).stream()
-                .filter(line -> line.startsWith(DONT_INLINE))
-                .map(line -> line.substring(DONT_INLINE.length()))
+        return ONE_METHOD
+                .matcher(Files.readString(Path.of("src/main/dist/lib/jvm.options")))
+                .results()
+                .map(match -> match.group(1))
                 .toList();
     }
 
