@@ -7,6 +7,9 @@ public enum MemorySizing {
     /// Its limits are the higher ones, so they are enough for later data nodes too.
     RELEASE_0_3(160);
 
+    /// The largest `maxmemory` of a data node, whatever its limit.
+    public static final long MAX_DATA_MIB = 48 * 1024;
+
     /// The limit must also be 1.1 times `maxmemory` plus this, which matters only in small pods.
     private static final long SMALL_POD_FIXED_MIB = 132;
 

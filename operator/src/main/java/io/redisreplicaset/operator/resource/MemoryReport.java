@@ -93,7 +93,10 @@ public final class MemoryReport {
         if (master.runtimeChanges().settings().contains("maxmemory")) {
             return "A client changed maxmemory with CONFIG SET: set it back";
         }
-        long suggestedMib = Math.ceilDiv(mib(maxBytes()) * SUGGESTED_PERCENT, 100);
+        if (mib(maxBytes()) >= MemorySizing.MAX_DATA_MIB) {
+            return "No data node holds more: spread the keys over more shards of a RedisShardedSet";
+        }
+        long suggestedMib = Math.min(MemorySizing.MAX_DATA_MIB, Math.ceilDiv(mib(maxBytes()) * SUGGESTED_PERCENT, 100));
         if (budget.configuredBytes() == 0) {
             return howToHold(suggestedMib);
         }

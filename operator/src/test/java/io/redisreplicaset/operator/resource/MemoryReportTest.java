@@ -39,6 +39,8 @@ final class MemoryReportTest {
             256 | 256 | 0    | Raise maxmemory in spec.config, for example to 384mb.
             80  | 80  | 256  | for example to 120mb, and spec.resources.limits.memory to 304Mi.
             720 | 0   | 0    | Use machines with 1456 MiB for each data node to hold 1080 MiB.
+            40000 | 0 | 48100 | Raise spec.resources.limits.memory to 59083Mi to hold 49152 MiB.
+            49152 | 0 | 65536 | No data node holds more: spread the keys over more shards
             """)
     void a_set_at_maxmemory_reports_which_setting_limits_its_memory(
             long maxMib, long configuredMib, long limitMib, String remedy) {
