@@ -57,6 +57,7 @@ final class AofRewrites {
         boolean isSplit;
         boolean isWritten;
         boolean isBeingListed;
+        boolean isListed;
 
         @Nullable
         SnapshotFailure failure;
@@ -90,6 +91,11 @@ final class AofRewrites {
     /// Whether a rewrite is running or about to start.
     boolean isInProgress() {
         return running != null || (isRequested && !snapshotScheduler.isBusy() && hasData());
+    }
+
+    /// Whether a rewrite is durable, but is still in progress because it deletes the replaced files.
+    boolean isCleaningUp() {
+        return running != null && running.isListed;
     }
 
     void request() {
@@ -230,23 +236,16 @@ final class AofRewrites {
                 && aofBuffer.writeError().isEmpty();
     }
 
-    /// Deletes the replaced files first, so that a client whose WAITAOF the new base satisfies finds the rewrite
-    /// ended, as in Redis. Meanwhile the writer appends nothing that it does not fsync.
     private void listed(Rewrite rewrite) {
-        if (running == rewrite) {
-            removeReplaced(() -> succeed(rewrite));
-        }
-    }
-
-    private void succeed(Rewrite rewrite) {
         if (running != rewrite) {
             return;
         }
+        rewrite.isListed = true;
         writer.rebased();
         baseBytes = writer.directory().bytes();
         failures = 0;
         env.log().notice("Background AOF rewrite finished successfully");
-        end(rewrite);
+        removeReplaced(() -> end(rewrite));
     }
 
     /// Removes the AOF files superseded by a rewrite, unless `aof-disable-auto-gc` is on.

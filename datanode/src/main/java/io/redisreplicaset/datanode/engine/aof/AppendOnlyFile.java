@@ -188,7 +188,9 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
 
     @Override
     public BooleanSupplier syncSoon() {
-        return writer.syncSoon();
+        BooleanSupplier isSynced = writer.syncSoon();
+        // As in Redis, a client that has waited for the first base file finds that rewrite ended.
+        return writer.isNew() ? () -> isSynced.getAsBoolean() && !rewrites.isCleaningUp() : isSynced;
     }
 
     @Override
