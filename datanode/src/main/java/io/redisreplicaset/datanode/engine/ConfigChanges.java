@@ -98,11 +98,8 @@ public final class ConfigChanges implements ConfigControl {
                         .latency()
                         .configure(env.settings().getLong(Directives.LATENCY_THRESHOLD_MILLIS)),
                 Directives.LATENCY_THRESHOLD_MILLIS);
-        applyAndWatch(
-                this::configureAccessClock,
-                Directives.MAX_MEMORY_POLICY,
-                Directives.LFU_LOG_FACTOR,
-                Directives.LFU_DECAY_MINUTES);
+        applyAndWatch(this::configureAccessClock, Directives.LFU_LOG_FACTOR, Directives.LFU_DECAY_MINUTES);
+        onChange(Directives.MAX_MEMORY_POLICY, this::evictionPolicyChanged);
         applyAndWatch(
                 this::configureEncodings,
                 Directives.HASH_MAX_LISTPACK_ENTRIES,
@@ -205,6 +202,12 @@ public final class ConfigChanges implements ConfigControl {
                 memoryUse.bufferLimits().outputBytes());
         writePath.stream().capacity(env.settings().getLong(Directives.REPL_BACKLOG_BYTES));
         env.settings().set(Directives.REPL_BACKLOG_BYTES, writePath.stream().capacityBytes());
+    }
+
+    private void evictionPolicyChanged() {
+        configureAccessClock();
+        // The next command over the limit finds out whether the new policy can evict.
+        memoryUse.full(false);
     }
 
     /// Selects LRU or LFU access tracking to match the eviction policy.

@@ -26,10 +26,11 @@ record FullMemoryHold(NodeStatus.Memory lastFull, Instant lastFullAt) {
         if (memory.isFull() && status.role() == NodeRole.MASTER) {
             return new FullMemoryHold(memory, now);
         }
-        boolean isRaised = memory.maxBytes() > lastFull.maxBytes();
+        boolean isReconfigured =
+                memory.maxBytes() > lastFull.maxBytes() || !memory.policy().equals(lastFull.policy());
         boolean isFreed = memory.usedBytes() <= lastFull.usedBytes() * (1 - FREED_SHARE);
         Instant end = lastFullAt.plus(isFreed ? HOLD_AFTER_FREEING : HOLD);
-        return isRaised || !now.isBefore(end) ? NONE : this;
+        return isReconfigured || !now.isBefore(end) ? NONE : this;
     }
 
     NodeStatus applyTo(NodeStatus status) {

@@ -121,7 +121,10 @@ final class NodeStatusReader {
             return Optional.empty();
         }
         return Optional.of(new NodeStatus.MemoryBudget(
-                map.integer("configuredMaxMemory", 0), map.integer("memoryLimit", 0), map.flag("memoryFull", false)));
+                map.integer("configuredMaxMemory", 0),
+                map.integer("memoryLimit", 0),
+                map.text("maxMemoryPolicy", ""),
+                map.flag("memoryFull", false)));
     }
 
     /// Whether the status reply has the `busyMs` field, which older releases lack.

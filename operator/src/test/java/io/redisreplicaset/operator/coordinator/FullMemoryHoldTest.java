@@ -36,6 +36,17 @@ final class FullMemoryHoldTest {
     }
 
     @Test
+    void a_new_eviction_policy_clears_the_full_state_immediately() {
+        assertThat(isFullAt(0, master(80).full())).isTrue();
+        assertThat(isFullAt(
+                        1,
+                        ObservedNodeBuilder.master(0)
+                                .withMemory(80, 0, 256, "allkeys-lru")
+                                .using(80)))
+                .isFalse();
+    }
+
+    @Test
     void a_full_replica_is_not_remembered_as_full_after_its_promotion() {
         assertThat(isFullAt(
                         0,

@@ -49,7 +49,7 @@ final class RecordedStatusTest {
 
     @Test
     void parses_the_memory_usage() throws IOException {
-        var budget = new NodeStatus.MemoryBudget(10 << 20, 256 << 20, false);
+        var budget = new NodeStatus.MemoryBudget(10 << 20, 256 << 20, "", false);
 
         assertThat(NodeStatusReader.read(TestNodeClient.reply(recorded("0.3")), "2f6c0f3e", "cache-1"))
                 .isInstanceOfSatisfying(
@@ -64,6 +64,14 @@ final class RecordedStatusTest {
                 .isInstanceOfSatisfying(
                         Reading.Parsed.class,
                         read -> assertThat(read.status().memory().budget()).isEmpty());
+    }
+
+    @Test
+    void parses_the_eviction_policy() throws IOException {
+        assertThat(NodeStatusReader.reread(TestNodeClient.reply(recorded("0.4")))
+                        .memory()
+                        .policy())
+                .isEqualTo("noeviction");
     }
 
     @Test

@@ -219,7 +219,11 @@ public final class ObservedNodeBuilder {
     }
 
     public ObservedNodeBuilder withMemory(long maxMib, long configuredMib, long limitMib) {
-        var budget = new NodeStatus.MemoryBudget(configuredMib << 20, limitMib << 20, false);
+        return withMemory(maxMib, configuredMib, limitMib, "noeviction");
+    }
+
+    public ObservedNodeBuilder withMemory(long maxMib, long configuredMib, long limitMib, String policy) {
+        var budget = new NodeStatus.MemoryBudget(configuredMib << 20, limitMib << 20, policy, false);
         memory = new NodeStatus.Memory(0, maxMib << 20, Optional.of(budget));
         return this;
     }

@@ -114,6 +114,7 @@ final class MemberStatus {
         fields.integer("configuredMaxMemory", memoryUse.configuredBytes());
         fields.integer("memoryLimit", memoryUse.containerLimitBytes());
         fields.flag("memoryFull", memoryUse.isFull());
+        fields.text("maxMemoryPolicy", settings.get(Directives.MAX_MEMORY_POLICY));
         certificates(fields, diagnostics.identity().certificates());
         fields.texts("runtimeSettings", diagnostics.runtimeChanges().settings());
         fields.texts("runtimeUsers", diagnostics.runtimeChanges().users());

@@ -240,6 +240,22 @@ final class MemoryPressureTest {
     }
 
     @Test
+    void a_new_eviction_policy_ends_the_full_state_without_a_write() {
+        writer.send("SETRANGE key 30000000 x");
+        liveBytes = 69 * MIB;
+        node.advanceTime(100);
+        assertThat(writer.send("SET a 1")).startsWith("-OOM");
+
+        writer.send("CONFIG SET maxmemory-policy noeviction");
+        assertThat(node.core.memoryLimits().use().isFull())
+                .as("with the same policy")
+                .isTrue();
+
+        writer.send("CONFIG SET maxmemory-policy allkeys-lru");
+        assertThat(node.core.memoryLimits().use().isFull()).isFalse();
+    }
+
+    @Test
     void a_snapshot_short_of_memory_delays_writes_but_not_reads() {
         holdInSnapshot(10 * MIB);
         liveBytes = 70 * MIB;

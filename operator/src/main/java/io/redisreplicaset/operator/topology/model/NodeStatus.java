@@ -49,11 +49,16 @@ public record NodeStatus(
             return budget.filter(MemoryBudget::isFull).isPresent();
         }
 
+        public String policy() {
+            return budget.map(MemoryBudget::policy).orElse("");
+        }
+
         public Memory asFull() {
             return new Memory(
                     usedBytes,
                     maxBytes,
-                    budget.map(known -> new MemoryBudget(known.configuredBytes(), known.limitBytes(), true)));
+                    budget.map(known ->
+                            new MemoryBudget(known.configuredBytes(), known.limitBytes(), known.policy(), true)));
         }
     }
 
@@ -61,8 +66,9 @@ public record NodeStatus(
     ///
     /// @param configuredBytes the `maxmemory` directive; 0 if it is not set
     /// @param limitBytes the container's memory limit; 0 without one
+    /// @param policy `maxmemory-policy`; empty for a release that does not report it
     /// @param isFull whether commands that add data are rejected, or recently were: see `FullMemoryHold`
-    public record MemoryBudget(long configuredBytes, long limitBytes, boolean isFull) {}
+    public record MemoryBudget(long configuredBytes, long limitBytes, String policy, boolean isFull) {}
 
     /// A data node's vote, stored on disk as in Raft. After voting, the node refuses any epoch older than `epoch`. `to`
     /// is the operator process that requested the vote.
