@@ -12,7 +12,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class JvmOptionsTest {
-    private static final Pattern ONE_METHOD = Pattern.compile("-XX:CompileCommand=\\w+,([\\w.$]+::\\w+)");
+    /// Leaves out only the `MemLimit` commands with a wildcard.
+    private static final Pattern ONE_METHOD =
+            Pattern.compile("-XX:CompileCommand=(?:dontinline|MemLimit(?!.*\\*)),([^,\\n]*)");
 
     static List<String> methodPatterns() throws IOException {
         return ONE_METHOD

@@ -225,9 +225,7 @@ final class MemoryPressureTest {
 
     @Test
     void writes_get_oom_below_maxmemory_while_the_java_heap_takes_too_much_of_the_pod_memory() {
-        writer.send("SETRANGE key 30000000 x");
-        liveBytes = 69 * MIB;
-        node.advanceTime(100);
+        fillThePodWithDataAndHeap();
 
         assertThat(writer.send("SET a 1")).startsWith("-OOM");
         assertThat(node.core.memoryLimits().use().isFull()).isTrue();
@@ -241,9 +239,7 @@ final class MemoryPressureTest {
 
     @Test
     void a_new_eviction_policy_ends_the_full_state_without_a_write() {
-        writer.send("SETRANGE key 30000000 x");
-        liveBytes = 69 * MIB;
-        node.advanceTime(100);
+        fillThePodWithDataAndHeap();
         assertThat(writer.send("SET a 1")).startsWith("-OOM");
 
         writer.send("CONFIG SET maxmemory-policy noeviction");
@@ -280,5 +276,11 @@ final class MemoryPressureTest {
 
         assertThat(large.isDisconnected()).isTrue();
         assertThat(node.core.memoryLimits().use().isOverLimit()).isFalse();
+    }
+
+    private void fillThePodWithDataAndHeap() {
+        writer.send("SETRANGE key 30000000 x");
+        liveBytes = 69 * MIB;
+        node.advanceTime(100);
     }
 }
