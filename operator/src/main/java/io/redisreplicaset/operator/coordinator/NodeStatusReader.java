@@ -138,6 +138,7 @@ final class NodeStatusReader {
         Activity.Work work = switch (map.text("busyWith", "")) {
             case "script" -> Activity.Work.KILLABLE_SCRIPT;
             case "script-write" -> Activity.Work.WRITING_SCRIPT;
+            case "rollback" -> Activity.Work.ROLLBACK;
             default -> Activity.Work.COMMAND;
         };
         return new Activity(

@@ -8,6 +8,8 @@ import java.util.regex.Pattern;
 /// nothing. The data node counts their actual use in one budget with its data, and derives `maxmemory` from the
 /// container limit ([MemorySizing]).
 ///
+/// Data nodes after 0.4.0 override the heap size, and use the buffer size only for flow control.
+///
 /// These JVM options are in the pod spec, so changing the formula would restart every pod at an operator upgrade.
 ///
 /// @param heapMib the heap, used for connections, requests and replies

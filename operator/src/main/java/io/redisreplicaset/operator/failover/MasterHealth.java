@@ -132,7 +132,7 @@ final class MasterHealth {
         if (status.filter(view.busyNodes()::isOverdue).isPresent()) {
             String what = view.busyNodes().describe(status.get()).orElseThrow();
             return new Verdict.Dead(
-                    master.node().name() + " " + what, status.get().activity().busyMillis());
+                    master.node().name() + " " + what, view.busyNodes().elapsedMillis(status.get()));
         }
         SetRecord record = view.record();
         VoterGroup electorate =

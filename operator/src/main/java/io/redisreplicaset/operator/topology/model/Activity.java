@@ -21,6 +21,8 @@ public record Activity(Work work, long busyMillis, long stalledMillis, String st
         /// when the node must vote in an election.
         KILLABLE_SCRIPT("a script"),
         WRITING_SCRIPT("a script that has written"),
+        /// The master waits for a failover to discard unreplicated writes, and reports the busy timeout as reached.
+        ROLLBACK("a script or transaction that ran out of memory"),
         /// A script running on a data node of an older release. Such a node only replies `-BUSY`, and never
         /// kills the script by itself.
         UNREPORTED_SCRIPT("a script"),

@@ -26,6 +26,12 @@ public record BusyNodes(ClusterView view) {
         return status.activity().busyMillis() >= limitMillis() + grace;
     }
 
+    /// How long the data node has really been busy. One that asks for a rollback has added the busy timeout.
+    public long elapsedMillis(NodeStatus status) {
+        Activity activity = status.activity();
+        return Math.max(0, activity.busyMillis() - (activity.work() == Activity.Work.ROLLBACK ? limitMillis() : 0));
+    }
+
     /// Whether a replica is behind and has made no progress for the failure detection timeout. Time that the master
     /// spends in a long command does not count, because the master may not have sent the missing writes yet.
     public boolean isStalled(NodeStatus status) {
@@ -65,6 +71,9 @@ public record BusyNodes(ClusterView view) {
     /// would cause constant status updates.
     public Optional<String> describe(NodeStatus status) {
         Activity activity = status.activity();
+        if (activity.work() == Activity.Work.ROLLBACK) {
+            return Optional.of("needs a failover to discard " + activity.work().words());
+        }
         if (isBusy(status)) {
             String overdue = isOverdue(status) ? ", for longer than the busy timeout of " + limitMillis() + " ms" : "";
             return Optional.of("is busy with " + activity.work().words() + overdue);
