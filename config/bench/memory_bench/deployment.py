@@ -43,7 +43,9 @@ class Node:
             return client.info()
 
     def max_value_bytes(self) -> int:
-        return int(self.call("CONFIG", "GET", "proto-max-bulk-len")[1])
+        """The largest value of the benchmarks: 1/20 of a pod's limit."""
+        limit = int(self.call("CONFIG", "GET", "proto-max-bulk-len")[1])
+        return min(limit, int(self.info().get("mem_limit_buffers", 4 * limit)) // 4)
 
 
 class Deployment(abc.ABC):

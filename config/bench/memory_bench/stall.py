@@ -20,7 +20,7 @@ PING_PAUSE_SECONDS = 0.001
 def measure(run: Run) -> None:
     with run.ours(with_replica=False) as ours:
         size = min(VALUE_BYTES, ours.master().max_value_bytes())
-        run.report("value", f"{size:,} bytes" + (" (proto-max-bulk-len)" if size < VALUE_BYTES else ""))
+        run.report("value", f"{size:,} bytes" + (" (1/20 of the limit)" if size < VALUE_BYTES else ""))
         value = random.Random(run.options.seed).randbytes(size)
         measure_server(run, "data node", ours, value)
     try:

@@ -26,7 +26,7 @@ class DataNode(Container):
     ) -> None:
         self.port = port
         arguments = [word for key, value in directives.items() for word in (f"--{key}", value)]
-        environment = {"RRS_NODE_JAVA_OPTS": f"{pod_java_options(memory_mib)} {java_options}"}
+        environment = {"JDK_JAVA_OPTIONS": pod_java_options(memory_mib), "RRS_NODE_JAVA_OPTS": java_options}
         super().__init__(name, [NODE, "--port", port, *arguments], memory_mib, environment)
 
     def connect(self) -> Connection:

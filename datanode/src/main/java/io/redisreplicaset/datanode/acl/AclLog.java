@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.acl;
 
+import io.redisreplicaset.datanode.heap.HeapSize;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -17,7 +18,7 @@ public final class AclLog {
     private static final int MAX_CHARACTERS = 1024;
 
     /// Caps the ACL log at 1/16 of the heap, however large `acllog-max-len` is. An entry takes less than 8 KiB.
-    private static final long MAX_ENTRIES = Runtime.getRuntime().maxMemory() / 16 / (8 * 1024);
+    private static final long MAX_ENTRIES = HeapSize.NOMINAL_BYTES / 16 / (8 * 1024);
 
     /// The context of the denied command: top level, MULTI or a script.
     public enum Context {

@@ -48,15 +48,22 @@ public final class SharedBytes {
     private final MemorySegment segment;
     private final AtomicInteger holders;
     private final Runnable onReleased;
+    private final boolean isChunk;
 
     /// Wraps a memory segment, starting with one reference.
     ///
     /// @param onReleased runs on the thread that releases the last reference
     public SharedBytes(MemorySegment segment, Runnable onReleased) {
-        this(segment, new AtomicInteger(1), onReleased);
+        this(segment, new AtomicInteger(1), onReleased, false);
     }
 
-    private SharedBytes(MemorySegment segment, AtomicInteger holders, Runnable onReleased) {
+    /// Wraps a chunk of a [BufferMemory], starting with one reference.
+    public static SharedBytes chunk(ByteBuffer bytes, Runnable onReleased) {
+        return new SharedBytes(MemorySegment.ofBuffer(bytes), new AtomicInteger(1), onReleased, true);
+    }
+
+    private SharedBytes(MemorySegment segment, AtomicInteger holders, Runnable onReleased, boolean isChunk) {
+        this.isChunk = isChunk;
         this.segment = segment;
         this.holders = holders;
         this.onReleased = onReleased;
@@ -70,9 +77,14 @@ public final class SharedBytes {
         return segment.address();
     }
 
+    /// Whether these bytes exist only for buffers. Others are a value that the data set may hold too.
+    public boolean isChunk() {
+        return isChunk;
+    }
+
     /// Returns a view of a range of these bytes. The view and this instance share one reference count.
     public SharedBytes slice(int from, int length) {
-        return new SharedBytes(segment.asSlice(from, length), holders, onReleased);
+        return new SharedBytes(segment.asSlice(from, length), holders, onReleased, isChunk);
     }
 
     public void copyIn(byte[] source, int offset, int to, int length) {

@@ -9,8 +9,9 @@
 /// | file | responsibility |
 /// |---|---|
 /// | [SharedBytes] | reference-counted bytes outside the heap |
-/// | [Splices] | where such bytes belong in a heap array |
+/// | [BufferMemory] | where large requests, replies and changes get such bytes |
 /// | [ByteSink], [Chunks] | a consumer of both kinds of bytes; one that keeps them |
+/// | [Spill] | disk space for chunks |
 @NullMarked
 package io.redisreplicaset.datanode.buffer;
 

@@ -2,6 +2,8 @@ package io.redisreplicaset.datanode.check;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.redisreplicaset.datanode.heap.HeapSize;
+import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.script.FunctionEngine;
 import io.redisreplicaset.datanode.script.FunctionLibraries;
 import io.redisreplicaset.datanode.script.ScriptFailure;
@@ -11,7 +13,7 @@ import io.redisreplicaset.datanode.script.lua.Meter;
 /// Loads function libraries as the server would. Their functions are not called.
 final class LibraryCheck implements Meter.Watch {
     private static final long MAX_LOAD_NANOS = 10_000_000_000L;
-    private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 4;
+    private static final long MAX_BYTES = HeapSize.NOMINAL_BYTES / 4;
 
     private final Findings findings;
     private long startNanos;
@@ -25,7 +27,7 @@ final class LibraryCheck implements Meter.Watch {
         startNanos = System.nanoTime();
         grantedBytes = 0;
         try {
-            new FunctionEngine(this, (_, _) -> {}, Integer.MAX_VALUE)
+            new FunctionEngine(this, (_, _) -> {}, RespWriter.discarding())
                     .load(source, new FunctionLibraries(MAX_BYTES), false);
         } catch (ScriptFailure refused) {
             String shebang = new String(source, UTF_8).lines().findFirst().orElse("");

@@ -1,87 +1,78 @@
 package io.redisreplicaset.datanode.command;
 
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.memory.Memory;
 
-/// Limits the Java heap that one command may use for its temporary results and for the commands that it replicates.
-///
-/// The heap is far smaller than the data set, and running out of it kills the node. So a request for millions of
-/// elements is rejected, or returns a partial result if the command allows one.
-///
-/// Commands replicated from the master are not limited, because the master has already checked them.
+/// Reserves the Java heap that one command needs for its temporary results and for the commands that it replicates.
+/// A command that finds no memory is refused, or returns a partial result if its contract allows one.
+
 public final class HeapBudget {
-    /// The fixed heap overhead of one replicated command while a replica queues it between MULTI and EXEC.
+    /// The heap of one replicated command until its request ends, besides the bytes of its arguments.
     private static final int COMMAND_BYTES = 256;
 
-    /// Each replicated byte counts twice, because a replica holds a transaction both as raw input and as parsed
-    /// commands.
-    private static final int COPIES_OF_CHANGES = 2;
+    /// The heap of each element that a command collects, besides its bytes.
+    private static final int ELEMENT_BYTES = 96;
 
-    /// An element that a command returns can be on the heap four times: once in a temporary list, twice in the
-    /// reply buffer during a resize, and once in a command for replicas.
-    private static final int COPIES_OF_ELEMENTS = 4;
+    /// Memory is reserved in steps of at least this size, because a check per element is too slow. The first step
+    /// needs no reservation.
+    private static final int STEP_BYTES = 256 * 1024;
 
-    /// The fixed heap overhead of each element that a command returns: its Java object and its RESP framing.
-    private static final int ELEMENT_BYTES = 128;
+    private final Invocation in;
+    private long takenBytes;
+    private long reservedBytes = STEP_BYTES;
 
-    private long leftBytes;
-
-    /// Creates the heap budget for one command. Writes that the command has already queued for replicas are deducted.
     public HeapBudget(Invocation in) {
-        leftBytes = in.client().isUpstream()
-                ? Long.MAX_VALUE
-                : in.node().heapBudgetBytes() - in.changes().heapBytes();
+        this.in = in;
     }
 
-    /// Estimates the heap needed to replicate a number of commands, given their total size in bytes.
+    /// Estimates the heap for a number of replicated commands, given their total size in bytes.
     public static long ofChanges(long commands, long bytes) {
-        return commands * COMMAND_BYTES + bytes * COPIES_OF_CHANGES;
+        return commands * COMMAND_BYTES + bytes;
     }
 
     public static ErrorReply tooManyChanges() {
-        return new ErrorReply("OOM the changes of this script or transaction are too large to replicate at "
-                + "once. Split it into smaller ones");
+        return ErrorReply.noMemory("the changes to replicate");
     }
 
-    /// How many more commands of this size can be queued for replicas before the heap budget runs out.
+    /// How many more commands of this size can be queued for replicas.
     public long commandsOf(long bytes) {
-        return Math.max(0, leftBytes) / ofChanges(1, bytes);
+        long left =
+                Math.max(STEP_BYTES, in.node().heapBudgetBytes()) - in.changes().heapBytes() - takenBytes;
+        return Math.max(0, left) / ofChanges(1, bytes);
     }
 
-    /// Charges the budget for `commands` propagated commands with a total size of `bytes`.
-    ///
-    /// @throws ErrorReply if they exceed the budget
+    /// Reserves the heap for `commands` propagated commands with a total size of `bytes`.
     public void takeChanges(long commands, long bytes) {
-        leftBytes -= ofChanges(commands, bytes);
-        if (leftBytes < 0) {
-            throw tooManyChanges();
-        }
+        take(ofChanges(commands, bytes));
     }
 
-    /// Like [#takeChanges], for a newer command whose result is propagated as Redis 7.0 commands.
-    public void takeResult(long commands, long bytes) {
-        if (ofChanges(commands, bytes) > leftBytes) {
-            throw new ErrorReply(
-                    "OOM the result of this command is too large to replicate at once. Use fewer or smaller keys");
-        }
-        takeChanges(commands, bytes);
-    }
-
-    /// Charges the budget for one collected element.
-    ///
-    /// @throws ErrorReply if earlier elements have exhausted the budget
+    /// Reserves the heap for one collected element.
     public void take(byte[] element) {
-        if (leftBytes < 0) {
-            throw new ErrorReply("OOM not enough heap memory for so many elements at once. Request fewer elements");
+        take((long) ELEMENT_BYTES + element.length);
+    }
+
+    /// Reserves heap.
+    ///
+    /// @throws ErrorReply there is no memory for it
+    public void take(long bytes) {
+        takenBytes += bytes;
+        if (takenBytes > reservedBytes) {
+            long step = Math.max(STEP_BYTES, takenBytes - reservedBytes);
+            if (!in.node().memory().reserveHeap(step)) {
+                throw ErrorReply.noMemory("the " + takenBytes + " or more bytes that '"
+                        + in.spec().name() + "' needs");
+            }
+            reservedBytes += step;
         }
-        leftBytes -= of(element);
     }
 
-    /// Gives an element's bytes back to the heap budget, after the command has dropped the element.
+    /// Reserves the heap for storing an element of this size.
+    public void takeElementCopies(long elementBytes) {
+        take(Memory.ELEMENT_COPIES * elementBytes);
+    }
+
+    /// Gives an element's bytes back, after the command has dropped the element.
     public void refund(byte[] element) {
-        leftBytes += of(element);
-    }
-
-    private static long of(byte[] element) {
-        return ELEMENT_BYTES + (long) element.length * COPIES_OF_ELEMENTS;
+        takenBytes -= (long) ELEMENT_BYTES + element.length;
     }
 }

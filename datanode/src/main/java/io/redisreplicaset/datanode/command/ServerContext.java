@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.command;
 
-import io.redisreplicaset.datanode.buffer.SharedBytes;
+import io.redisreplicaset.datanode.buffer.BufferMemory;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.cluster.ClusterState;
@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 ///
 /// The components behind a supplier are created later than this record.
 ///
-/// @param offHeapBuffers allocates buffers for large replies. They count towards the node's memory budget
+/// @param memory reserves memory from the node's budget, with the priority of the running request
 public record ServerContext(
         Keyspace keyspace,
         Settings settings,
@@ -46,7 +46,7 @@ public record ServerContext(
         MembershipControl membership,
         MigrationControl migration,
         Optional<SidePort> sidePort,
-        SharedBytes.Source offHeapBuffers,
+        BufferMemory memory,
         LongSupplier heapBudget,
         Supplier<AppendOnlyControl> appendOnlySupplier,
         Supplier<ScriptControl> scriptsSupplier,

@@ -87,7 +87,7 @@ public final class ConfigChanges implements ConfigControl {
                 Directives.NOTIFY_EVENTS);
         applyAndWatch(clientState.access()::applyRequirePass, Directives.REQUIRE_PASS);
         applyAndWatch(this::resizeBacklog, Directives.REPL_BACKLOG_BYTES);
-        applyAndWatch(this::requireValueLimitFits, Directives.PROTO_MAX_BULK_BYTES);
+
         applyAndWatch(memoryUse::configure, Directives.MAX_MEMORY);
         applyAndWatch(this::requireNoReplicaEviction, Directives.REPLICA_IGNORE_MAX_MEMORY);
         applyAndWatch(
@@ -180,12 +180,6 @@ public final class ConfigChanges implements ConfigControl {
             throws ConfigException {
         applyAndWatch(() -> log.threshold(env.settings().getLong(threshold)), threshold);
         applyAndWatch(() -> log.maxLength(env.settings().getLong(maxLength)), maxLength);
-    }
-
-    private void requireValueLimitFits() throws ConfigException {
-        requireFits(
-                env.settings().getLong(Directives.PROTO_MAX_BULK_BYTES),
-                memoryUse.bufferLimits().valueBytes());
     }
 
     private static void requireFits(long requested, long max) throws ConfigException {

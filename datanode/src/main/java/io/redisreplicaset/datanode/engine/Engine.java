@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 public final class Engine implements ParkedClients.Service {
     /// While a pipeline runs, its replies are flushed whenever they exceed this size, so that they do not pile up
     /// in memory.
-    private static final int MAX_GATHERED_BYTES = 1024 * 1024;
+    private static final int MAX_GATHERED_BYTES = 512 * 1024;
 
     private final Environment env;
     private final ServerContext node;
@@ -62,9 +62,7 @@ public final class Engine implements ParkedClients.Service {
     }
 
     private RespWriter newReplies() {
-        RespWriter writer = memoryLimits.newReplies(16 * 1024);
-        writer.shareLargeValues();
-        return writer;
+        return memoryLimits.newReplies(16 * 1024);
     }
 
     /// Prepares to run a batch of requests that arrived together from one client, such as a pipeline.
@@ -116,14 +114,14 @@ public final class Engine implements ParkedClients.Service {
         if (!dispatcher.scriptYield().isActive()) {
             waiting.blocked().serve();
         }
-        if (replies.totalBytes() > MAX_GATHERED_BYTES && !client.isReplica()) {
+        if (replies.length() > MAX_GATHERED_BYTES && !client.isReplica()) {
             passReplies(client);
         }
         return !client.isClosing();
     }
 
     private void passReplies(Client client) {
-        node.stats().netOutputBytes += replies.totalBytes();
+        node.stats().netOutputBytes += replies.length();
         writePath.passReplies(client, replies, dispatcher.touchedData(), dispatcher.burstNanos());
         replies.clear();
     }

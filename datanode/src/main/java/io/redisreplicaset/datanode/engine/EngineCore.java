@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine;
 
 import io.netty.buffer.ByteBufAllocator;
+import io.redisreplicaset.datanode.buffer.BufferMemory;
 import io.redisreplicaset.datanode.command.AccessControl;
 import io.redisreplicaset.datanode.command.CommandLogs;
 import io.redisreplicaset.datanode.command.LatencyMonitor;
@@ -15,12 +16,14 @@ import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.limits.ChunkAllocator;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
+import io.redisreplicaset.datanode.engine.limits.MemoryReport;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.limits.OutputBufferBudget;
 import io.redisreplicaset.datanode.engine.limits.PausedUploads;
-import io.redisreplicaset.datanode.engine.limits.PropagationBudget;
+import io.redisreplicaset.datanode.engine.limits.Reservations;
 import io.redisreplicaset.datanode.engine.limits.UpstreamThrottle;
 import io.redisreplicaset.datanode.engine.limits.WriteThrottle;
 import io.redisreplicaset.datanode.engine.port.Clock;
@@ -42,6 +45,7 @@ import io.redisreplicaset.datanode.engine.state.Functions;
 import io.redisreplicaset.datanode.engine.state.NodeIdentity;
 import io.redisreplicaset.datanode.engine.state.PauseGate;
 import io.redisreplicaset.datanode.engine.state.RuntimeStateReplicator;
+import io.redisreplicaset.datanode.heap.HeapSize;
 import io.redisreplicaset.datanode.heap.JavaHeap;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.membership.LatencyAllowance;
@@ -95,12 +99,13 @@ public final class EngineCore {
         keyspace.access().now(clock.unixMillis());
         diagnostics = new Diagnostics(
                 new NodeStats(),
-                CommandLogs.forHeap(Runtime.getRuntime().maxMemory()),
+                CommandLogs.forHeap(HeapSize.NOMINAL_BYTES),
                 new LatencyMonitor(),
                 new BusyClock(),
                 new RuntimeChanges(),
                 new NodeIdentity(env.newId(), clock.unixMillis()));
-        ClientRegistry clients = new ClientRegistry(this::hasHeapForRequests);
+        ClientRegistry clients =
+                new ClientRegistry(BufferMemory.lazily(() -> memoryLimits().reservations()));
         DatasetState state = new DatasetState();
         clientState = newClientState(env, clients, keyspace);
         int shard = (int) settings.getLong(Directives.REPLICASET_SHARD);
@@ -108,10 +113,10 @@ public final class EngineCore {
                 LatencyAllowance.ofDetectionMillis(settings.getLong(Directives.REPLICASET_DETECTION_MILLIS));
         cluster = new ClusterState(shard, keyspace, clientState.invalidations(), latency, clock::nanos);
         writePath = newWritePath(env, allocator, clients, state);
-        memoryLimits = newMemoryLimits(env, keyspace, writePath, clients);
+        memoryLimits = newMemoryLimits(env, diagnostics.stats(), keyspace, writePath, clients);
         dataset = new Dataset(
                 keyspace,
-                new Functions(clock, log, memoryLimits.use(), memoryLimits.pressure()),
+                new Functions(clock, log, memoryLimits),
                 new RuntimeStateReplicator(settings, clock, log, writePath.propagation(), clientState.events()),
                 state,
                 clientState,
@@ -138,7 +143,8 @@ public final class EngineCore {
         ReplyGate replyGate = new ReplyGate();
         AofBuffer aofBuffer =
                 new AofBuffer(env.clock(), replyGate, clients.queryBufferBudget(), state::allowOverwritingFiles);
-        Propagation propagation = new Propagation(stream, aofBuffer);
+        Propagation propagation =
+                new Propagation(stream, aofBuffer, clients.queryBufferBudget().memory());
         return new WritePath(
                 stream,
                 propagation,
@@ -150,28 +156,24 @@ public final class EngineCore {
     }
 
     private static MemoryLimits newMemoryLimits(
-            Environment env, Keyspace keyspace, WritePath writePath, ClientRegistry clients) {
+            Environment env, NodeStats stats, Keyspace keyspace, WritePath writePath, ClientRegistry clients) {
         MemoryUse use = new MemoryUse(env.settings(), keyspace.memory(), writePath.stream(), clients);
         WriteThrottle throttle = new WriteThrottle(use, keyspace);
-        MemoryPressure pressure = new MemoryPressure(use, keyspace, throttle, JavaHeap.OF_PROCESS, env.clock());
-        OutputBufferBudget outputBudget = new OutputBufferBudget(
-                clients,
-                writePath.replyGate(),
-                env.log(),
-                pressure,
-                () -> use.bufferLimits().clientOutputBytes());
+        MemoryPressure pressure = new MemoryPressure(use, keyspace, throttle, env.clock());
+        ChunkAllocator chunks =
+                new ChunkAllocator(use, pressure, keyspace, writePath.stream().allocator());
+        Reservations reservations =
+                new Reservations(use, pressure, throttle, chunks, keyspace.memory(), JavaHeap.OF_PROCESS);
+        MemoryReport report = new MemoryReport(env, stats);
         return new MemoryLimits(
                 use,
                 pressure,
                 throttle,
-                new PausedUploads(throttle),
+                new PausedUploads(throttle, clients),
                 new UpstreamThrottle(throttle, keyspace.memory()),
-                outputBudget,
-                new PropagationBudget(use, pressure, clients.queryBufferBudget(), writePath.propagation()));
-    }
-
-    private boolean hasHeapForRequests(long bytes) {
-        return memoryLimits.pressure().reserveHeapForRequests(bytes);
+                new OutputBufferBudget(writePath.replyGate(), use, reservations, report),
+                reservations,
+                report);
     }
 
     public Environment env() {

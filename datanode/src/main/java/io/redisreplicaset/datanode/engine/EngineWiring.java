@@ -125,6 +125,10 @@ public final class EngineWiring {
         ScriptMember member = ports.state().gate().scriptMember().orElse(null);
         ScriptWatch watch = new ScriptWatch(
                 env, stats, diagnostics.busy(), scriptYield, ports.process(), member, this::yieldFromScript);
+        dispatcher
+                .failures()
+                .rollsBackBy(
+                        client -> watch.awaitRollback(client, writePath.stream().offset()));
         scripts = new Scripts(
                 env,
                 diagnostics,
@@ -159,11 +163,13 @@ public final class EngineWiring {
                 env, writePath, limits, pause, ports.state(), dispatcher, iteration, blocked, eviction, sessions);
 
         // The background work.
-        ClientEviction clientEviction = new ClientEviction(env, stats, limits.use(), clients, sessions::close);
-        limits.pressure()
+        ClientEviction clientEviction = new ClientEviction(env, stats, limits, clients, sessions::close);
+        limits.pressure().connect(clientEviction);
+        limits.reservations()
                 .connect(
-                        clientEviction,
-                        () -> applier.isApplying() || dataset.loadProgress().isUnderWay());
+                        applier::isApplying,
+                        () -> dataset.loadProgress().isUnderWay()
+                                || writePath.aofBuffer().isReplaying());
         List<InfoSource> sources = new ArrayList<>(ports.info());
         sources.addAll(List.of(scripts, expiry, new ClientsInfoSection(env, clientState)));
         InfoReport info =
@@ -224,8 +230,8 @@ public final class EngineWiring {
                 ports.membership(),
                 ports.migration(),
                 ports.sidePort(),
-                core.memoryLimits().pressure()::allocateForClient,
-                core.memoryLimits().propagationBudget()::remainingBytes,
+                core.memoryLimits().reservations(),
+                core.memoryLimits().reservations()::availableHeapBytes,
                 core.writePath().aofBuffer()::file,
                 this::scripts,
                 this::control);

@@ -15,8 +15,10 @@ import io.redisreplicaset.datanode.engine.dispatch.CommandFailures;
 import io.redisreplicaset.datanode.engine.dispatch.Monitors;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
+import io.redisreplicaset.datanode.engine.limits.MemoryReport;
 import io.redisreplicaset.datanode.engine.limits.OutputBufferBudget;
 import io.redisreplicaset.datanode.engine.limits.PausedUploads;
+import io.redisreplicaset.datanode.engine.limits.Reservations;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.propagation.ReplyGate;
@@ -131,6 +133,14 @@ public final class Sessions {
 
     public MemoryPressure pressure() {
         return memoryLimits.pressure();
+    }
+
+    public Reservations reservations() {
+        return memoryLimits.reservations();
+    }
+
+    public MemoryReport memoryReport() {
+        return memoryLimits.report();
     }
 
     public PausedUploads uploads() {

@@ -116,7 +116,7 @@ public final class StreamApplier {
     /// Allocates large replicated arguments. One waits while a snapshot needs its memory.
     public SharedBytes.Source arguments() {
         return SharedBytes.Source.of(
-                memoryLimits.pressure()::allocateForStream, memoryLimits.upstreamThrottle()::pausesArgument);
+                memoryLimits.reservations()::allocateForStream, memoryLimits.upstreamThrottle()::pausesArgument);
     }
 
     public PipelinePrefetcher prefetcher() {

@@ -29,7 +29,7 @@ public final class JavaHeap {
 
     private JavaHeap(Runtime runtime) {
         this(
-                runtime.maxMemory(),
+                HeapSize.MAX_BYTES,
                 () -> runtime.totalMemory() - runtime.freeMemory(),
                 runtime::totalMemory,
                 runtime::gc,

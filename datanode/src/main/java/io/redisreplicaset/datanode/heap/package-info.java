@@ -4,6 +4,7 @@
 /// |---|---|
 /// | [JavaHeap] | measures the heap, forces GCs, and limits their combined pauses |
 /// | [GcBackoff] | limits the GCs of a caller that keeps asking for memory that is not there |
+/// | [HeapSize] | how far the heap may grow |
 @NullMarked
 package io.redisreplicaset.datanode.heap;
 

@@ -19,7 +19,7 @@ public final class ChunkedStringBuilder {
         }
         this.memory = memory;
         this.length = length;
-        this.reference = memory.allocate(length);
+        this.reference = memory.allocateString(length);
     }
 
     /// Appends the next chunk.

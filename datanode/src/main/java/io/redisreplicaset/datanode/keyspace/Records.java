@@ -55,7 +55,7 @@ final class Records implements ExpiryIndex.PositionStore {
         if (capacity <= KeyRecord.MAX_VALUE_BYTES) {
             return make(encoding.code(), clock, keyLength, valueLength, capacity, expireAt);
         }
-        int value = memory.allocate(capacity);
+        int value = memory.allocateString(capacity);
         try {
             return makeExternal(encoding, clock, keyLength, value, valueLength, expireAt);
         } catch (MemoryRefusedException refused) {

@@ -33,6 +33,11 @@ public final class StoredString implements StoredBytes {
     }
 
     @Override
+    public byte[] bytes() {
+        return isNumber() ? DecimalText.bytes(number()) : key.data().copyOf(key.valueAt(), length(), true);
+    }
+
+    @Override
     public void copyOut(int from, byte[] to, int offset, int count) {
         if (isNumber()) {
             System.arraycopy(DecimalText.bytes(number()), from, to, offset, count);

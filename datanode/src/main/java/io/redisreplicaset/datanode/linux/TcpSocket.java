@@ -22,10 +22,12 @@ public record TcpSocket(int descriptor) {
     private static final int TCP_INFO = 11;
     private static final int TCP_USER_TIMEOUT = 18;
     private static final int TCP_NOTSENT_LOWAT = 25;
+    private static final int TCP_ESTABLISHED = 1;
 
     // Byte offsets in the results of SO_MEMINFO and TCP_INFO.
     private static final int RMEM_ALLOC = 0;
     private static final int WMEM_QUEUED = 20;
+    private static final int TCPI_STATE = 0;
     private static final int TCPI_BACKOFF = 4;
     private static final int TCPI_UNACKED = 24;
     private static final int TCPI_NOTSENT_BYTES = 144;
@@ -64,6 +66,11 @@ public record TcpSocket(int descriptor) {
                 info.get(JAVA_INT, TCPI_NOTSENT_BYTES),
                 info.get(JAVA_INT, TCPI_UNACKED),
                 Byte.toUnsignedInt(info.get(JAVA_BYTE, TCPI_BACKOFF)));
+    }
+
+    /// Whether the peer's FIN or reset has arrived, even if input before it is still unread.
+    public boolean hasPeerClosed() {
+        return get(SOL_TCP, TCP_INFO).get(JAVA_BYTE, TCPI_STATE) > TCP_ESTABLISHED;
     }
 
     /// Limits the output that the kernel takes before it can send it. Unlike a small `SO_SNDBUF`, this does not limit

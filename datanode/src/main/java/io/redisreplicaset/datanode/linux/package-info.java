@@ -9,6 +9,7 @@
 /// | [ProcSelf] | reads `/proc/self` |
 /// | [ThreadUsage] | a thread's CPU time and waiting time |
 /// | [UnixDatagram] | sends one datagram to a Unix socket |
+/// | [ProcessLimit] | the memory limit of this process |
 @NullMarked
 package io.redisreplicaset.datanode.linux;
 

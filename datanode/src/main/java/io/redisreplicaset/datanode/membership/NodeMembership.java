@@ -212,6 +212,14 @@ public final class NodeMembership {
         return node.role() == Role.FENCED && heardMaster(nowNanos).epoch() > node.epoch();
     }
 
+    /// Whether a connected voter follows this node's epoch, and has reported at least this offset.
+    public boolean hasReplicaAt(long offset) {
+        return node.peers.anyConnected(peer -> peer.role().equals(Role.REPLICA.word())
+                && peer.epoch() == node.epoch()
+                && peer.offset() >= offset
+                && node.history.voters().contains(peer.nodeId()));
+    }
+
     /// Steps down as master voluntarily, without casting a vote. Does nothing if this is the only voting node,
     /// since no other could take over.
     public List<Effect> resign(long nowNanos) {

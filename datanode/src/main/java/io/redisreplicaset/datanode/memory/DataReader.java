@@ -18,6 +18,16 @@ public interface DataReader {
 
     void copyOut(long from, byte[] to, int offset, int length);
 
+    /// Copies a value of any size to the heap.
+    ///
+    /// @param mayRefuse whether even a write command can still fail here, because it has changed nothing
+    /// @throws MemoryRefusedException there is no memory for the copy
+    default byte[] copyOf(long at, int length, boolean mayRefuse) {
+        byte[] copy = new byte[length];
+        copyOut(at, copy, 0, length);
+        return copy;
+    }
+
     /// Prefetches the start of several allocations into the CPU cache, so that the cache misses overlap.
     void prefetch(int[] references, int from, int to);
 

@@ -31,15 +31,9 @@ final class LinuxMemory {
     private static final CFunction MPROTECT = new CFunction("mprotect");
     private static final CFunction MADVISE = new CFunction("madvise");
     private static final CFunction PAGE_SIZE = new CFunction("getpagesize");
-    private static final CFunction PAGES = new CFunction("get_phys_pages");
 
     static int pageSize() {
         return PAGE_SIZE.call().asInt();
-    }
-
-    /// The machine's physical memory, ignoring container limits.
-    static long machineBytes() {
-        return PAGES.call().asLong() * pageSize();
     }
 
     /// Reserves address space without access rights. It is unmapped when the arena closes.

@@ -1,10 +1,7 @@
 package io.redisreplicaset.datanode.memory;
 
-import com.sun.management.OperatingSystemMXBean;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
-import io.redisreplicaset.datanode.linux.Cgroup;
 import java.lang.foreign.MemorySegment;
-import java.lang.management.ManagementFactory;
 
 /// The off-heap memory that holds the data set. Main thread only.
 ///
@@ -27,6 +24,9 @@ public class Memory implements DataReader, AutoCloseable {
 
     public static final int ROOTS_LENGTH = Spans.SIZE / 2;
 
+    /// How often an element can be on the heap at once, while it is stored, read or loaded.
+    public static final int ELEMENT_COPIES = 3;
+
     static final int CACHE_LINE_BYTES = 64;
 
     /// The prefetch limit per allocation. The CPU's own prefetcher handles longer sequential reads.
@@ -40,6 +40,7 @@ public class Memory implements DataReader, AutoCloseable {
     private final CopyOnWriteBlocks copyOnWrite;
     private final Allocator allocator;
     private final SharedRuns shared;
+    private final LargeElements largeElements = new LargeElements();
     private Guard guard = _ -> true;
     private long usedAtLastCheck;
     private boolean isSnapshotRunning;
@@ -63,6 +64,9 @@ public class Memory implements DataReader, AutoCloseable {
         default boolean extendsSnapshotBudget() {
             return false;
         }
+
+        /// Makes space on the heap for a copy of a large value. See [DataReader#copyOf].
+        default void beforeCopy(int bytes, boolean mayRefuse) {}
     }
 
     Memory(AddressSpace addresses) {
@@ -92,25 +96,6 @@ public class Memory implements DataReader, AutoCloseable {
                     capacity + " bytes for data exceed a data node's limit of " + MAX_CAPACITY);
         }
         return new AddressSpace(capacity, Reservation::of);
-    }
-
-    /// The memory limit of this process: the machine's memory or a lower cgroup limit. Not cached, because a running
-    /// pod can be resized.
-    public static long limitOfSystem() {
-        return Math.min(ownLimit(), Cgroup.OF_PROCESS.inheritedLimitBytes());
-    }
-
-    /// Whether the process's own cgroup, of version 1 or 2, has a limit. Otherwise other processes share
-    /// [#limitOfSystem].
-    public static boolean isLimitedByCgroup() {
-        return costsOnlyWhatIsWritten() && ownLimit() < LinuxMemory.machineBytes();
-    }
-
-    private static long ownLimit() {
-        long granted =
-                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
-        // A container's limit can exceed the machine's memory.
-        return costsOnlyWhatIsWritten() ? Math.min(granted, LinuxMemory.machineBytes()) : granted;
     }
 
     /// Whether reserved memory uses RAM only once it is written. True on Linux; elsewhere the whole capacity is
@@ -160,6 +145,14 @@ public class Memory implements DataReader, AutoCloseable {
     @Override
     public void copyOut(long from, byte[] to, int offset, int length) {
         region.copyOut(from, to, offset, length);
+    }
+
+    @Override
+    public final byte[] copyOf(long at, int length, boolean mayRefuse) {
+        if (length >= SharedBytes.MIN_BYTES) {
+            guard.beforeCopy(length, mayRefuse);
+        }
+        return DataReader.super.copyOf(at, length, mayRefuse);
     }
 
     @Override
@@ -241,6 +234,26 @@ public class Memory implements DataReader, AutoCloseable {
     ///
     /// @throws MemoryRefusedException if out of memory; call [#prepare] to check before changing any data
     public int allocate(long bytes) {
+        int reference = allocateOrAbortSnapshot(bytes);
+        if (bytes >= LargeElements.MIN_BYTES) {
+            largeElements.add(reference, bytes);
+        }
+        return reference;
+    }
+
+    /// Like [#allocate], for a string or a buffer. Those are read and loaded without a copy on the heap.
+    public final int allocateString(long bytes) {
+        int reference = allocate(bytes);
+        largeElements.remove(reference);
+        return reference;
+    }
+
+    /// The size of the largest element of any collection; 0 if all are below a few megabytes.
+    public final long largestElementBytes() {
+        return largeElements.largestBytes();
+    }
+
+    private int allocateOrAbortSnapshot(long bytes) {
         try {
             return allocator.allocate(bytes);
         } catch (MemoryRefusedException refused) {
@@ -262,6 +275,7 @@ public class Memory implements DataReader, AutoCloseable {
     }
 
     void deallocate(int reference) {
+        largeElements.remove(reference);
         allocator.free(reference);
         if (isSnapshotRunning && copyOnWrite.isOverBudget()) {
             abortSnapshot();
@@ -384,7 +398,7 @@ public class Memory implements DataReader, AutoCloseable {
     /// Allocates a large buffer that belongs to no key yet. Snapshots cannot see it, so filling it needs no
     /// copy-on-write.
     public final SharedBytes allocateDetached(int length) {
-        int reference = allocate(length);
+        int reference = allocateString(length);
         SharedBytes bytes = share(reference, length);
         shared.setDetached(reference, true);
         return bytes;

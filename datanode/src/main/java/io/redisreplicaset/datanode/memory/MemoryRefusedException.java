@@ -2,7 +2,7 @@ package io.redisreplicaset.datanode.memory;
 
 /// Out of off-heap memory: the OS refused more, or the reservation is full. The message gives the cause and the remedy.
 public final class MemoryRefusedException extends RuntimeException {
-    MemoryRefusedException(String message) {
+    public MemoryRefusedException(String message) {
         super(message);
     }
 }

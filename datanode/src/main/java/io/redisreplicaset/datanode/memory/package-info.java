@@ -118,6 +118,7 @@
 /// | more than 32 GiB | references count 16 bytes; more than 64 GiB are rejected at startup |
 /// | other systems | an ordinary arena, which is resident as a whole |
 /// | containers | [Memory#limitOfSystem] is the minimum of the machine's memory and the cgroup limits |
+/// | `LargeElements` | tracks the largest element of any collection |
 @NullMarked
 package io.redisreplicaset.datanode.memory;
 

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.replication;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.redisreplicaset.datanode.buffer.ByteSink;
+import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import java.util.Optional;
 import java.util.function.LongConsumer;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// ```
 /// An old block is freed once the others hold `capacityBytes` and no cursor pins it. A slow replica can therefore grow
 /// the backlog beyond its capacity, until it continues from disk or is disconnected. Main thread only.
-public final class ReplicationStream implements ByteSink {
+public final class ReplicationStream {
     /// Smallest block; also the smallest capacity.
     public static final int MIN_BLOCK_BYTES = 16 * 1024;
 
@@ -60,6 +61,7 @@ public final class ReplicationStream implements ByteSink {
     private @Nullable Block head;
     private @Nullable Block tail;
     private long allocatedBytes;
+    private LargeWrites largeWrites = new LargeWrites();
     private Runnable beforeGrowth = () -> {};
     private Runnable beforeClear = () -> {};
 
@@ -156,10 +158,10 @@ public final class ReplicationStream implements ByteSink {
         head = null;
         tail = null;
         allocatedBytes = 0;
+        largeWrites = new LargeWrites();
     }
 
     /// Appends bytes to the replication stream.
-    @Override
     public void append(byte[] bytes, int from, int length) {
         requireBacklog();
         int at = from;
@@ -181,20 +183,41 @@ public final class ReplicationStream implements ByteSink {
         trim();
     }
 
-    /// Appends a large value by reference instead of copying it. Only the last `capacityBytes` are copied: they
-    /// remain in the backlog, where a reference would keep the whole value in memory.
-    @Override
-    public void append(SharedBytes bytes) {
+    /// Appends one write, referring to its off-heap chunks instead of copying them. Only the last `capacityBytes` are
+    /// copied: they remain in the backlog, where a reference could keep a whole value in memory.
+    public void append(Chunks write) {
         requireBacklog();
-        int sharedLength = (int) Math.max(0, bytes.length() - capacityBytes);
-        for (int left = sharedLength; left > 0; left -= SHARED_BLOCK_BYTES) {
+        long endOffset = offset + write.bytes();
+        largeWrites.add(write.bytes(), endOffset, firstOffset());
+        write.writeTo(new ByteSink() {
+            @Override
+            public void append(byte[] bytes, int from, int length) {
+                ReplicationStream.this.append(bytes, from, length);
+            }
+
+            @Override
+            public void append(SharedBytes bytes) {
+                int sharedLength = Math.clamp(endOffset - capacityBytes - offset, 0, bytes.length());
+                refer(bytes, sharedLength);
+                ByteSink.super.append(bytes.slice(sharedLength, bytes.length() - sharedLength));
+            }
+        });
+    }
+
+    private void refer(SharedBytes bytes, int length) {
+        for (int left = length; left > 0; left -= SHARED_BLOCK_BYTES) {
             int part = Math.min(SHARED_BLOCK_BYTES, left);
             beforeGrowth.run();
-            link(new Block(bytes.retainedByteBuf(sharedLength - left, part), offset + 1));
+            link(new Block(bytes.retainedByteBuf(length - left, part), offset + 1));
             offset += part;
             trim();
         }
-        ByteSink.super.append(bytes.slice(sharedLength, bytes.length() - sharedLength));
+    }
+
+    /// The size of the largest write that is still in memory. A write enters the stream at once, so a reader that is
+    /// behind by this much is not slow.
+    public long largestWriteBytes() {
+        return largeWrites.largestFrom(firstOffset());
     }
 
     private void requireBacklog() {

@@ -11,6 +11,7 @@
 /// | [CommitNotice] | the commit offset on a replication link, outside the stream |
 /// | [SnapshotFraming] | how a replica detects the end of the RDB in a full sync |
 /// | [FullSyncLog] | the reason and the attempts of each replica's last full sync |
+/// | `LargeWrites` | the largest write that the stream holds in memory |
 @NullMarked
 package io.redisreplicaset.datanode.replication;
 

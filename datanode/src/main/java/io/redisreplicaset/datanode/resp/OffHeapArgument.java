@@ -21,6 +21,10 @@ record OffHeapArgument(
         return bytes().slice(prefixLength, length - prefixLength);
     }
 
+    OffHeapArgument withoutContent() {
+        return new OffHeapArgument(index, length, prefixLength, null);
+    }
+
     void retain() {
         if (content != null) {
             content.retain();

@@ -231,6 +231,18 @@ public final class Request {
         return result;
     }
 
+    /// Turns this request into its [#onHeap] copy, and frees its off-heap arguments at once. It must come straight from
+    /// a parser.
+    public void moveToHeap() {
+        Request copy = onHeap();
+        release();
+        offHeap.replaceAll(OffHeapArgument::withoutContent); // the parser shares this list
+        buffer = copy.buffer;
+        offsets = copy.offsets;
+        lengths = copy.lengths;
+        locate(0, copy.rawLength, isCanonical, List.of());
+    }
+
     private int bufferedLength(int index) {
         OffHeapArgument argument = findOffHeap(index);
         return argument == null ? lengths[index] : argument.prefixLength();

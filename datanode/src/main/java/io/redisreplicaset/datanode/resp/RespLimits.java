@@ -20,5 +20,8 @@ public final class RespLimits {
     /// The maximum number of elements in a reply from a peer.
     public static final int MAX_REPLY_ELEMENTS = 1024 * 1024;
 
+    /// The largest reply that this server sends. It is slightly below 2 GiB, so that small replies still fit after it.
+    public static final int MAX_OUTPUT_BYTES = Integer.MAX_VALUE - (64 << 20);
+
     private RespLimits() {}
 }

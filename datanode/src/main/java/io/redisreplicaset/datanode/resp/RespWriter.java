@@ -1,18 +1,22 @@
 package io.redisreplicaset.datanode.resp;
 
+import io.redisreplicaset.datanode.buffer.BufferMemory;
 import io.redisreplicaset.datanode.buffer.ByteSink;
+import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
-import io.redisreplicaset.datanode.buffer.Splices;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
 import io.redisreplicaset.datanode.text.LosslessUtf8;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// Encodes RESP2 or RESP3 replies into a growable, reusable buffer.
+///
+/// A writer with a [BufferMemory] keeps only the end of a large output in that buffer. It *seals* the rest into
+/// [Chunks], and refers to large values instead of copying them.
 public final class RespWriter {
     /// The largest buffer retained between replies. A larger one is released.
     private static final int KEPT_BYTES = 1024 * 1024;
@@ -28,12 +32,13 @@ public final class RespWriter {
     /// reply would copy the whole buffer again.
     private static final int SPARE_BYTES = 1024 * 1024;
 
+    private static final int MAX_HEADER_BYTES = 32;
     private static final int LARGEST_CACHED_LENGTH = 512;
     private static final byte[][] BULK_HEADERS = headers('$');
     private static final byte[][] ARRAY_HEADERS = headers('*');
 
     private final int maxBytes;
-    private final LongPredicate hasHeap;
+    private final @Nullable BufferMemory memory;
 
     /// The current reply may always grow up to this buffer position, whatever the size limits. This ensures that a
     /// short reply such as `OK` never fails.
@@ -45,8 +50,11 @@ public final class RespWriter {
     private int length;
     private int protocol = 2;
 
-    /// Large values that the output references instead of copying. Null if this writer copies them into [#buffer].
-    private @Nullable Splices splices;
+    /// The output before [#buffer]. Null if this writer keeps all output there, or discards it.
+    private final @Nullable Chunks sealed;
+
+    private int sealedLength;
+    private boolean discards;
 
     public RespWriter() {
         this(16 * 1024);
@@ -58,15 +66,31 @@ public final class RespWriter {
 
     /// @param maxBytes the size beyond which writing throws a [RespOverflowException]
     public RespWriter(int initialBytes, int maxBytes) {
-        this(initialBytes, maxBytes, _ -> true);
+        this(initialBytes, maxBytes, null);
     }
 
-    /// @param hasHeap tests whether the heap can hold an array of a given size; if not, the reply counts as too large
-    public RespWriter(int initialBytes, int maxBytes, LongPredicate hasHeap) {
-        this.hasHeap = hasHeap;
+    /// @param memory holds large output. Without one, all output stays in one array
+    public RespWriter(int initialBytes, int maxBytes, @Nullable BufferMemory memory) {
+        this.memory = memory;
+        this.sealed = memory == null ? null : new Chunks(memory);
         this.buffer = new byte[initialBytes];
         this.maxBytes = maxBytes;
         this.replyLimitBytes = maxBytes;
+    }
+
+    /// Creates a writer for replies that have no reader. It needs no memory for large ones.
+    public static RespWriter discarding() {
+        RespWriter writer = new RespWriter();
+        writer.discards = true;
+        return writer;
+    }
+
+    /// Wraps output that is already encoded, without copying it.
+    public static RespWriter of(byte[] encoded) {
+        RespWriter writer = new RespWriter(0);
+        writer.buffer = encoded;
+        writer.length = encoded.length;
+        return writer;
     }
 
     /// Selects the RESP version for the following replies: 2 or 3.
@@ -78,21 +102,28 @@ public final class RespWriter {
         return protocol;
     }
 
-    /// Makes this writer refer to large values instead of copying them. Its output must be read with [#writeTo].
-    public void shareLargeValues() {
-        splices = new Splices();
-    }
-
-    /// The total output size: [#length] plus the large values that are referenced instead of copied.
-    public long totalBytes() {
-        return length + (splices == null ? 0 : splices.bytes());
+    /// Whether [#buffer] holds the whole output. Otherwise it must be read with [#writeTo].
+    public boolean isContiguous() {
+        return sealedLength == 0;
     }
 
     public void writeTo(ByteSink sink) {
-        if (splices == null) {
-            sink.append(buffer, 0, length);
-        } else {
-            splices.writeTo(sink, buffer, length);
+        if (sealed != null) {
+            sealed.writeTo(sink);
+        }
+        sink.append(buffer, 0, length);
+    }
+
+    /// Moves the output off the heap if there is memory, so that all its receivers can share one copy.
+    public void share() {
+        if (memory == null || sealed == null || length < Chunks.MIN_OFF_HEAP_BYTES) {
+            return;
+        }
+        Chunks shared = Chunks.offHeap(memory);
+        if (shared.tryAppend(buffer, 0, length)) {
+            sealed.takeFrom(shared);
+            sealedLength += length;
+            length = 0;
         }
     }
 
@@ -100,8 +131,8 @@ public final class RespWriter {
     ///
     /// @throws RespOverflowException the reply would be too large with `bytes` more
     private void requireWithinLimit(long bytes) {
-        if (totalBytes() + bytes > replyLimitBytes) {
-            throw new RespOverflowException(totalBytes() + bytes, replyLimitBytes);
+        if (length() + bytes > replyLimitBytes) {
+            throw new RespOverflowException(length() + bytes, replyLimitBytes);
         }
     }
 
@@ -111,8 +142,14 @@ public final class RespWriter {
     /// @param bytes the limit for all buffered output, including earlier replies
     public void begin(int bytes) {
         int max = Math.min(maxBytes, bytes);
-        smallEnd = (long) length + SMALL_BYTES;
+        smallEnd = (long) length() + SMALL_BYTES;
         replyLimitBytes = (int) Math.min(MAX_BYTES, Math.max(max, smallEnd));
+    }
+
+    /// Starts output that is exempt from the size limits, and goes to the heap if there is no other memory.
+    public void beginUnlimited() {
+        replyLimitBytes = MAX_BYTES;
+        smallEnd = MAX_BYTES;
     }
 
     /// Reserves buffer space for a reply. A command calls this before it modifies data, so that its reply cannot
@@ -129,16 +166,20 @@ public final class RespWriter {
         return buffer;
     }
 
+    /// The size of the whole output.
     public int length() {
-        return length;
+        return sealedLength + length;
     }
 
     /// Discards the output after `mark`.
     public void truncate(int mark) {
-        length = mark;
-        if (splices != null) {
-            splices.truncate(mark);
+        if (mark < sealedLength) {
+            sealedLength = mark;
+            if (sealed != null) {
+                sealed.truncate(mark);
+            }
         }
+        length = mark - sealedLength;
     }
 
     /// Empties the writer and releases an oversized buffer.
@@ -150,7 +191,12 @@ public final class RespWriter {
     }
 
     public byte[] toBytes() {
-        return Arrays.copyOf(buffer, length);
+        if (isContiguous()) {
+            return Arrays.copyOf(buffer, length);
+        }
+        byte[] all = new byte[length()];
+        writeTo(ByteBuffer.wrap(all)::put);
+        return all;
     }
 
     public void raw(byte[] bytes) {
@@ -158,21 +204,42 @@ public final class RespWriter {
     }
 
     public void raw(byte[] bytes, int offset, int count) {
-        ensure(count);
+        if (buffer.length - length < count && sealOrGrow(bytes, offset, count)) {
+            return;
+        }
         System.arraycopy(bytes, offset, buffer, length, count);
         length += count;
     }
 
     /// Writes content of a bulk string.
     public void raw(SharedBytes bytes) {
-        if (splices == null) {
+        if (seals()) {
+            requireWithinLimit(bytes.length());
+            sealBuffer(bytes.length());
+            if (sealed != null) {
+                sealed.append(bytes);
+            }
+            sealedLength += bytes.length();
+        } else {
             ensure(bytes.length() + 2);
             bytes.copyOut(0, buffer, length, bytes.length());
             length += bytes.length();
-        } else {
-            requireWithinLimit(bytes.length());
-            splices.add(length, bytes);
         }
+    }
+
+    /// A sink that appends to this writer.
+    public ByteSink asSink() {
+        return new ByteSink() {
+            @Override
+            public void append(byte[] bytes, int offset, int count) {
+                raw(bytes, offset, count);
+            }
+
+            @Override
+            public void append(SharedBytes bytes) {
+                raw(bytes);
+            }
+        };
     }
 
     /// Writes a simple string. The text must not contain CR or LF.
@@ -201,10 +268,9 @@ public final class RespWriter {
     public void replaceWithError(int mark, String error) {
         truncate(mark);
         int max = replyLimitBytes;
-        replyLimitBytes = MAX_BYTES;
-        smallEnd = MAX_BYTES;
+        beginUnlimited();
         error(error);
-        smallEnd = (long) length + SMALL_BYTES;
+        smallEnd = (long) length() + SMALL_BYTES;
         replyLimitBytes = max;
     }
 
@@ -226,9 +292,8 @@ public final class RespWriter {
 
     public void bulk(byte[] bytes, int offset, int count) {
         bulkHeader(count);
-        ensure(count + 2);
-        System.arraycopy(bytes, offset, buffer, length, count);
-        length += count;
+        raw(bytes, offset, count);
+        ensure(2);
         endLine();
     }
 
@@ -291,21 +356,21 @@ public final class RespWriter {
 
     /// Inserts an array header at `mark`, for elements that were written before their count was known.
     public void insertArrayHeader(int mark, int count) {
-        int end = length;
+        int end = beginHeader(MAX_HEADER_BYTES);
         array(count);
         putBefore(mark, end);
     }
 
     /// Inserts a set header at `mark`, before elements that are already written.
     public void insertSetHeader(int mark, int count) {
-        int end = length;
+        int end = beginHeader(MAX_HEADER_BYTES);
         set(count);
         putBefore(mark, end);
     }
 
     /// Inserts a map header at `mark`, before key-value pairs that are already written.
     public void insertMapHeader(int mark, int pairs) {
-        int end = length;
+        int end = beginHeader(MAX_HEADER_BYTES);
         map(pairs);
         putBefore(mark, end);
     }
@@ -313,7 +378,7 @@ public final class RespWriter {
     /// Inserts a header at position `mark` for `count` pairs that are already written. In RESP3 they form a map. In
     /// RESP2 they form an array, and each pair must have been written as a two-element array.
     public void insertPairsHeader(int mark, int count) {
-        int end = length;
+        int end = beginHeader(MAX_HEADER_BYTES);
         if (protocol == 3) {
             map(count);
         } else {
@@ -324,15 +389,15 @@ public final class RespWriter {
 
     /// Inserts a bulk string at `mark`.
     public void bulkAt(int mark, byte[] bytes) {
-        int end = length;
+        int end = beginHeader(MAX_HEADER_BYTES + bytes.length);
         bulk(bytes);
         putBefore(mark, end);
     }
 
     /// Wraps the output after `mark` in a bulk string, for content whose length was not known in advance.
     public void bulkAt(int mark) {
-        int end = length;
-        bulkHeader(Math.toIntExact(end - mark + (splices == null ? 0 : splices.bytesAfter(mark))));
+        int end = beginHeader(MAX_HEADER_BYTES);
+        bulkHeader(end - mark);
         putBefore(mark, end);
         ensure(2);
         endLine();
@@ -344,7 +409,7 @@ public final class RespWriter {
             bulkAt(mark);
             return;
         }
-        int end = length;
+        int end = beginHeader(MAX_HEADER_BYTES);
         header('=', end - mark + 4L);
         raw(Ascii.bytes(kind + ":"));
         putBefore(mark, end);
@@ -355,12 +420,24 @@ public final class RespWriter {
     /// Moves a header that was just appended at position `end` to position `mark`, in front of the content that it
     /// describes.
     private void putBefore(int mark, int end) {
-        byte[] header = Arrays.copyOfRange(buffer, end, length);
-        System.arraycopy(buffer, mark, buffer, mark + header.length, end - mark);
-        System.arraycopy(header, 0, buffer, mark, header.length);
-        if (splices != null) {
-            splices.inserted(mark, header.length);
+        byte[] header = Arrays.copyOfRange(buffer, end - sealedLength, length);
+        int at = mark - sealedLength;
+        if (at >= 0) {
+            System.arraycopy(buffer, at, buffer, at + header.length, end - mark);
+            System.arraycopy(header, 0, buffer, at, header.length);
+        } else if (sealed != null) {
+            sealed.insert(mark, header);
+            sealedLength += header.length;
+            length -= header.length;
         }
+    }
+
+    /// Keeps the next `bytes` in one piece for [#putBefore], and returns their position.
+    private int beginHeader(int bytes) {
+        if (seals()) {
+            ensure(bytes);
+        }
+        return length();
     }
 
     /// A map of `pairs` keys and values; a flat array in RESP2.
@@ -494,22 +571,60 @@ public final class RespWriter {
     }
 
     private void grow(long more) {
-        long needed = length + more;
-        if (needed > replyLimitBytes) {
-            throw new RespOverflowException(needed, replyLimitBytes);
+        requireWithinLimit(more);
+        if (seals() && length + more > KEPT_BYTES) {
+            sealBuffer(more);
         }
+        long needed = length + more;
+        // A reservation that keeps growing must not seal a few bytes each time.
+        if (needed <= buffer.length && more <= Math.max(KEPT_BYTES, buffer.length / 2)) {
+            return;
+        }
+        long doubled = Math.min(buffer.length * 2L, seals() && needed <= KEPT_BYTES ? KEPT_BYTES : MAX_BYTES);
         long wanted = needed <= maxBytes
-                ? Math.min(maxBytes, Math.max(needed, buffer.length * 2L))
+                ? Math.min(maxBytes, Math.max(needed, doubled))
                 : Math.min(MAX_BYTES, needed + SPARE_BYTES);
-        if (!hasHeap.test(wanted)) {
-            // There is not enough heap to double the buffer, so grow it by about a quarter. Smaller steps would be
-            // slow, because on a nearly full heap each one causes a full GC.
-            wanted = Math.min(wanted, needed + Math.max(SPARE_BYTES, needed / 4));
-            if (needed > smallEnd && !hasHeap.test(wanted)) {
-                throw new RespOverflowException(needed, buffer.length);
-            }
+        if (wanted > KEPT_BYTES && !isSmall(more) && memory != null && !memory.reserveHeap(wanted)) {
+            throw new RespOverflowException(length() + more, length());
         }
         buffer = Arrays.copyOf(buffer, (int) wanted);
+    }
+
+    private boolean seals() {
+        return sealed != null || discards;
+    }
+
+    private boolean isSmall(long more) {
+        return length() + more <= smallEnd;
+    }
+
+    /// Seals bytes that are too many for the buffer, or else makes space for them there.
+    ///
+    /// @return whether they were sealed
+    private boolean sealOrGrow(byte[] bytes, int offset, int count) {
+        if (!seals() || count < KEPT_BYTES) {
+            grow(count);
+            return false;
+        }
+        requireWithinLimit(count);
+        sealBuffer(count);
+        seal(bytes, offset, count, count);
+        return true;
+    }
+
+    private void sealBuffer(long more) {
+        seal(buffer, 0, length, more);
+        length = 0;
+    }
+
+    /// @param more the bytes that the caller is about to write
+    private void seal(byte[] bytes, int offset, int count, long more) {
+        if (sealed != null && isSmall(more)) {
+            sealed.append(bytes, offset, count);
+        } else if (sealed != null && !sealed.tryAppend(bytes, offset, count)) {
+            throw new RespOverflowException(length() + more, length());
+        }
+        sealedLength += count;
     }
 
     private static byte[][] headers(char type) {

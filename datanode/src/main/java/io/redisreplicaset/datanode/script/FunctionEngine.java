@@ -40,9 +40,9 @@ public final class FunctionEngine {
     private @Nullable Map<String, LibraryFunction> registered;
 
     /// @param watch polled periodically while a library loads or a function runs
-    /// @param maxReplyBytes the maximum reply size of a command that a function calls
-    public FunctionEngine(Meter.Watch watch, ScriptLog log, int maxReplyBytes) {
-        sandbox = new Sandbox(watch, log, maxReplyBytes);
+    /// @param replies receives the reply of each command that a function calls
+    public FunctionEngine(Meter.Watch watch, ScriptLog log, RespWriter replies) {
+        sandbox = new Sandbox(watch, log, replies);
         machine = sandbox.machine();
         runtimeGlobals = new LuaTable(machine.meter());
         moveGlobals();

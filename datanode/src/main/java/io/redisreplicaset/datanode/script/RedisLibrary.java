@@ -47,8 +47,8 @@ final class RedisLibrary {
     private @Nullable ScriptHost host;
     private int protocol = 2;
 
-    RedisLibrary(LuaVm machine, ScriptLog log, int maxReplyBytes) {
-        reply = new RespWriter(1024, maxReplyBytes);
+    RedisLibrary(LuaVm machine, ScriptLog log, RespWriter replies) {
+        reply = replies;
         table = Library.named(machine, "redis")
                 .add("call", call -> Call.results(run(call, true)))
                 .add("pcall", call -> Call.results(run(call, false)))
@@ -154,8 +154,7 @@ final class RedisLibrary {
             reply.clear();
             reply.protocol(protocol);
             host(call).call(request, reply);
-            call.meter().charge(reply.length());
-            result = new ReplyReader(call.meter(), reply).read();
+            result = ReplyReader.consume(call.meter(), reply);
         } catch (ScriptFailure refused) {
             result = error(call.meter(), LuaString.encoded(refused.text()), refused.isCounted());
         }

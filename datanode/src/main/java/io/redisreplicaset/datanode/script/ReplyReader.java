@@ -1,5 +1,7 @@
 package io.redisreplicaset.datanode.script;
 
+import io.redisreplicaset.datanode.buffer.ByteSink;
+import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.script.lua.LuaBoolean;
 import io.redisreplicaset.datanode.script.lua.LuaNil;
@@ -13,6 +15,7 @@ import io.redisreplicaset.datanode.text.DecimalText;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Converts a command's RESP reply to a Lua value. A RESP type that Lua lacks becomes a table with one field named
 /// after the type.
@@ -25,19 +28,55 @@ import java.util.Objects;
 /// | double, big number | `{double=…}`, `{big_number=…}` |
 /// | verbatim string | `{verbatim_string={format=…, string=…}}` |
 final class ReplyReader {
+    /// The heap of a Lua string, besides its bytes.
+    private static final int STRING_BYTES = 32;
+
     private final Meter meter;
-    private final byte[] bytes;
+
+    /// The part of a large reply that follows [#bytes]; null if those are the whole reply.
+    private final @Nullable Chunks rest;
+
+    private byte[] bytes;
+    private int limit;
     private final boolean mayHaveNils;
     private int at;
 
-    /// @param reply holds one complete reply
-    ReplyReader(Meter meter, RespWriter reply) {
+    /// @param rest holds the reply instead of the writer's buffer, unless it is null
+    private ReplyReader(Meter meter, RespWriter reply, @Nullable Chunks rest) {
         this.meter = meter;
+        this.rest = rest;
         this.bytes = reply.buffer();
+        this.limit = reply.length();
         this.mayHaveNils = reply.protocol() == 3;
     }
 
-    LuaValue read() {
+    /// Converts the one reply in the writer. A large one is freed piece by piece, while its Lua value grows.
+    static LuaValue consume(Meter meter, RespWriter reply) {
+        if (reply.isContiguous()) {
+            return new ReplyReader(meter, reply, null).read();
+        }
+        Chunks rest = new Chunks();
+        reply.writeTo(rest);
+        reply.clear();
+        try {
+            return new ReplyReader(meter, reply, rest).read();
+        } finally {
+            rest.clear();
+        }
+    }
+
+    /// Makes the next `count` bytes available from [#at] on.
+    private void require(int count) {
+        if (limit - at < count) {
+            int kept = limit - at;
+            bytes = Arrays.copyOfRange(bytes, at, limit + ByteSink.COPY_BYTES);
+            at = 0;
+            limit = kept + Objects.requireNonNull(rest).read(bytes, kept, ByteSink.COPY_BYTES);
+        }
+    }
+
+    private LuaValue read() {
+        require(1);
         byte type = bytes[at++];
         return switch (type) {
             case '+' -> field("ok", line());
@@ -70,11 +109,11 @@ final class ReplyReader {
     }
 
     private int lineEnd() {
-        int end = at;
-        while (bytes[end] != '\r') {
-            end++;
+        int length = 0;
+        for (require(2); bytes[at + length] != '\r'; require(length + 2)) {
+            length++;
         }
-        return end;
+        return at + length;
     }
 
     private LuaString line() {
@@ -97,9 +136,17 @@ final class ReplyReader {
     }
 
     private LuaString text(int length) {
-        LuaString text = new LuaString(Arrays.copyOfRange(bytes, at, at + length));
-        at += length + 2;
-        return text;
+        meter.charge((long) STRING_BYTES + length);
+        byte[] text = new byte[length];
+        int buffered = Math.min(length, limit - at);
+        System.arraycopy(bytes, at, text, 0, buffered);
+        at += buffered;
+        if (buffered < length) {
+            Objects.requireNonNull(rest).read(text, buffered, length - buffered);
+        }
+        require(2);
+        at += 2;
+        return new LuaString(text);
     }
 
     private LuaValue verbatim() {

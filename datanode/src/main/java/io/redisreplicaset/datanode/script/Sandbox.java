@@ -24,11 +24,11 @@ final class Sandbox {
     private final RedisLibrary redis;
 
     /// @param watch polled periodically while a script runs
-    /// @param maxReplyBytes the maximum reply size of a command that a script calls
-    Sandbox(Meter.Watch watch, ScriptLog log, int maxReplyBytes) {
+    /// @param replies receives the reply of each command that a script calls
+    Sandbox(Meter.Watch watch, ScriptLog log, RespWriter replies) {
         machine = new LuaVm(new Meter(watch));
         StandardLibraries.install(machine);
-        redis = new RedisLibrary(machine, log, maxReplyBytes);
+        redis = new RedisLibrary(machine, log, replies);
     }
 
     LuaVm machine() {

@@ -28,9 +28,9 @@ public final class ScriptEngine {
     private final LuaTable emptyTable;
 
     /// @param watch polled periodically while a script runs
-    /// @param maxReplyBytes the maximum reply size of a command that a script calls
-    public ScriptEngine(Meter.Watch watch, ScriptLog log, int maxReplyBytes) {
-        sandbox = new Sandbox(watch, log, maxReplyBytes);
+    /// @param replies receives the reply of each command that a script calls
+    public ScriptEngine(Meter.Watch watch, ScriptLog log, RespWriter replies) {
+        sandbox = new Sandbox(watch, log, replies);
         machine = sandbox.machine();
         sandbox.redis().addForEval(machine);
         emptyTable = new LuaTable(machine.meter());

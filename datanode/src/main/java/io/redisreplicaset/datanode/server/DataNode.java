@@ -37,6 +37,7 @@ import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.persistence.disk.DiskThread;
 import io.redisreplicaset.datanode.persistence.disk.SegmentFiles;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
+import io.redisreplicaset.datanode.persistence.disk.SpillFiles;
 import io.redisreplicaset.datanode.persistence.disk.SystemVolume;
 import io.redisreplicaset.datanode.persistence.disk.Volume;
 import io.redisreplicaset.datanode.resp.ServerVersion;
@@ -259,6 +260,13 @@ final class DataNode {
         JvmMemory jvm =
                 new JvmMemory(core.dataset().keyspace().memory(), core.env().clock());
         core.memoryLimits().use().process(jvm);
+        Settings settings = core.env().settings();
+        core.memoryLimits()
+                .use()
+                .spill(new SpillFiles(
+                        () -> Path.of(settings.get(Directives.DIR)),
+                        () -> settings.getLong(Directives.DIR_MAX_BYTES),
+                        core.env().log()::warning));
         parts.add(jvm);
         parts.add(new GcTrigger(JavaHeap.OF_PROCESS));
         return parts;

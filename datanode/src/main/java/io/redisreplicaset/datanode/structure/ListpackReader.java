@@ -220,9 +220,7 @@ public class ListpackReader {
         if (isNumberKind(kind)) {
             return DecimalText.bytes(number(at, kind));
         }
-        byte[] bytes = new byte[contentLength(at, kind)];
-        data.copyOut(start + at + headerLength(kind), bytes, 0, bytes.length);
-        return bytes;
+        return data.copyOf(start + at + headerLength(kind), contentLength(at, kind), false);
     }
 
     /// Whether an element is a string of these bytes.

@@ -30,6 +30,11 @@ public interface StoredBytes {
         public void copyOut(int from, byte[] to, int offset, int count) {
             data.copyOut(at + from, to, offset, count);
         }
+
+        @Override
+        public byte[] bytes() {
+            return data.copyOf(at, length, false);
+        }
     }
 
     /// Bytes that have no off-heap form, such as the decimal text of a stored integer.

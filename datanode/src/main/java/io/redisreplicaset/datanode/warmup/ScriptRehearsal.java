@@ -30,7 +30,7 @@ public final class ScriptRehearsal {
     /// Runs a sample Lua script against a stub server, and returns its RESP reply.
     public static byte[] run() {
         NoServer server = new NoServer();
-        ScriptEngine engine = new ScriptEngine(server, (_, _) -> {}, MAX_REPLY_BYTES);
+        ScriptEngine engine = new ScriptEngine(server, (_, _) -> {}, new RespWriter(1024, MAX_REPLY_BYTES));
         RespWriter reply = new RespWriter();
         engine.run(
                 engine.read(Ascii.bytes(SCRIPT)),

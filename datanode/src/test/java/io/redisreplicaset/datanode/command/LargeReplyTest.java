@@ -2,9 +2,9 @@ package io.redisreplicaset.datanode.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
-import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestFactory;
 final class LargeReplyTest {
     private static final int MAX_BYTES = 16 * 1024;
     private static final String TOO_LARGE =
-            "-ERR the reply is too large to be sent. Request less at once, or raise " + MemoryBudget.LIMIT_NAME;
+            "-ERR the reply is too large to be sent. Request less at once, or raise " + ErrorReply.MEMORY_LIMIT;
 
     /// Twenty of these values exceed the reply size limit.
     private static final String LARGE = "x".repeat(1000);
@@ -137,17 +137,72 @@ final class LargeReplyTest {
     }
 
     @Test
-    void a_transaction_continues_after_one_of_its_replies_hits_the_size_limit() {
-        for (int length = MAX_BYTES - 40; length < MAX_BYTES; length++) {
+    void a_transaction_changes_nothing_after_one_of_its_replies_was_refused() {
+        client.send(LARGE_LIST);
+        node.takePropagated();
+        client.sendPipeline("MULTI", "LRANGE k 0 -1", "DEL k");
+
+        assertThat(client.send("EXEC")).startsWith("-EXECABORT").endsWith(ErrorReply.MEMORY_LIMIT);
+        assertThat(client.send("LLEN k")).isEqualTo(":20");
+        assertThat(node.takePropagated()).isEmpty();
+        assertThat(client.send("INFO stats")).contains("oom_refused_requests:1", "oom_partial_requests:0");
+    }
+
+    @Test
+    void short_replies_of_a_transaction_succeed_at_the_size_limit() {
+        for (int length = MAX_BYTES - 60; length < MAX_BYTES - 20; length++) {
             client.send("SET", "large", "x".repeat(length));
             client.sendPipeline("MULTI", "GET large", "SET a 1 EX 100", "INCR n", "HGETDEL none FIELDS 1 f");
             node.takePropagated();
-
-            assertThat(client.send("EXEC")).endsWith(", +OK, :" + (length - MAX_BYTES + 41) + ", [nil]]");
-
+            assertThat(client.send("EXEC")).endsWith(", +OK, :" + (length - MAX_BYTES + 61) + ", [nil]]");
             long end = node.clock.unixMillis() + 100_000;
             assertThat(node.takePropagated()).containsExactly("MULTI", "SET a 1 PXAT " + end, "INCR n", "EXEC");
         }
+    }
+
+    @Test
+    void a_transaction_that_cannot_finish_or_be_undone_stops_and_says_that_it_ran_in_part() {
+        client.send(LARGE_LIST);
+        client.sendPipeline("MULTI", "INCR n", "LRANGE k 0 -1", "DEL k");
+
+        assertThat(client.send("EXEC"))
+                .startsWith("[:1, -OOM")
+                .contains("ran only in part")
+                .endsWith("-OOM not run]");
+        assertThat(client.send("LLEN k")).isEqualTo(":20");
+        assertThat(client.send("INFO stats")).contains("oom_partial_requests:1");
+        assertThat(node.replica().digest()).isEqualTo(node.digest());
+    }
+
+    @Test
+    void a_script_that_has_written_cannot_hide_a_lack_of_memory_with_pcall() {
+        client.send(LARGE_LIST);
+
+        client.send("EVAL", "redis.call('incr', 'n') redis.pcall('lrange', 'k', 0, -1) redis.call('del', 'k')", "0");
+        node.runIteration();
+
+        assertThat(client.received()).startsWith("-OOM").contains("ran only in part");
+        assertThat(client.send("LLEN k")).isEqualTo(":20");
+        assertThat(client.send("INFO stats")).contains("oom_partial_requests:1");
+    }
+
+    @Test
+    void a_script_cannot_delete_what_it_failed_to_read_with_pcall() {
+        client.send(LARGE_LIST);
+
+        client.send("EVAL", "local all = redis.pcall('lrange', 'k', 0, -1) redis.call('del', 'k') return all", "0");
+        node.runIteration();
+
+        assertThat(client.received()).startsWith("-OOM");
+        assertThat(client.send("LLEN k")).isEqualTo(":20");
+    }
+
+    @Test
+    void a_transaction_that_has_published_is_not_reported_as_discarded() {
+        client.send(LARGE_LIST);
+        client.sendPipeline("MULTI", "PUBLISH c m", "LRANGE k 0 -1", "DEL k");
+
+        assertThat(client.send("EXEC")).isEqualTo("[:0, " + TOO_LARGE + ", -OOM not run]");
     }
 
     // ------------------------------------------------------------------ streams

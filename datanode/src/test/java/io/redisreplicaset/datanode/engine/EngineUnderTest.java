@@ -11,6 +11,8 @@ import io.redisreplicaset.datanode.config.ConfigText;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.config.SettingsBuilder;
 import io.redisreplicaset.datanode.engine.limits.BufferLimits;
+import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.port.EnginePorts;
 import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
 import io.redisreplicaset.datanode.keyspace.DatasetDigest;
@@ -90,7 +92,7 @@ public final class EngineUnderTest {
         dependencies.isMember = isMember;
         config = inForce(core, dependencies.file);
         if (maxReplyBytes < Integer.MAX_VALUE) {
-            core.memoryLimits().use().bufferLimits(new BufferLimits(3L * maxReplyBytes, 1 << 20));
+            core.memoryLimits().use().bufferLimits(new BufferLimits(1 << 20, 1 << 20, maxReplyBytes, true));
         }
         if (isMember) {
             config.belongsToSet();
@@ -118,7 +120,7 @@ public final class EngineUnderTest {
         cursor = core.writePath().stream().cursorAt(1);
     }
 
-    /// Creates an engine with a small heap, which limits a reply to `max` bytes (at least 16 KiB).
+    /// Creates an engine that limits a reply to `max` bytes (at least 16 KiB).
     public static EngineUnderTest withReplyBytes(int max, String... configuration) {
         return new EngineUnderTest(new Random(1), false, max, configuration);
     }
@@ -179,6 +181,16 @@ public final class EngineUnderTest {
 
     public CommandTable commands() {
         return commands;
+    }
+
+    /// Gives the engine a budget of which only about `bytes` are free, because the rest of the process takes the rest.
+    public void leaveFree(long bytes) {
+        MemoryUse use = core.memoryLimits().use();
+        use.budget(MemoryBudget.ofStore(100 << 20));
+        long otherBytes =
+                use.budget().usableBytes() - core.dataset().keyspace().memory().takenBytes() - bytes;
+        use.process(() -> otherBytes);
+        advanceTime(1);
     }
 
     /// Connects a client.

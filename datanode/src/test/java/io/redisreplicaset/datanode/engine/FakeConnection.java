@@ -27,6 +27,7 @@ public final class FakeConnection implements Connection {
     public boolean freesLater;
 
     public boolean isSlowReader;
+    public boolean hasInputEnded;
     public int inputBytes;
     public long sharedOutputBytes;
 
@@ -126,5 +127,10 @@ public final class FakeConnection implements Connection {
     @Override
     public boolean isSlowReader() {
         return isSlowReader;
+    }
+
+    @Override
+    public boolean hasInputEnded() {
+        return hasInputEnded;
     }
 }

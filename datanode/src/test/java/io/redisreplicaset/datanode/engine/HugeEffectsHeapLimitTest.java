@@ -2,13 +2,13 @@ package io.redisreplicaset.datanode.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.engine.limits.BufferLimits;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
-/// Tests short requests whose results or propagated commands would exhaust the heap of the master or its replicas.
+/// Tests short requests with large results or propagated commands, on a data node with almost no free memory.
 final class HugeEffectsHeapLimitTest {
     private static final int HEAP_BYTES = 1 << 20;
+    private static final int MARGIN_BYTES = 5 << 20;
     private static final String LONG = "x".repeat(1000);
 
     private final EngineUnderTest node = new EngineUnderTest();
@@ -19,7 +19,7 @@ final class HugeEffectsHeapLimitTest {
         for (int i = 1; i <= count; i++) {
             client.send(request.apply(i));
         }
-        node.core.memoryLimits().use().bufferLimits(new BufferLimits(HEAP_BYTES, HEAP_BYTES));
+        node.leaveFree(MARGIN_BYTES + 200_000);
         offsetBefore = node.core.writePath().stream().offset();
     }
 
@@ -50,12 +50,13 @@ final class HugeEffectsHeapLimitTest {
     }
 
     @Test
-    void spop_calls_in_a_transaction_share_one_replication_size_limit() {
+    void all_spop_calls_of_a_transaction_run() {
         given(600, i -> "SADD s " + i + LONG);
 
         transaction(599, "SPOP s");
 
-        assertPropagationIsBoundedAndComplete();
+        assertThat(client.send("SCARD s")).isEqualTo(":1");
+        assertThat(node.replica().digest()).isEqualTo(node.digest());
     }
 
     @Test
@@ -68,12 +69,13 @@ final class HugeEffectsHeapLimitTest {
     }
 
     @Test
-    void xreadgroup_calls_in_a_transaction_share_one_replication_size_limit() {
+    void all_xreadgroup_calls_of_a_transaction_run() {
         givenStream();
 
         transaction(60, "XREADGROUP GROUP g " + LONG + " COUNT 10 STREAMS x >");
 
-        assertPropagationIsBoundedAndComplete();
+        assertThat(client.send("XPENDING x g")).startsWith("[:600, ");
+        assertThat(node.replica().digest()).isEqualTo(node.digest());
     }
 
     @Test
@@ -141,9 +143,9 @@ final class HugeEffectsHeapLimitTest {
         client.send("SETBIT b 8000000 1");
         given(600, i -> "SADD s " + i + LONG);
 
-        assertThat(client.send("ZUNIONSTORE d 1 s AGGREGATE COUNT")).startsWith("-OOM the result");
-        assertThat(client.send("BITOP ONE d b")).startsWith("-OOM the result");
-        assertThat(client.send("MSETEX 3000" + " d 1".repeat(3000))).startsWith("-OOM the result");
+        assertThat(client.send("ZUNIONSTORE d 1 s AGGREGATE COUNT")).startsWith("-OOM there is no memory");
+        assertThat(client.send("BITOP ONE d b")).startsWith("-OOM there is no memory");
+        assertThat(client.send("MSETEX 3000" + " d 1".repeat(3000))).startsWith("-OOM there is no memory");
         assertThat(client.send("EXISTS d")).isEqualTo(":0");
     }
 

@@ -3,7 +3,6 @@ package io.redisreplicaset.datanode.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.limits.BufferLimits;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,16 +66,11 @@ final class LongNamesTest {
     }
 
     @Test
-    void sort_fails_with_oom_while_it_would_have_to_delete_too_many_expired_hash_fields() {
+    void sort_deletes_and_replicates_any_number_of_expired_hash_fields() {
         client.send("RPUSH l 1");
         givenExpiredFields(40, LONGEST);
 
-        List<String> replies = new ArrayList<>();
-        for (int i = 0; i < 3; i++) {
-            replies.add(client.send("SORT l GET h*->stays STORE sorted").split(" ", -1)[0]);
-        }
-
-        assertThat(replies).containsExactly("-OOM", "-OOM", ":1");
+        assertThat(client.send("SORT l GET h*->stays STORE sorted")).isEqualTo(":1");
         assertThat(node.replica().digest()).isEqualTo(node.digest());
     }
 }

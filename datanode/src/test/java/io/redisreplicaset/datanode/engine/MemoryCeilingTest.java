@@ -37,21 +37,40 @@ final class MemoryCeilingTest {
     @ValueSource(strings = {"SETRANGE KEY 1000000 x", "COPY v1 KEY", "BITOP NOT KEY v1"})
     void commands_in_a_transaction_are_rejected_at_the_pod_memory_limit(String command) {
         client.send("MULTI");
-        for (int i = 0; i < 25; i++) {
+        for (int i = 0; i < 30; i++) {
             client.send(command.replace("KEY", "key" + i));
         }
 
-        assertThat(client.send("EXEC")).contains(REFUSAL);
-        assertWithinThePodAndReplicated();
+        assertThat(client.send("EXEC")).contains("ran only in part");
+        assertLoadableAndReplicated();
     }
 
     @Test
     void commands_in_a_script_are_rejected_at_the_pod_memory_limit() {
-        client.send("EVAL", "for i = 1, 25 do redis.call('COPY', 'v1', i) end", "0");
+        client.send("EVAL", "for i = 1, 30 do redis.call('COPY', 'v1', i) end", "0");
         node.runIteration();
 
-        assertThat(client.received()).contains(REFUSAL);
-        assertWithinThePodAndReplicated();
+        assertThat(client.received()).contains("ran only in part");
+        assertLoadableAndReplicated();
+    }
+
+    @Test
+    void a_script_that_has_written_runs_past_the_limit_of_a_command_and_small_scripts_still_run_then() {
+        client.send("EVAL", "for i = 1, 25 do redis.call('COPY', 'v1', i) end return 1", "0");
+        node.runIteration();
+        assertThat(client.received()).isEqualTo(":1");
+
+        client.send("EVAL", "redis.call('DEL', 1) return redis.call('INCR', 'done')", "0");
+        node.runIteration();
+
+        assertThat(client.received()).isEqualTo(":1");
+        assertThat(node.stored(0)).isEqualTo(26);
+        assertLoadableAndReplicated();
+    }
+
+    private void assertLoadableAndReplicated() {
+        assertThat(node.core.dataset().keyspace().memory().takenBytes()).isLessThan(POD.loadBytes());
+        assertThat(node.replica().digest()).isEqualTo(node.digest());
     }
 
     @Test

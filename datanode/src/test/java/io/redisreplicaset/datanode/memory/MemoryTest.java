@@ -194,14 +194,6 @@ final class MemoryTest {
     }
 
     @Test
-    void detects_a_plausible_system_memory_limit() {
-        assertThat(Memory.limitOfSystem()).isBetween(64L << 20, 1L << 50);
-        if (Memory.costsOnlyWhatIsWritten()) {
-            assertThat(Memory.limitOfSystem()).isLessThanOrEqualTo(LinuxMemory.machineBytes());
-        }
-    }
-
-    @Test
     void commits_and_releases_memory_in_whole_64_kib_pages() {
         reserve(new AddressSpace(Memory.DEFAULT_CAPACITY, NoOvercommitReservation::new));
         for (int size = 1 << 10; size <= 1 << 27; size *= 2) {

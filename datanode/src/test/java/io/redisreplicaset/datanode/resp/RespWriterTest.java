@@ -3,7 +3,12 @@ package io.redisreplicaset.datanode.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.datanode.TestSeed;
+import io.redisreplicaset.datanode.buffer.CountingMemory;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -232,13 +237,42 @@ final class RespWriterTest {
 
     @Test
     void low_heap_rejects_a_large_reply_but_allows_a_small_one() {
-        RespWriter replies = new RespWriter(1000, 1 << 30, _ -> false);
-        replies.raw(new byte[1000]);
+        RespWriter replies = new RespWriter(2 << 20, 1 << 30, CountingMemory.full());
+        replies.raw(new byte[2 << 20]);
 
         replies.begin(Integer.MAX_VALUE);
         assertThatThrownBy(() -> replies.raw(new byte[200])).isInstanceOf(RespOverflowException.class);
         replies.ok();
 
-        assertThat(replies.length()).isEqualTo(1005);
+        assertThat(replies.length()).isEqualTo((2 << 20) + 5);
+    }
+
+    @Test
+    void sealed_output_equals_contiguous_output_after_any_insertions_and_truncations() {
+        CountingMemory memory = new CountingMemory();
+        RespWriter sealed = new RespWriter(64, 1 << 30, memory);
+        RespWriter plain = new RespWriter();
+        RespWriter discarding = RespWriter.discarding();
+        Random random = new Random(TestSeed.next());
+        for (int step = 0; step < 300; step++) {
+            byte[] bytes = new byte[random.nextInt(1 << random.nextInt(22))];
+            random.nextBytes(bytes);
+            int mark = plain.length() - random.nextInt(Math.min(plain.length(), 2 << 20) + 1);
+            int kind = random.nextInt(10);
+            for (RespWriter writer : List.of(sealed, plain, discarding)) {
+                switch (kind) {
+                    case 0 -> writer.truncate(mark);
+                    case 1 -> writer.insertArrayHeader(mark, step);
+                    case 2 -> writer.bulkAt(mark);
+                    case 3 -> writer.share();
+                    default -> writer.bulk(bytes);
+                }
+            }
+        }
+
+        assertThat(Arrays.mismatch(sealed.toBytes(), plain.toBytes())).isEqualTo(-1);
+        assertThat(discarding.length()).isEqualTo(plain.length());
+        sealed.clear();
+        assertThat(memory.liveBytes).isZero();
     }
 }

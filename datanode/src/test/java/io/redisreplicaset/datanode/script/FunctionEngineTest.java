@@ -38,7 +38,7 @@ final class FunctionEngineTest {
                 }
             },
             (level, text) -> {},
-            1 << 20);
+            new RespWriter(1024, 1 << 20));
 
     private void load(String name, String body) {
         killChecks = 0;

@@ -50,7 +50,7 @@ final class ScriptUnderTest implements ScriptHost {
                     }
                 },
                 (level, text) -> called.add("log " + level + " " + text),
-                1 << 20);
+                new RespWriter(1024, 1 << 20));
     }
 
     /// Runs a script.

@@ -2,12 +2,14 @@ package io.redisreplicaset.datanode.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.heap.HeapSize;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -32,5 +34,11 @@ final class JvmOptionsTest {
         Class<?> type = Class.forName(classAndMethod[0], false, getClass().getClassLoader());
 
         assertThat(type.getDeclaredMethods()).extracting(Method::getName).contains(classAndMethod[1]);
+    }
+
+    @Test
+    void the_maximum_heap_is_the_one_that_means_no_cap() throws IOException {
+        assertThat(Files.readAllLines(Path.of("src/main/dist/lib/jvm.options")))
+                .contains("-Xmx" + (HeapSize.ADDRESS_SPACE_BYTES >> 30) + "g");
     }
 }

@@ -151,7 +151,7 @@ final class ClientHeapPressureIT {
     }
 
     @Test
-    void an_oversized_client_list_reply_is_rejected() throws IOException {
+    void a_client_list_larger_than_the_free_heap_is_sent() throws IOException {
         String name = "n".repeat(1024);
         try (NodeProcess node = node()) {
             connect(node, 4000, client -> {
@@ -161,7 +161,7 @@ final class ClientHeapPressureIT {
             });
             exhaustRequestBudget(node);
 
-            assertThat(connect(node).callText("CLIENT", "LIST")).startsWith("-ERR the reply is too large");
+            assertThat(connect(node).callText("CLIENT", "LIST").lines().count()).isGreaterThan(4000);
         }
     }
 

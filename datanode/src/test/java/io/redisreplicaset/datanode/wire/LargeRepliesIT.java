@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.server.NodeProcess;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +25,7 @@ final class LargeRepliesIT {
         MemberSet set = MemberSet.start(
                 directory,
                 2,
-                List.of("-Xmx48m", "-XX:MaxDirectMemorySize=32m", "-XX:+ExitOnOutOfMemoryError"),
+                List.of("-Drrs.memoryLimitMib=200", "-XX:MaxDirectMemorySize=32m", "-XX:+ExitOnOutOfMemoryError"),
                 "--replicaset-durability",
                 durability,
                 "--replicaset-quorum-timeout",
@@ -71,7 +73,7 @@ final class LargeRepliesIT {
     }
 
     @Test
-    void clients_that_do_not_read_are_closed_before_the_buffers_are_full() throws IOException {
+    void clients_that_do_not_read_are_slowed_and_keep_their_connections() throws IOException {
         List<Wire> nonReaders = new ArrayList<>();
         try (MemberSet set = smallSet("quorum");
                 Wire writer = set.node(0).client()) {
@@ -85,9 +87,10 @@ final class LargeRepliesIT {
             nonReaders.forEach(client -> client.sendText("GET large\r\n".repeat(12)));
 
             NodeProcess master = set.node(0).process();
-            master.awaitLog("overcoming of output buffer limits");
+            Awaitility.await().until(() -> master.info("blocked_clients").equals("60"));
             assertThat(writer.callText("SET", "other", VALUE)).isEqualTo("OK");
-            assertThat(master.log()).doesNotContain("out of buffer memory for a reply");
+            assertThat(master.log()).doesNotContain("Closing client");
+            assertThat(nonReaders).allMatch(client -> client.readText().length() == VALUE.length() - 1);
         } finally {
             nonReaders.forEach(Wire::close);
         }
@@ -101,6 +104,22 @@ final class LargeRepliesIT {
 
             assertThat(client.readText()).isEqualTo("OK");
             assertThat(client.readText()).isEqualTo("OK");
+            assertThat(client.isClosedWithin(Server.TIMEOUT)).isTrue();
+        }
+    }
+
+    @Test
+    void a_half_closed_client_gets_the_replies_that_wait_for_the_quorum() throws IOException {
+        Socket socket = new Socket();
+        try (MemberSet set = smallSet("quorum");
+                Wire client = new Wire(socket, set.node(0).process().port())) {
+            client.sendText("INCR n\r\nGET large\r\n".repeat(20));
+            socket.shutdownOutput();
+
+            for (int i = 1; i <= 20; i++) {
+                assertThat(client.readText()).isEqualTo(Integer.toString(i));
+                assertThat(client.readText().length()).isEqualTo(VALUE.length());
+            }
             assertThat(client.isClosedWithin(Server.TIMEOUT)).isTrue();
         }
     }

@@ -49,7 +49,7 @@ final class LargeValuesIT {
                         "0",
                         "--io-threads",
                         ioThreads)
-                .withJvmOptions("-Xmx51m", "-XX:MaxDirectMemorySize=51m", "-Xlog:gc"));
+                .withJvmOptions("-Xmx51m", "-XX:MaxDirectMemorySize=51m", "-Drrs.memoryLimitMib=256", "-Xlog:gc"));
     }
 
     /// A single value would force the 16 MiB heap to grow, which the GC log or INFO would show.
@@ -156,7 +156,7 @@ final class LargeValuesIT {
     void a_request_that_is_too_large_gets_an_error_and_keeps_its_connection() throws IOException {
         try (NodeProcess node = node("node", "1");
                 Wire client = node.wire()) {
-            assertThat(client.callText("MSET", "a", VALUE, "b", VALUE, "c", VALUE))
+            assertThat(client.callText("MSET", "a", VALUE, "b", VALUE.repeat(16)))
                     .startsWith("-OOM")
                     .contains("spec.resources.limits.memory");
 

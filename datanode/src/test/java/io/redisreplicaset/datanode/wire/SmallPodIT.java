@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A master and a replica with the heap of a 256 MiB pod must both survive the largest writes that are accepted.
+/// A master and a replica whose heap a user has capped with `-Xmx` must both survive the largest accepted writes.
 final class SmallPodIT {
     @TempDir
     Path directory = Path.of("");
@@ -62,22 +62,22 @@ final class SmallPodIT {
     }
 
     @Test
-    void a_script_that_hits_the_write_size_limit_is_still_replicated() throws IOException {
-        String script = "local v = string.rep('x', 100000) for i = 1, 1000 do redis.call('SET', i, v) end";
-        assertReplicated(client ->
-                assertThat(client.callText("EVAL", script, "0")).startsWith("-OOM the changes of this script"));
+    void a_script_whose_writes_exceed_the_heap_is_replicated() throws IOException {
+        String script = "local v = string.rep('x', 100000) for i = 1, 1000 do redis.call('SET', i, v) end return 1";
+        assertReplicated(
+                client -> assertThat(client.callText("EVAL", script, "0")).isEqualTo("1"));
     }
 
     @Test
-    void a_transaction_over_the_write_size_limit_is_rejected_entirely() throws IOException {
+    void a_transaction_that_exceeds_the_heap_is_replicated() throws IOException {
         String value = "x".repeat(100_000);
         assertReplicated(client -> {
             client.callText("MULTI");
-            for (int i = 0; i < 200; i++) {
-                client.callText("SET", "key", value);
+            for (int i = 0; i < 600; i++) {
+                client.callText("SET", "key" + i, value);
             }
-            assertThat(client.callText("EXEC")).startsWith("-OOM the changes of this script");
-            assertThat(client.callText("DBSIZE")).isEqualTo("0");
+            assertThat(client.callText("EXEC")).doesNotContain("OOM");
+            assertThat(client.callText("DBSIZE")).isEqualTo("600");
         });
     }
 
@@ -90,7 +90,9 @@ final class SmallPodIT {
                 client.callText(push);
             }
 
-            assertThat(client.callText("LPOS", "list", "1", "COUNT", "0")).startsWith("-ERR the reply is too large");
+            assertThat(client.callText("LPOS", "list", "1", "COUNT", "0", "MAXLEN", "1000000")
+                            .endsWith(" 999999]"))
+                    .isTrue();
             assertThat(client.callText("LREM", "list", "0", "1")).isEqualTo("4000000");
         }
     }
@@ -144,8 +146,8 @@ final class SmallPodIT {
         String element = "x".repeat(6_000_000);
 
         assertReplicated(client -> {
-            assertThat(client.callText("XADD", "stream", "1-1", "field", element + element))
-                    .startsWith("-OOM 'xadd' is limited to");
+            assertThat(client.callText("XADD", "stream", "1-1", "field", element.repeat(4)))
+                    .startsWith("-OOM there is no memory for a request");
             assertThat(client.callText("XADD", "stream", "1-1", "field", element))
                     .isEqualTo("1-1");
         });
@@ -184,7 +186,8 @@ final class SmallPodIT {
     }
 
     @Test
-    void large_commands_are_refused_while_another_client_holds_half_of_the_heap() throws IOException {
+    void only_commands_that_need_much_heap_are_refused_while_another_client_holds_half_of_the_heap()
+            throws IOException {
         String filling = "for i = 1, 11000 do redis.call('SADD', 'set', i .. string.rep('x', 1000)) end";
         try (NodeProcess node = node("node");
                 Wire client = node.wire();
@@ -195,13 +198,16 @@ final class SmallPodIT {
                 // Repeat until the request budget is exhausted.
             }
 
-            assertThat(client.callText("SMEMBERS", "set")).startsWith("-ERR the reply is too large");
+            assertThat(client.callText("SMEMBERS", "set").length()).isGreaterThan(11_000_000);
             assertThat(client.callText("DUMP", "string").length()).isPositive();
-            assertThat(client.callText("SORT", "set", "ALPHA")).startsWith("-ERR the value is too large");
-            assertThat(client.callText("SPOP", "set", "5500")).startsWith("-OOM");
+            client.callText("EVAL", filling.replace("'x'", "'y'"), "0");
+            assertThat(client.callText("SORT", "set", "ALPHA", "LIMIT", "0", "1"))
+                    .startsWith("-OOM");
+            assertThat(client.callText("SPOP", "set", "21000")).startsWith("-OOM");
 
             holder.callText("UNWATCH");
-            assertThat(client.callText("SMEMBERS", "set").length()).isGreaterThan(11_000_000);
+            await().until(() ->
+                    client.callText("SORT", "set", "ALPHA", "LIMIT", "0", "1").startsWith("[10000x"));
         }
     }
 

@@ -45,4 +45,31 @@ final class BusyNodeIT {
             assertThat(here.call(stuck, "GET", "before")).isEqualTo("kept");
         }
     }
+
+    @Test
+    void a_failover_discards_a_script_that_runs_out_of_memory_after_writing(@TempDir Path directory)
+            throws IOException {
+        try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), "broken-script", directory)) {
+            OperatedSet set = here.set();
+            set.create("{replicas: 3, durability: Quorum}");
+            set.awaitRunning();
+            String first = set.master();
+            assertThat(here.call(first, "SET", "jobs", "kept")).isEqualTo("OK");
+
+            here.callInBackground(first, "EVAL", "redis.call('DEL', 'jobs') return string.rep('x', 5e8)", "0");
+
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(here.eventMessages("FailoverStarted"))
+                            .contains(first
+                                    + " needs a failover to discard a script or transaction that ran out of memory"));
+            await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> {
+                assertThat(set.master()).isNotEqualTo(first);
+                assertThat(here.call(first, "GET", "jobs")).isEqualTo("kept");
+            });
+            set.awaitRunning();
+            assertThat(here.call(set.master(), "GET", "jobs")).isEqualTo("kept");
+            assertThat(here.call(first, "INFO", "stats")).contains("oom_rolled_back_requests:1");
+            assertThat(set.reasons()).doesNotContain("DataLost", "BusyNodeRestarted");
+        }
+    }
 }

@@ -46,6 +46,7 @@ public final class Client {
     private @Nullable LoginChallenge challenge;
     private ReplyMode replyMode = ReplyMode.ON;
     private @Nullable Transaction transaction;
+    private final OvertakenWrite overtaken = new OvertakenWrite();
     private boolean isOnSidePort;
     private final WatchedKeys watched = new WatchedKeys();
     private final Subscriptions subscriptions = new Subscriptions();
@@ -247,6 +248,15 @@ public final class Client {
             before.release();
         }
         transaction = value;
+    }
+
+    /// Ends the MULTI state without freeing the transaction, which the caller must release.
+    public void detachTransaction() {
+        transaction = null;
+    }
+
+    public OvertakenWrite overtaken() {
+        return overtaken;
     }
 
     public WatchedKeys watched() {

@@ -37,7 +37,7 @@ public final class ClientLine {
                 + " sub=" + client.subscriptions().channels().size()
                 + " psub=" + client.subscriptions().patterns().size()
                 + " ssub=" + client.subscriptions().shardChannels().size()
-                + " multi=" + (transaction == null ? -1 : transaction.commands().size())
+                + " multi=" + (transaction == null ? -1 : transaction.size())
                 + " watch=" + client.watched().keys().size()
                 + " qbuf=" + (connection.inputBytes() - parsedBytes + runningBytes)
                 + " qbuf-free=" + connection.freeInputBytes()

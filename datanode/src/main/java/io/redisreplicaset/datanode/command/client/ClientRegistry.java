@@ -1,10 +1,12 @@
 package io.redisreplicaset.datanode.command.client;
 
+import io.redisreplicaset.datanode.buffer.BufferMemory;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.heap.HeapSize;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -14,10 +16,28 @@ public final class ClientRegistry {
     private final QueryBufferBudget queryBufferBudget;
     private long nextId = 1;
     private boolean limitsSmallOutput;
+    private long writeRequests;
 
-    /// @param heapHas tests whether a given number of heap bytes is free for requests
-    public ClientRegistry(LongPredicate heapHas) {
-        queryBufferBudget = new QueryBufferBudget(Runtime.getRuntime().maxMemory() / 2, heapHas);
+    public ClientRegistry(BufferMemory memory) {
+        queryBufferBudget = new QueryBufferBudget(HeapSize.MAX_BYTES / 2, memory);
+    }
+
+    /// Records that flow control delays the client's next write.
+    public void beginsToWait(Client client) {
+        client.overtaken().beginsToWait(writeRequests);
+    }
+
+    /// Counts a write request that is about to run.
+    ///
+    /// @throws ErrorReply it is an [OvertakenWrite]. The client is then closed
+    public void beforeWrite(Client client) {
+        if (client.overtaken().isAbandoned(client.connection(), writeRequests)) {
+            client.closeAfterReply();
+            throw new ErrorReply("ERR this write and later commands did not run: the client stopped sending while the"
+                    + " write had to wait, and other clients wrote meanwhile. Keep the connection open until all"
+                    + " replies have arrived");
+        }
+        writeRequests++;
     }
 
     /// The heap budget for the pending requests of all clients.

@@ -63,6 +63,14 @@ public interface Connection {
     /// Appends a copy of the bytes to the output, which is flushed at the end of the event-loop iteration.
     void send(byte[] bytes, int offset, int length);
 
+    default void send(RespWriter output) {
+        if (output.isContiguous()) {
+            send(output.buffer(), 0, output.length());
+        } else {
+            prepare(output).send();
+        }
+    }
+
     /// Copies output without sending it yet. The caller sends or discards it later through the returned object.
     default Outgoing prepare(byte[] bytes, int offset, int length) {
         byte[] copy = Arrays.copyOfRange(bytes, offset, offset + length);
@@ -82,13 +90,17 @@ public interface Connection {
     /// Saves replies for sending later. This default implementation copies them in full. The implementation for
     /// real sockets keeps references to large values instead.
     default Outgoing prepare(RespWriter replies) {
-        byte[] copy = new byte[Math.toIntExact(replies.totalBytes())];
-        replies.writeTo(ByteBuffer.wrap(copy)::put);
+        byte[] copy = replies.toBytes();
         return prepare(copy, 0, copy.length);
     }
 
     /// Frees a closed connection's query buffer at once, without waiting for the event loop to report the close.
     default void discardInput() {}
+
+    /// Whether the client has closed its sending side, or the whole connection. May make a system call.
+    default boolean hasInputEnded() {
+        return false;
+    }
 
     /// Bytes queued and not yet taken by the kernel.
     long pendingBytes();

@@ -40,4 +40,20 @@ public enum HoldReason {
     public Release release() {
         return release;
     }
+
+    /// Whether the hold only paces clients, where Redis would have run the request at once.
+    public boolean isFlowControl() {
+        return switch (this) {
+            case AOF, FIRST_COMMIT, REPLICA_LAG, OUTPUT, MEMORY, LARGE_WRITE -> true;
+            case CLUSTER,
+                    PAUSE_ALL,
+                    PAUSE_WRITE,
+                    BUSY_SCRIPT,
+                    LOADING,
+                    MIN_REPLICAS,
+                    WRITES_CLOSED,
+                    READS_CLOSED,
+                    SCRIPT_START -> false;
+        };
+    }
 }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.command.client;
 
+import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import java.util.ArrayList;
@@ -33,24 +34,26 @@ public final class KeyMigration {
         READING
     }
 
-    /// One key that MIGRATE sends: its RESTORE request, and its expiry time when that request was built.
+    /// One key that MIGRATE sends: its position in the request, and its expiry time when it was serialized.
     private static final class MigratingKey {
         final int keyIndex;
         final long expireAtMillis;
-        final byte[] request;
+        final long requestEnd;
+
         final WatchedKeys.Watch watch;
 
-        MigratingKey(int keyIndex, long expireAtMillis, byte[] request, WatchedKeys.Watch watch) {
+        MigratingKey(int keyIndex, long expireAtMillis, long requestEnd, WatchedKeys.Watch watch) {
+            this.requestEnd = requestEnd;
             this.keyIndex = keyIndex;
             this.expireAtMillis = expireAtMillis;
-            this.request = request;
+
             this.watch = watch;
         }
     }
 
     private final Target target;
     private final WatchedKeys.Registry watches;
-    private final QueryBufferBudget budget;
+    private final Chunks requests = new Chunks();
     private final WatchedKeys watched = new WatchedKeys(true);
     private final List<MigratingKey> keys = new ArrayList<>();
     private final BitSet taken = new BitSet();
@@ -60,23 +63,21 @@ public final class KeyMigration {
     private @Nullable Failure failure;
     private boolean hasEnded;
 
-    /// @param budget the heap budget that the outgoing requests are charged to
-    public KeyMigration(Target target, WatchedKeys.Registry watches, QueryBufferBudget budget) {
+    public KeyMigration(Target target, WatchedKeys.Registry watches) {
         this.target = target;
         this.watches = watches;
-        this.budget = budget;
     }
 
     /// Adds a key and starts watching it for changes.
     ///
     /// @param keyIndex its argument index in the MIGRATE request
     /// @param expireAtMillis the stored key's expiry time
-    /// @param request the encoded RESTORE for the target server
+    /// @param requestEnd where its RESTORE ends in [#requests]
     /// @throws ErrorReply if the heap budget is exhausted
-    public void add(Database database, byte[] key, int keyIndex, long expireAtMillis, byte[] request, long nowMillis) {
+    public void add(Database database, byte[] key, int keyIndex, long expireAtMillis, long requestEnd, long nowMillis) {
         WatchedKeys.Watch watch = watches.watch(watched, database, key, nowMillis);
-        budget.keep(request);
-        keys.add(new MigratingKey(keyIndex, expireAtMillis, request, watch));
+
+        keys.add(new MigratingKey(keyIndex, expireAtMillis, requestEnd, watch));
     }
 
     public Target target() {
@@ -87,9 +88,14 @@ public final class KeyMigration {
         return keys.size();
     }
 
-    /// The encoded RESTORE request for one key. The caller must not modify it.
-    public byte[] request(int index) {
-        return keys.get(index).request;
+    /// The encoded RESTORE requests for all keys. They are freed when the migration ends.
+    public Chunks requests() {
+        return requests;
+    }
+
+    /// Where the next request without a reply ends in [#requests].
+    public long unansweredRequestEnd() {
+        return keys.get(answers).requestEnd;
     }
 
     // ---- Recording the target server's replies and failures
@@ -170,7 +176,7 @@ public final class KeyMigration {
         if (!hasEnded) {
             hasEnded = true;
             stopWatching();
-            keys.forEach(key -> budget.free(key.request));
+            requests.clear();
         }
     }
 }

@@ -16,7 +16,7 @@ public final class PushOutput {
     /// Where [#announce] writes while a reply is incomplete; null at other times.
     private @Nullable RespWriter deferred;
 
-    private PushSink outlet = (to, bytes, offset, length) -> to.connection().send(bytes, offset, length);
+    private PushSink outlet = (to, message) -> to.connection().send(message);
     private PushSink announcementOutlet = outlet;
     private boolean hasAnnouncementAmongReplies;
     private Consumer<Client> overflowCloser = to -> to.connection().close();
@@ -24,7 +24,7 @@ public final class PushOutput {
     /// Delivers push messages, such as Pub/Sub messages, that arrive while the client is not running a command.
     @FunctionalInterface
     public interface PushSink {
-        void deliver(Client client, byte[] bytes, int offset, int length);
+        void deliver(Client client, RespWriter message);
     }
 
     PushOutput(Client client) {
@@ -59,12 +59,12 @@ public final class PushOutput {
 
     /// Queues a Pub/Sub message, keyspace notification or invalidation for this client. Such a message can reveal a
     /// write, so it may be delayed until enough replicas have acknowledged that write.
-    public void announce(byte[] bytes, int offset, int length) {
+    public void announce(RespWriter message) {
         if (running == null) {
-            announcementOutlet.deliver(client, bytes, offset, length);
+            announcementOutlet.deliver(client, message);
         } else {
             hasAnnouncementAmongReplies = true;
-            append(deferred == null ? running : deferred, bytes, offset, length);
+            append(deferred == null ? running : deferred, message);
         }
     }
 
@@ -79,7 +79,7 @@ public final class PushOutput {
         deferred = null;
         if (buffer != null && buffer.length() > 0) {
             if (!client.isClosing()) {
-                deliver(buffer.buffer(), 0, buffer.length());
+                deliver(buffer);
             }
             buffer.clear();
         }
@@ -95,18 +95,18 @@ public final class PushOutput {
     }
 
     /// Queues a push message, such as a SUBSCRIBE confirmation, that need not wait for replica acknowledgements.
-    public void deliver(byte[] bytes, int offset, int length) {
+    public void deliver(RespWriter message) {
         RespWriter writer = running;
         if (writer == null) {
-            outlet.deliver(client, bytes, offset, length);
+            outlet.deliver(client, message);
         } else {
-            append(writer, bytes, offset, length);
+            append(writer, message);
         }
     }
 
-    private void append(RespWriter writer, byte[] bytes, int offset, int length) {
+    private void append(RespWriter writer, RespWriter message) {
         try {
-            writer.raw(bytes, offset, length);
+            message.writeTo(writer.asSink());
         } catch (RespOverflowException _) {
             // The push message does not fit this client's reply buffer, so disconnect the client. Throwing would abort
             // the command that sent the message, possibly halfway through a write.

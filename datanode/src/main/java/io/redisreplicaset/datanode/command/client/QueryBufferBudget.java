@@ -1,12 +1,13 @@
 package io.redisreplicaset.datanode.command.client;
 
+import io.redisreplicaset.datanode.buffer.BufferMemory;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.heap.HeapSize;
 import io.redisreplicaset.datanode.resp.Request;
 import java.util.List;
-import java.util.function.LongPredicate;
 
-/// A heap budget shared by all clients. It covers incomplete, queued and postponed requests, watched keys,
-/// subscriptions and client names. Without it, a few clients sending large values could exhaust the heap.
+/// Counts the heap that clients hold between commands, and reserves it in batches. It covers incomplete, queued and
+/// postponed requests, watched keys, subscriptions and client names.
 public final class QueryBufferBudget {
     /// The fixed heap overhead of one stored request, excluding its arguments.
     private static final int REQUEST_BYTES = 256;
@@ -14,6 +15,7 @@ public final class QueryBufferBudget {
     private static final int ARGUMENT_BYTES = 8;
 
     private static final int SMALL_PART = 8;
+    private static final int SMALL_BYTES = 64 * 1024;
     private static final int LOGIN_BYTES = 512;
 
     /// The first 64 characters of a client name do not count against the memory limit, so that a typical name is
@@ -24,22 +26,24 @@ public final class QueryBufferBudget {
     private static final int HEAP_CHECK_INTERVAL_BYTES = 1 << 20;
 
     private final long maxBytes;
-    private final LongPredicate heapHas;
+    private final long usualBytes;
+    private final BufferMemory memory;
     private long takenBytes;
 
     /// The clients' lowest memory usage since the JVM's free heap was last checked. Growth is measured from this
     /// value to decide when to check again.
     private long confirmedBytes;
 
-    public QueryBufferBudget(long maxBytes) {
-        this(maxBytes, _ -> true);
+    /// @param maxBytes the part of the JVM's maximum heap that clients may hold. In a container, the memory limit is
+    ///     reached first
+    public QueryBufferBudget(long maxBytes, BufferMemory memory) {
+        this.maxBytes = maxBytes;
+        this.usualBytes = Math.min(maxBytes, HeapSize.NOMINAL_BYTES / 2);
+        this.memory = memory;
     }
 
-    /// @param heapHas tests whether the JVM really has this many heap bytes free. Other data, such as function
-    ///     libraries, may have used them
-    public QueryBufferBudget(long maxBytes, LongPredicate heapHas) {
-        this.maxBytes = maxBytes;
-        this.heapHas = heapHas;
+    public BufferMemory memory() {
+        return memory;
     }
 
     /// Accounts for the resizing of a client's query buffer.
@@ -58,23 +62,24 @@ public final class QueryBufferBudget {
         if (takenBytes + bytes - confirmedBytes <= HEAP_CHECK_INTERVAL_BYTES) {
             return true;
         }
-        boolean isFree = heapHas.test(bytes);
+        boolean isFree =
+                memory.reserveHeap(takenBytes > usualBytes ? Math.max(bytes, HEAP_CHECK_INTERVAL_BYTES) : bytes);
         if (isFree) {
             confirmedBytes = takenBytes + bytes;
         }
         return isFree;
     }
 
-    /// Whether a small query buffer may be allocated for a partly received request. For small buffers the shared
-    /// memory limit is 1/8 higher, so that clients with large requests cannot starve the others.
+    /// Whether a small query buffer may be allocated for a partly received request. It may exceed the limit by 1/8, so
+    /// that clients with large requests cannot starve the others.
     public boolean hasForSmall(long bytes) {
-        return takenBytes + bytes <= maxBytes + maxBytes / SMALL_PART;
+        return takenBytes + bytes <= maxBytes + maxBytes / SMALL_PART && (bytes <= SMALL_BYTES || isInHeap(bytes));
     }
 
     /// Whether an unauthenticated client may allocate a query buffer of this size. A buffer small enough for a
     /// login is always allowed. A larger one is allowed only if total usage stays within 1/8 of the budget.
     public boolean hasForUnauthenticated(long bytes) {
-        return bytes <= LOGIN_BYTES || takenBytes + bytes <= maxBytes / SMALL_PART;
+        return bytes <= LOGIN_BYTES || takenBytes + bytes <= usualBytes / SMALL_PART;
     }
 
     /// Copies a request that must wait, and charges the budget until [#free].
@@ -126,21 +131,9 @@ public final class QueryBufferBudget {
         }
     }
 
-    /// Reserves memory for a request that MIGRATE sends to the target server. The request is kept while it awaits
-    /// its reply.
-    ///
-    /// @throws ErrorReply if the budget is exhausted
-    void keep(byte[] outgoing) {
-        take(REQUEST_BYTES + (long) outgoing.length);
-    }
-
-    void free(byte[] outgoing) {
-        takenBytes -= REQUEST_BYTES + (long) outgoing.length;
-    }
-
-    private void take(long bytes) {
+    void take(long bytes) {
         if (!has(bytes)) {
-            throw new ErrorReply("OOM memory limit for pending requests, watched keys and subscriptions reached");
+            throw ErrorReply.noMemory("more pending requests, watched keys and subscriptions");
         }
         takenBytes += bytes;
     }
@@ -167,9 +160,5 @@ public final class QueryBufferBudget {
 
     public long takenBytes() {
         return takenBytes;
-    }
-
-    public long freeBytes() {
-        return Math.max(0, maxBytes - takenBytes);
     }
 }

@@ -1,53 +1,77 @@
 package io.redisreplicaset.datanode.command.client;
 
+import io.redisreplicaset.datanode.buffer.BufferMemory;
+import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.resp.Request;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /// The commands between MULTI and EXEC.
 public final class Transaction {
-    /// The maximum number of commands that a client may queue in one transaction.
-    public static final int MAX_COMMANDS = 1_000_000;
 
-    /// A command that waits for EXEC.
-    public record Queued(CommandSpec spec, Request request) {}
+    /// The heap for [#specs] is checked each time that it has grown by this many commands.
+    private static final int SPECS_PER_CHECK = 1 << 16;
 
-    private final int maxCommands;
-    private final QueryBufferBudget budget;
-    private final List<Queued> commands = new ArrayList<>();
+    private final BufferMemory memory;
+    private final RequestQueue requests;
+    private final List<CommandSpec> specs = new ArrayList<>();
+    private int size;
     private boolean isAborted;
     private long argumentBytes;
+    private boolean hasUnboundedCommand;
+    private long addedBytes;
     private int anyOf;
     private int allOf = -1;
 
-    /// @param maxCommands the most commands that may be queued. A transaction replicated from the master has no
-    ///     limit, because the master has already run it
     /// @param budget counts the memory of the queued commands until [#release] is called
-    public Transaction(int maxCommands, QueryBufferBudget budget) {
-        this.maxCommands = maxCommands;
-        this.budget = budget;
+    public Transaction(QueryBufferBudget budget) {
+        this.memory = budget.memory();
+        this.requests = new RequestQueue(budget);
     }
 
     /// Queues a command to run at EXEC.
     ///
-    /// @throws ErrorReply if the transaction is full or the heap budget for pending requests is exhausted
+    /// @throws ErrorReply there is no memory for it
     public void queue(CommandSpec spec, Request request) {
-        if (commands.size() == maxCommands) {
-            isAborted = true;
-            throw new ErrorReply("ERR a transaction holds at most " + maxCommands + " commands");
+        if (!isAborted) {
+            reserveSpecs();
+            requests.add(request);
+            argumentBytes += request.argumentBytes();
+            specs.add(spec);
         }
-        commands.add(new Queued(spec, budget.keep(request)));
-        argumentBytes += request.argumentBytes();
+        size++;
         anyOf |= spec.flagBits();
         allOf &= spec.flagBits();
+        addedBytes += spec.has(CommandFlag.DENYOOM) ? request.argumentBytes() : 0;
+        hasUnboundedCommand |= !needsLittleMemory(spec);
+    }
+
+    private void reserveSpecs() {
+        if ((size + 1) % SPECS_PER_CHECK == 0 && !memory.reserveHeap((long) Long.BYTES * size)) {
+            throw ErrorReply.noMemory("the commands of this transaction");
+        }
+    }
+
+    private static boolean needsLittleMemory(CommandSpec spec) {
+        return spec.has(CommandFlag.FAST)
+                || spec.name().equals("set")
+                || spec.name().equals("del");
+    }
+
+    /// Whether the transaction is large, or has a command whose memory depends on the stored data.
+    public boolean mayNeedMuchMemory() {
+        return hasUnboundedCommand || argumentBytes >= SharedBytes.MIN_BYTES;
     }
 
     /// Releases the queued requests when the transaction is executed or discarded.
-    void release() {
-        commands.forEach(queued -> budget.free(queued.request()));
+    public void release() {
+        requests.clear();
     }
 
     /// The total size of the queued commands' arguments.
@@ -55,8 +79,37 @@ public final class Transaction {
         return argumentBytes;
     }
 
-    public List<Queued> commands() {
-        return commands;
+    /// The size of the arguments that the commands may add to the data set.
+    public long addedBytes() {
+        return addedBytes;
+    }
+
+    public List<CommandSpec> specs() {
+        return specs;
+    }
+
+    public int size() {
+        return size;
+    }
+
+    /// The heap that visiting the commands needs.
+    public int heapBytesToRun() {
+        return requests.largestBlockBytes();
+    }
+
+    /// Visits the commands in order, up to one that failed to queue. A request is valid only during its visit.
+    public void forEach(BiConsumer<CommandSpec, Request> visitor) {
+        requests.forEach(withSpec(visitor));
+    }
+
+    /// Like [#forEach], but frees the commands on the way.
+    public void drain(BiConsumer<CommandSpec, Request> visitor) {
+        requests.drain(withSpec(visitor));
+    }
+
+    private Consumer<Request> withSpec(BiConsumer<CommandSpec, Request> visitor) {
+        Iterator<CommandSpec> next = specs.iterator();
+        return request -> visitor.accept(next.next(), request);
     }
 
     /// Whether a command failed to queue, which makes EXEC abort.

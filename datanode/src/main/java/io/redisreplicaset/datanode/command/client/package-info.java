@@ -14,6 +14,8 @@
 /// | [Tracking] | a client's CLIENT TRACKING options |
 /// | [KeyBytes] | bytes as the key of a Java map |
 /// | [KeyMigration] | the keys being migrated |
+/// | `RequestQueue` | the queued commands of a transaction |
+/// | [OvertakenWrite] | detects an abandoned write |
 @NullMarked
 package io.redisreplicaset.datanode.command.client;
 

@@ -7,6 +7,7 @@ import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
 import io.redisreplicaset.datanode.command.client.Tracking;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.heap.HeapSize;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -72,7 +73,7 @@ public final class Invalidations {
     private long writer = NO_CLIENT;
 
     public Invalidations(ClientRegistry clients) {
-        this(clients, Runtime.getRuntime().maxMemory() / READ_KEYS_PART);
+        this(clients, HeapSize.NOMINAL_BYTES / READ_KEYS_PART);
     }
 
     Invalidations(ClientRegistry clients, long maxBytes) {
@@ -358,7 +359,7 @@ public final class Invalidations {
         } else {
             message.raw(changed.buffer(), 0, changed.length());
         }
-        target.pushes().announce(message.buffer(), 0, message.length());
+        target.pushes().announce(message);
     }
 
     /// Whether the client subscribes to `__redis__:invalidate`, and so is or may become a REDIRECT target.
@@ -373,7 +374,7 @@ public final class Invalidations {
             message.push(2);
             message.bulk(REDIRECT_BROKEN);
             message.integer(redirect);
-            client.pushes().deliver(message.buffer(), 0, message.length());
+            client.pushes().deliver(message);
         }
     }
 

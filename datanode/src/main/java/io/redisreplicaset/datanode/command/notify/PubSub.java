@@ -5,6 +5,7 @@ import io.redisreplicaset.datanode.command.client.KeyBytes;
 import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
 import io.redisreplicaset.datanode.command.client.Subscriptions;
 import io.redisreplicaset.datanode.command.client.Subscriptions.Kind;
+import io.redisreplicaset.datanode.resp.RespLimits;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.GlobPattern;
@@ -26,12 +27,13 @@ public final class PubSub {
     private final Map<KeyBytes, Set<Client>> channels = new LinkedHashMap<>();
     private final Map<KeyBytes, Set<Client>> patterns = new LinkedHashMap<>();
     private final Map<KeyBytes, Set<Client>> shardChannels = new LinkedHashMap<>();
-    private final RespWriter scratch = new RespWriter(1024);
+    private final RespWriter scratch;
     private final RecentMessages recent = new RecentMessages();
     private final QueryBufferBudget budget;
 
     public PubSub(QueryBufferBudget budget) {
         this.budget = budget;
+        this.scratch = new RespWriter(1024, RespLimits.MAX_OUTPUT_BYTES, budget.memory());
     }
 
     public void subscribe(Client client, Kind kind, KeyBytes name) {
@@ -133,26 +135,40 @@ public final class PubSub {
         }
     }
 
+    /// Encodes the message once for each protocol version.
     private int deliver(
             Collection<Client> clients, byte[] kind, byte @Nullable [] pattern, byte[] channel, byte[] message) {
-        int encodedFor = 0;
-        for (Client client : clients) {
-            if (client.protocol() != encodedFor) {
-                encodedFor = client.protocol();
-                scratch.clear();
-                scratch.protocol(encodedFor);
-                scratch.push(pattern == null ? 3 : 4);
-                scratch.bulk(kind);
-                if (pattern != null) {
-                    scratch.bulk(pattern);
+        int undelivered = clients.size();
+        for (int protocol = 2; protocol <= 3 && undelivered > 0; protocol++) {
+            for (Client client : clients) {
+                if (client.protocol() != protocol) {
+                    continue;
                 }
-                scratch.bulk(channel);
-                scratch.bulk(message);
+                if (scratch.length() == 0) {
+                    encode(protocol, kind, pattern, channel, message);
+                    if (undelivered > 1) {
+                        scratch.share();
+                    }
+                }
+                client.pushes().announce(scratch);
+                undelivered--;
             }
-            client.pushes().announce(scratch.buffer(), 0, scratch.length());
+            scratch.clear();
         }
-        scratch.clear(); // clear() also shrinks the buffer, so that a large message does not keep using heap
         return clients.size();
+    }
+
+    /// Cannot fail, because a keyspace notification is sent in the middle of a write.
+    private void encode(int protocol, byte[] kind, byte @Nullable [] pattern, byte[] channel, byte[] message) {
+        scratch.beginUnlimited();
+        scratch.protocol(protocol);
+        scratch.push(pattern == null ? 3 : 4);
+        scratch.bulk(kind);
+        if (pattern != null) {
+            scratch.bulk(pattern);
+        }
+        scratch.bulk(channel);
+        scratch.bulk(message);
     }
 
     /// The number of deliveries that [#publish] would make.

@@ -4,11 +4,27 @@ package io.redisreplicaset.datanode.command.spec;
 public final class ErrorReply extends RuntimeException {
     public static final String NOT_A_FLOAT = "ERR value is not a valid float";
 
+    /// How messages name the setting that gives a data node more memory.
+    public static final String MEMORY_LIMIT = "the memory limit (spec.resources.limits.memory in Kubernetes)";
+
     private static final long serialVersionUID = 1L;
     private static final int MAX_ECHOED_CHARS = 128;
 
+    private final boolean lacksMemory;
+
     public ErrorReply(String message) {
+        this(message, false);
+    }
+
+    private ErrorReply(String message, boolean lacksMemory) {
         super(message, null, false, false);
+        this.lacksMemory = lacksMemory;
+    }
+
+    /// Whether the cause is the memory limit of the process. Redis has no such error, so no client expects one in the
+    /// middle of a script or transaction.
+    public boolean lacksMemory() {
+        return lacksMemory;
     }
 
     public static ErrorReply syntax() {
@@ -30,8 +46,19 @@ public final class ErrorReply extends RuntimeException {
     /// The -OOM error for a memory allocation that failed, which can happen below `maxmemory`. The kernel may
     /// refuse it (strict overcommit or a process limit), or the server's reserved address space may be full.
     public static ErrorReply memoryRefused() {
-        return new ErrorReply("OOM memory allocation for the command failed. Delete keys, or raise"
-                + " the memory limit (spec.resources.limits.memory in Kubernetes)");
+        return new ErrorReply(
+                "OOM memory allocation for the command failed. Delete keys, or raise " + MEMORY_LIMIT, true);
+    }
+
+    /// The -OOM error for work that does not fit in the memory limit beside the data.
+    public static ErrorReply noMemory(String what) {
+        return new ErrorReply(
+                "OOM there is no memory for " + what + " now. Retry, do less at once, or raise " + MEMORY_LIMIT, true);
+    }
+
+    public static ErrorReply replyTooLarge() {
+        return new ErrorReply(
+                "ERR the reply is too large to be sent. Request less at once, or raise " + MEMORY_LIMIT, true);
     }
 
     public static ErrorReply loading() {

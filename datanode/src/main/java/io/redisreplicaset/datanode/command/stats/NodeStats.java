@@ -27,6 +27,16 @@ public final class NodeStats {
     public long evictedKeys;
     public long evictedClients;
     public long evictedScripts;
+
+    /// Requests that did not fit in the memory limit. Writes refused at `maxmemory` do not count.
+    public long memoryRefusals;
+
+    /// Scripts and transactions that ran out of memory after writing, and whose writes remain.
+    public long partialRequests;
+
+    /// Those whose writes a failover has discarded instead.
+    public long rolledBackRequests;
+
     public long fullSyncs;
     public long partialSyncs;
     public long refusedPartialSyncs;
@@ -142,6 +152,9 @@ public final class NodeStats {
         evictedKeys = 0;
         evictedClients = 0;
         evictedScripts = 0;
+        memoryRefusals = 0;
+        partialRequests = 0;
+        rolledBackRequests = 0;
         fullSyncs = 0;
         partialSyncs = 0;
         refusedPartialSyncs = 0;

@@ -100,7 +100,7 @@ final class AofReplay {
         }
         AofPart part = parts.get(index);
         PartReplay replay = present == null
-                ? new PartReplay(env, dataset, memoryLimits.use(), memoryLimits.pressure(), file.ports, part)
+                ? new PartReplay(env, dataset, memoryLimits.use(), memoryLimits.reservations(), file.ports, part)
                 : present;
         present = replay;
         CommandReader read;

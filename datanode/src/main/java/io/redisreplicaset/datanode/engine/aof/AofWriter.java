@@ -375,7 +375,7 @@ final class AofWriter {
     }
 
     private long bufferLimitBytes() {
-        return Math.min(MAX_WAITING_BYTES, memoryUse.bufferLimits().valueBytes() / 4);
+        return Math.min(MAX_WAITING_BYTES, memoryUse.bufferLimits().queueBytes() / 4);
     }
 
     /// Decides from the disk's health whether new writes run, wait or fail. Also sends the replies that no longer

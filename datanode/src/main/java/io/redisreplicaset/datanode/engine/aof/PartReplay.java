@@ -6,13 +6,14 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.StreamApplier;
 import io.redisreplicaset.datanode.engine.aof.AofReplay.Failure;
 import io.redisreplicaset.datanode.engine.limits.LoadMemoryBudget;
-import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.limits.Reservations;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
 import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.heap.HeapSize;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.persistence.aof.AofCommitRecord;
 import io.redisreplicaset.datanode.persistence.aof.AofFormatException;
@@ -34,12 +35,12 @@ final class PartReplay {
 
     private final Environment env;
     private final Dataset dataset;
-    private final MemoryPressure pressure;
+    private final Reservations reservations;
     private final StreamApplier applier;
     private final AofPart part;
     private final SnapshotBlocks blocks;
     private final Client client;
-    private final RespWriter discarded = new RespWriter();
+    private final RespWriter discarded = RespWriter.discarding();
     private final LoadMemoryBudget loadBudget;
     private final boolean stopsAtFailure;
 
@@ -56,13 +57,13 @@ final class PartReplay {
             Environment env,
             Dataset dataset,
             MemoryUse memoryUse,
-            MemoryPressure pressure,
+            Reservations reservations,
             AppendOnlyFile.Ports ports,
             AofPart part)
             throws IOException {
         this.env = env;
         this.dataset = dataset;
-        this.pressure = pressure;
+        this.reservations = reservations;
         this.applier = ports.applier().get();
         this.part = part;
         this.blocks = ports.disk()
@@ -84,8 +85,8 @@ final class PartReplay {
         return new CommandReader(
                 offset,
                 part.writtenBytes(),
-                Runtime.getRuntime().maxMemory() / 3 * 2,
-                pressure::allocateForStream,
+                HeapSize.MAX_BYTES / 3 * 2,
+                reservations::allocateForStream,
                 applier.prefetcher().hookFor(client));
     }
 

@@ -125,7 +125,8 @@ public final class BlockedClients {
             client.pushes().stopped();
             if (reply.length() > 0) {
                 // The client stays blocked, but the retry produced push messages for it.
-                client.pushes().announce(reply.buffer(), 0, reply.length());
+                client.pushes().announce(reply);
+                reply.clear();
             }
             if (wait.deadlineNanos() != Long.MAX_VALUE) {
                 deadlines.add(client);

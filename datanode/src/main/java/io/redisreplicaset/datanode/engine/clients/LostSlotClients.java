@@ -69,6 +69,6 @@ public final class LostSlotClients {
     private void unsubscribe(Client client, KeyBytes channel) {
         node.pubSub().unsubscribe(client, Kind.SHARD_CHANNEL, channel);
         RespWriter push = PubSub.confirmation(client, "sunsubscribe", Kind.SHARD_CHANNEL, channel);
-        client.pushes().announce(push.buffer(), 0, push.length());
+        client.pushes().announce(push);
     }
 }

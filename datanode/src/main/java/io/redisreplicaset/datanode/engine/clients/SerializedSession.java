@@ -71,8 +71,9 @@ public final class SerializedSession {
             client.subscriptions().shardChannels().forEach(name -> field(out, "shard-channel", name.bytes()));
             Transaction open = client.transaction();
             if (open != null) {
+                out.reserve(open.argumentBytes());
                 field(out, "multi", open.isAborted() ? "broken" : "open");
-                open.commands().forEach(queued -> out.request(queued.request()));
+                open.forEach((_, request) -> out.request(request));
             }
         } catch (RespOverflowException _) {
             return Optional.empty();
@@ -262,8 +263,7 @@ public final class SerializedSession {
     }
 
     private void beginTransaction(boolean isBroken) {
-        Transaction open =
-                new Transaction(Transaction.MAX_COMMANDS, node.clients().queryBufferBudget());
+        Transaction open = new Transaction(node.clients().queryBufferBudget());
         if (isBroken) {
             open.markAborted();
         }
@@ -275,7 +275,7 @@ public final class SerializedSession {
         if (isSubscriber && !node.pubSub().recent().areAllSince(leftAtOffset)) {
             throw new ErrorReply("ERR the client may have missed messages");
         }
-        held.forEach(output -> client.pushes().announce(output, 0, output.length));
+        held.forEach(output -> client.pushes().announce(RespWriter.of(output)));
         if (isSubscriber) {
             node.pubSub().deliverRecent(client);
         }

@@ -6,11 +6,8 @@ import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.EffectiveFlags;
 import io.redisreplicaset.datanode.command.cluster.ClusterState;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.engine.limits.FreeHeap;
-import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
@@ -20,23 +17,14 @@ import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
 import io.redisreplicaset.datanode.engine.propagation.BackPressure;
 import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.engine.state.LoadProgress;
-import io.redisreplicaset.datanode.keyspace.Strings;
 import io.redisreplicaset.datanode.membership.WriteVerdict;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.script.ScriptCode;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether a command may run: checks authentication first, then the node's current role and state.
 public final class Admission {
-    private static final Set<CommandGroup> COLLECTIONS = Set.of(
-            CommandGroup.LIST,
-            CommandGroup.SET,
-            CommandGroup.SORTED_SET,
-            CommandGroup.GEO,
-            CommandGroup.HASH,
-            CommandGroup.STREAM);
 
     private final WritePath writePath;
     private final ServerState now;
@@ -88,9 +76,7 @@ public final class Admission {
         if (client.isUpstream()) {
             requireReplicable(flags);
             pressure.beforeStreamCommand(nowNanos);
-            if (request.heapBytes() > FreeHeap.LARGE_BYTES) {
-                pressure.clearHeapForStream(heapForCopies(spec, request.heapBytes()));
-            }
+
             // A replica may be configured to evict, but replicated commands run even if eviction fails.
             boolean _ = !servesDuringScript && now.isReplica() && evictIfNeeded.getAsBoolean();
             hadMemory = true;
@@ -123,11 +109,9 @@ public final class Admission {
             requireWritableRole();
             requireKeysWithinLimit(spec, request);
         }
-        if (writes || subscribes(spec)) {
-            requireElementsWithinLimit(spec, request);
-        }
-        if (!flags.isQueued()) {
-            requireHeapForCopies(spec, request);
+
+        if (spec.has(CommandFlag.SUBSCRIBED) && spec.has(CommandFlag.PUBSUB)) {
+            requireChannelsWithinLimit(spec, request);
         }
         if (client.isInSubscribedMode() && !spec.has(CommandFlag.SUBSCRIBED)) {
             throw new ErrorReply("ERR Can't execute '" + spec.name()
@@ -152,12 +136,6 @@ public final class Admission {
         return router == null || in.client().isUpstream() ? null : router.beginScript(in, code);
     }
 
-    /// Whether this is a command such as SUBSCRIBE. Their arguments have a size limit, because each channel name is
-    /// copied on the heap several times.
-    private static boolean subscribes(CommandSpec spec) {
-        return spec.has(CommandFlag.SUBSCRIBED) && spec.has(CommandFlag.PUBSUB);
-    }
-
     boolean needsEndOfLoad(EffectiveFlags flags) {
         return (now.isLoading() && flags.lacks(CommandFlag.LOADING))
                 || (flags.has(CommandFlag.NO_ASYNC_LOADING) && now.isLoadingSnapshot());
@@ -167,61 +145,15 @@ public final class Admission {
         return load.isBrief() && isFirstAttempt(client) && !client.isControl();
     }
 
-    private void requireElementsWithinLimit(CommandSpec spec, Request request) {
-        long max = memoryUse.bufferLimits().elementsBytes();
-        if (request.argumentBytes() > max && (subscribes(spec) || COLLECTIONS.contains(spec.group()))) {
-            throw new ErrorReply("OOM '" + spec.name() + "' is limited to " + max
-                    + " bytes of arguments on a node of this size, got " + request.argumentBytes());
+    /// A subscribed channel's name stays on the heap, and is copied where nothing can be refused, as for RESET.
+    private void requireChannelsWithinLimit(CommandSpec spec, Request request) {
+        long max = memoryUse.bufferLimits().channelBytes();
+        for (int i = 1; i < request.count(); i++) {
+            if (request.length(i) > max) {
+                throw new ErrorReply("OOM '" + spec.name() + "' is limited to names of " + max
+                        + " bytes on a node of this size, got " + request.length(i));
+            }
         }
-    }
-
-    /// Copies a request's off-heap arguments to the heap, unless the command can read them off-heap.
-    ///
-    /// @throws ErrorReply there was no memory to receive the request, or there is none to copy it
-    Request readableBy(CommandSpec spec, Client client, Request request) {
-        if (request.isTruncated()) {
-            throw noMemoryFor(request);
-        }
-        if (spec.acceptsOffHeap(request)) {
-            return request;
-        }
-        if (!client.isUpstream() && (spec.has(CommandFlag.WRITE) || subscribes(spec))) {
-            requireElementsWithinLimit(spec, request);
-        }
-        if (request.wireLength() > Strings.MAX_BYTES || !obtainHeap(spec, client, request.wireLength())) {
-            throw noMemoryFor(request);
-        }
-        return request.onHeap();
-    }
-
-    /// A refused replicated command costs a full sync, so it may use the margins that a client must leave. No later
-    /// check refuses its further copies, so they must fit too. For an AOF one is enough, or the node could not
-    /// start.
-    private boolean obtainHeap(CommandSpec spec, Client client, long bytes) {
-        if (!client.isUpstream()) {
-            return pressure.reserveHeap(bytes);
-        }
-        return pressure.reserveHeapForStream(bytes, heapForCopies(spec, bytes))
-                || (now.isLoading() && pressure.reserveHeap(bytes));
-    }
-
-    private void requireHeapForCopies(CommandSpec spec, Request request) {
-        if (request.heapBytes() > FreeHeap.LARGE_BYTES
-                && !pressure.reserveHeap(heapForCopies(spec, request.heapBytes()))) {
-            throw noMemoryFor(request);
-        }
-    }
-
-    /// The heap needed for copies of the request's arguments. Replication takes one copy. Collection commands such
-    /// as LPUSH, and Pub/Sub commands, take a second.
-    private static long heapForCopies(CommandSpec spec, long argumentBytes) {
-        boolean isCopiedTwice = COLLECTIONS.contains(spec.group()) || spec.has(CommandFlag.PUBSUB);
-        return isCopiedTwice ? 2 * argumentBytes : argumentBytes;
-    }
-
-    private static ErrorReply noMemoryFor(Request request) {
-        return new ErrorReply("OOM there is no memory for a request of " + request.argumentBytes()
-                + " bytes now. Retry, send less at once, or raise " + MemoryBudget.LIMIT_NAME);
     }
 
     /// Enforces the key length limit on writes. A longer key loaded from an RDB can still be read and deleted.
@@ -328,6 +260,11 @@ public final class Admission {
     /// Whether `maxmemory` allowed the data set to grow when the current request was admitted.
     boolean hadMemory() {
         return hadMemory;
+    }
+
+    /// Whether this data node is a member of a set, where a failover can discard a broken transaction.
+    boolean canRollBack() {
+        return now.gate().scriptMember().isPresent();
     }
 
     /// Rejects commands that do not belong in a replication stream, such as admin commands. Replicated commands

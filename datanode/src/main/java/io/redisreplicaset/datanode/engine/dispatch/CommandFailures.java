@@ -8,24 +8,57 @@ import io.redisreplicaset.datanode.command.cluster.ClusterErrors;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
+import io.redisreplicaset.datanode.engine.limits.AtomicWork;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.limits.MemoryReport;
 import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Handles rejected and failed commands: the error reply, the statistics, the open transaction and replication.
 public final class CommandFailures {
-    static final String TOO_LARGE =
-            "ERR the reply is too large to be sent. Request less at once, or raise " + MemoryBudget.LIMIT_NAME;
+    /// The error for the commands that a broken script or transaction no longer runs.
+    static final String PARTIAL = "OOM the script or transaction ran out of memory and ran only in part: its writes so"
+            + " far were not undone. Do less at once, or raise " + ErrorReply.MEMORY_LIMIT;
+
+    static final String EXEC_ABORT = "EXECABORT Transaction discarded because of: ";
+
+    private static final String ROLLED_BACK = "OOM the script or transaction ran out of memory, and a failover discards"
+            + " all its writes. Do less at once, or raise " + ErrorReply.MEMORY_LIMIT;
 
     private final ServerContext node;
+    private final AtomicWork work;
+    private final MemoryReport report;
+    private Predicate<Client> rollback = _ -> false;
 
     /// The most severe failure of a replicated command since [#takeUnapplied]; the first one on a tie.
     private @Nullable UnappliedCommand unapplied;
 
-    CommandFailures(ServerContext node) {
+    CommandFailures(ServerContext node, MemoryLimits limits) {
         this.node = node;
+        this.work = limits.reservations().work();
+        this.report = limits.report();
+    }
+
+    /// @param discardsWrites makes the set discard the writes of the client's running request, if it can
+    public void rollsBackBy(Predicate<Client> discardsWrites) {
+        rollback = discardsWrites;
+    }
+
+    /// Ends a script or transaction that ran out of memory after it had written. Its writes are not yet propagated.
+    ///
+    /// @param isNextReply whether all earlier replies of the client have left the engine
+    void endBroken(Client client, boolean isNextReply) {
+        boolean isRolledBack = rollback.test(client);
+        report.broken(client, isRolledBack, isRolledBack ? ROLLED_BACK : PARTIAL);
+        // The client is closed next. Without an error, its library might repeat the request on the new master.
+        if (isRolledBack && isNextReply && client.heldBytes() == 0) {
+            RespWriter error = new RespWriter(256);
+            error.error(ROLLED_BACK);
+            client.connection().send(error);
+        }
     }
 
     /// Returns and clears the recorded failure of a replicated command; null if none failed.
@@ -66,6 +99,9 @@ public final class CommandFailures {
     ///
     /// @param spec null for an unknown command
     void refuse(Client client, @Nullable CommandSpec spec, ErrorReply refused, RespWriter reply, int replyMark) {
+        if (refused.lacksMemory()) {
+            report.refused(client, refused.text());
+        }
         if (spec != null) {
             spec.stats().rejected();
         }
@@ -73,7 +109,7 @@ public final class CommandFailures {
             client.transaction(null);
             node.watches().unwatchAll(client);
             // A cluster client must see a redirect's own error code to follow it.
-            String prefix = ClusterErrors.includes(refused) ? "" : "EXECABORT Transaction discarded because of: ";
+            String prefix = ClusterErrors.includes(refused) ? "" : EXEC_ABORT;
             reply.replaceWithError(replyMark, prefix + withoutCode(refused.text()));
             return;
         }
@@ -99,8 +135,28 @@ public final class CommandFailures {
         client.connection().close();
     }
 
+    /// Fails a command whose reply found no memory, or exceeds the client's output limit. In the second case its
+    /// transaction goes on, as in Redis.
+    void failOverflow(Invocation in, int replyMark, boolean isOverOutputLimit) {
+        ErrorReply tooLarge = ErrorReply.replyTooLarge();
+        fail(in, replyMark, isOverOutputLimit ? new ErrorReply(tooLarge.text()) : tooLarge);
+        if (isOverOutputLimit) {
+            closeForOutputLimit(in.client());
+        }
+    }
+
     /// Fails a command that has started: the error replaces any output after `replyMark`.
-    void fail(Invocation in, int replyMark, String error) {
+    void fail(Invocation in, int replyMark, ErrorReply failure) {
+        if (failure.lacksMemory()) {
+            report.refused(in.client(), failure.text());
+        }
+        // A request that is served during a long script is no part of that script's work.
+        boolean stopsWork = failure.lacksMemory()
+                && (in.isInTransaction() || !node.scripts().isBusy());
+        if (stopsWork) {
+            work.lackedMemory();
+        }
+        String error = stopsWork && work.isBroken() ? PARTIAL : failure.text();
         in.spec().stats().failed();
         recordError(in.client(), in.spec(), in.request(), error);
         in.reply().replaceWithError(replyMark, error);

@@ -18,6 +18,7 @@ import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.expiry.Expiry;
+import io.redisreplicaset.datanode.engine.limits.AtomicWork;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.propagation.Propagation;
@@ -51,6 +52,8 @@ public final class Dispatcher {
     private final MemoryLimits memoryLimits;
     private final ScriptYield scriptYield;
     private final RequestProgress progress;
+    private final RequestMemory requestMemory;
+    private final AtomicWork work;
 
     /// The reusable execution context for commands that a script calls.
     private final Invocation scripted;
@@ -100,7 +103,9 @@ public final class Dispatcher {
         this.timeLimit = timeLimit;
         this.node = node;
         this.lookup = new CommandLookup(node);
-        this.failures = new CommandFailures(node);
+        this.failures = new CommandFailures(node, memoryLimits);
+        this.requestMemory = new RequestMemory(memoryLimits.reservations(), node.keyspace(), writePath.propagation());
+        this.work = memoryLimits.reservations().work();
         this.expiry = expiry;
         this.admission = admission;
         this.propagation = writePath.propagation();
@@ -172,8 +177,7 @@ public final class Dispatcher {
     }
 
     /// Runs one request, or queues or refuses it.
-    public void run(Client client, Request received, RespWriter reply) {
-        Request request = received;
+    public void run(Client client, Request request, RespWriter reply) {
         if (request.count() == 0) {
             return;
         }
@@ -189,10 +193,13 @@ public final class Dispatcher {
                 throw ErrorReply.wrongArity(spec.name());
             }
             if (request.hasOffHeap()) {
-                request = admission.readableBy(spec, client, request);
+                requestMemory.makeReadable(spec, client, request);
             }
             EffectiveFlags flags = command.flagsFor(node, request, client.transaction());
             spec = flags.spec();
+            if (flags.executed() instanceof Transaction executed) {
+                requestMemory.reserve(executed);
+            }
             boolean isAdmitted = admission.admit(client, flags, request, scriptYield.isActive(), burst.lastNanos);
             if (!scriptYield.isActive()) {
                 node.invalidations().beforeCommand(client);
@@ -202,6 +209,11 @@ public final class Dispatcher {
                     ? holdRules.reasonToHold(client, flags, request, burst.nowMillis, burst.lastNanos)
                     : HoldReason.CLUSTER;
             if (reason != null) {
+                // A client that has closed with unread output resets its connection, which drops the request.
+                if (reason.isFlowControl()
+                        && (reason != HoldReason.OUTPUT || client.connection().pendingBytes() == 0)) {
+                    node.clients().beginsToWait(client);
+                }
                 QueryBufferBudget queryBudget = node.clients().queryBufferBudget();
                 client.block(new BlockReason.Postponed(queryBudget.keep(request), flags, queryBudget, reason));
                 return;
@@ -215,7 +227,11 @@ public final class Dispatcher {
             } else if (scriptYield.isActive()) {
                 call(client, command, spec, request, replyTarget, burst.invocation);
             } else {
+                if (HoldRules.mayWrite(flags)) {
+                    node.clients().beforeWrite(client);
+                }
                 progress.begin();
+                work.reset();
                 client.pushes().deferAnnouncements(ownMessages);
                 call(client, command, spec, request, replyTarget, burst.invocation);
                 commit(client, spec, replyTarget, replyMark);
@@ -233,7 +249,11 @@ public final class Dispatcher {
         }
         if (!scriptYield.isActive()) {
             client.pushes().endDeferral();
+            memoryLimits.reservations().endRequest();
             node.invalidations().afterCommand(client, spec);
+        }
+        if (client.transaction() == null) {
+            client.overtaken().endWaitIfSending(client.connection());
         }
         if (burst.lastNanos - burst.readNanos >= CLOCK_READING_NANOS) {
             readClocks();
@@ -243,6 +263,9 @@ public final class Dispatcher {
     /// Propagates the request's writes. If this master was demoted during the request, the new master may never get
     /// them, so the client is disconnected without a reply.
     private void commit(Client client, CommandSpec spec, RespWriter reply, int replyMark) {
+        if (work.isBroken()) {
+            failures.endBroken(client, replyMark == 0);
+        }
         if (propagation.commit(spec.has(CommandFlag.TOUCHES_ARBITRARY_KEYS))) {
             client.lastWriteOffset(node.replication().offset());
         }
@@ -341,11 +364,11 @@ public final class Dispatcher {
             node.stats().commandsProcessed++;
         }
         int replyMark = reply.length();
-        long bytesBefore = reply.totalBytes();
+
         try {
-            // Check memory for every write, not only DENYOOM ones: even EXPIRE and RENAME allocate temporarily.
-            if (spec.has(CommandFlag.WRITE) && !hasMemoryFor(request) && !spec.has(CommandFlag.FREES_MEMORY)) {
-                throw ErrorReply.memoryRefused();
+            requestMemory.reserve(spec, client, request);
+            if (in.isInTransaction()) {
+                requestMemory.requireMayContinue(spec, in.isFromScript());
             }
             if (in.equals(burst.nested) && spec.has(CommandFlag.READONLY)) {
                 timeLimit.beforeQueuedRead(burst.invocation, in);
@@ -353,41 +376,31 @@ public final class Dispatcher {
             run(handler, in, reply);
         } catch (ErrorReply failed) {
             // Side effects from before the failure, such as deleting an expired key, remain.
-            failures.fail(in, replyMark, failed.text());
+            failures.fail(in, replyMark, failed);
         } catch (MemoryRefusedException refused) {
-            failures.fail(in, replyMark, ErrorReply.memoryRefused().text());
+            failures.fail(in, replyMark, ErrorReply.memoryRefused());
         } catch (RespOverflowException tooLarge) {
-            failures.fail(in, replyMark, CommandFailures.TOO_LARGE);
-            if (tooLarge.wantedBytes() > maxOutputBytes) {
-                failures.closeForOutputLimit(client);
-            }
+            failures.failOverflow(in, replyMark, mayAbortReply(in) && tooLarge.wantedBytes() > maxOutputBytes);
         }
-        finish(client, spec, request, in, reply.totalBytes() - bytesBefore);
+        finish(client, spec, request, in, reply.length() - replyMark);
     }
 
     /// Runs the command's handler. A read is aborted once its reply exceeds the hard output buffer limit, since its
     /// client will be disconnected anyway. A write is never aborted. The size check ends with the command, so it
     /// does not affect later Pub/Sub messages.
     private void run(CommandHandler handler, Invocation in, RespWriter reply) {
-        boolean mayAbort =
-                in.spec().has(CommandFlag.READONLY) && !in.equals(scripted) && !burst.muted.isDiscarded(reply);
-        reply.begin(mayAbort ? maxOutputBytes : Integer.MAX_VALUE);
+        reply.begin(mayAbortReply(in) ? maxOutputBytes : Integer.MAX_VALUE);
+        work.reading(in.spec().has(CommandFlag.READONLY));
         try {
             handler.run(in);
         } finally {
+            work.reading(false);
             reply.begin(Integer.MAX_VALUE);
         }
     }
 
-    /// Reserves memory for the request's arguments, which is all that most commands add to the data set.
-    private boolean hasMemoryFor(Request request) {
-        if (request.hasOffHeap()) {
-            return memoryLimits.pressure().isWithinCeiling(request.argumentBytes())
-                    && node.keyspace().prepare(request.heapBytes(), request.count());
-        }
-        int last = request.count() - 1;
-        int bytes = request.offset(last) + request.length(last) - request.offset(0);
-        return node.keyspace().prepare(bytes, request.count());
+    private boolean mayAbortReply(Invocation in) {
+        return in.spec().has(CommandFlag.READONLY) && !in.equals(scripted) && !burst.muted.isDiscarded(in.reply());
     }
 
     private void finish(Client client, CommandSpec spec, Request request, Invocation in, long replyBytes) {
@@ -401,6 +414,9 @@ public final class Dispatcher {
         node.stats().dirty += in.dirty();
         if (!client.isRetrying() && !spec.has(CommandFlag.SKIP_MONITOR)) {
             monitors.show(in, request);
+        }
+        if (in.isInTransaction() && in.dirty() > 0 && spec.has(CommandFlag.WRITE) && !client.isUpstream()) {
+            work.wrote(node.keyspace().memory().compactedBytes());
         }
         propagation.gather(in);
         if (!client.isUpstream()) {
@@ -428,38 +444,51 @@ public final class Dispatcher {
         node.commandLogs().offer(in, burst.invocation.client(), took, replyBytes);
     }
 
-    /// EXEC: runs the queued commands, with one reply each.
+    /// EXEC: runs the queued commands, with one reply each. A transaction with writes stops at a command that lacks
+    /// memory, because its later commands may rely on that one.
     public void runTransaction(Invocation exec, Transaction transaction) {
-        Client client = exec.client();
-        long dirty = 0;
-        for (Transaction.Queued queued : transaction.commands()) {
-            scriptYield.requireMayChange();
-            if (queued.spec().has(CommandFlag.CHANGES_ROLE)) {
-                // This command may change the node's role, so first replicate the transaction's earlier writes.
-                propagation.commit(false);
-            }
-            int mark = exec.reply().length();
-            ErrorReply denied = node.access().denialOfQueued(client, queued.spec(), queued.request());
-            if (denied != null) {
-                failures.recordError(client, queued.spec(), queued.request(), denied.text());
-                exec.reply().replaceWithError(mark, denied.text());
-                continue;
-            }
-            Command command = lookup.find(client, queued.request());
-            call(client, command, queued.spec(), queued.request(), exec.reply(), burst.nested);
-            if (exec.reply().length() == mark && !burst.muted.isDiscarded(exec.reply())) {
-                // CLIENT REPLY and REPLCONF may send no reply, which would misalign the EXEC array.
-                exec.reply().nil();
-            }
-            if (client.isUpstream()) {
-                // Replies to the upstream are discarded; accumulating them could exceed the reply limit.
-                exec.reply().truncate(mark);
-            }
-            dirty += burst.nested.dirty();
-        }
-        exec.changed(dirty);
-        // Do not replicate EXEC itself: each queued write has already been buffered for replication.
+        boolean writes = transaction.has(CommandFlag.WRITE) || transaction.has(CommandFlag.RUNS_SCRIPT);
+        boolean[] hasEffects = {false};
+        // Do not replicate EXEC itself: each queued write is buffered for replication.
         exec.propagateNothing();
-        node.stats().dirty -= dirty;
+        transaction.drain((spec, request) -> {
+            if (writes && work.hasLackedMemory()) {
+                exec.reply().replaceWithError(exec.reply().length(), "OOM not run");
+                return;
+            }
+            runQueued(exec, spec, request);
+            hasEffects[0] |= !work.hasLackedMemory() && !spec.has(CommandFlag.READONLY);
+        });
+        if (writes && work.hasLackedMemory() && !work.hasWritten() && !hasEffects[0]) {
+            throw new ErrorReply(CommandFailures.EXEC_ABORT
+                    + ErrorReply.noMemory("one of its commands").text());
+        }
+    }
+
+    private void runQueued(Invocation exec, CommandSpec spec, Request request) {
+        Client client = exec.client();
+        scriptYield.requireMayChange();
+        if (spec.has(CommandFlag.CHANGES_ROLE)) {
+            // This command may change the node's role, so first replicate the transaction's earlier writes.
+            propagation.commit(false);
+        }
+        int mark = exec.reply().length();
+        ErrorReply denied = node.access().denialOfQueued(client, spec, request);
+        if (denied != null) {
+            failures.recordError(client, spec, request, denied.text());
+            exec.reply().replaceWithError(mark, denied.text());
+            return;
+        }
+        call(client, lookup.find(client, request), spec, request, exec.reply(), burst.nested);
+        if (exec.reply().length() == mark && !burst.muted.isDiscarded(exec.reply())) {
+            // CLIENT REPLY and REPLCONF may send no reply, which would misalign the EXEC array.
+            exec.reply().nil();
+        }
+        if (client.isUpstream()) {
+            // Replies to the upstream are discarded; accumulating them could exceed the reply limit.
+            exec.reply().truncate(mark);
+        }
+        exec.changed(burst.nested.dirty());
+        node.stats().dirty -= burst.nested.dirty();
     }
 }

@@ -117,9 +117,20 @@ public final class HoldRules {
                 && backPressure.holdsLarge(bytesToReplicate(client, request))) {
             return HoldReason.LARGE_WRITE;
         }
-        return !scriptYield.isPossible() && runsScript(client, flags) && !flags.isQueued()
+        return !scriptYield.isPossible() && mayYield(client, flags) && !flags.isQueued()
                 ? HoldReason.SCRIPT_START
                 : null;
+    }
+
+    /// Whether the request may have to serve other connections while it runs: during a long script, or a rollback.
+    private boolean mayYield(Client client, EffectiveFlags flags) {
+        Transaction executed = flags.executed();
+        return runsScript(client, flags)
+                || (executed != null
+                        && executed.has(CommandFlag.WRITE)
+                        && executed.mayNeedMuchMemory()
+                        && !client.isUpstream()
+                        && admission.canRollBack());
     }
 
     /// Whether this newly promoted master still awaits its first acknowledgement from a quorum. Scripts are delayed
@@ -136,7 +147,7 @@ public final class HoldRules {
                 && !spec.has(CommandFlag.RUNS_WHILE_PAUSED);
     }
 
-    private static boolean mayWrite(EffectiveFlags flags) {
+    static boolean mayWrite(EffectiveFlags flags) {
         return !flags.isQueued()
                 && (flags.has(CommandFlag.WRITE)
                         || (flags.has(CommandFlag.RUNS_SCRIPT) && flags.has(CommandFlag.MAY_REPLICATE)));

@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.resp.RespWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -63,7 +64,7 @@ public final class Monitors {
         byte[] bytes = line.append("\r\n").toString().getBytes(StandardCharsets.ISO_8859_1);
         for (Client listener : clients.all()) {
             if (listener.isMonitor()) {
-                listener.pushes().deliver(bytes, 0, bytes.length);
+                listener.pushes().deliver(RespWriter.of(bytes));
             }
         }
     }

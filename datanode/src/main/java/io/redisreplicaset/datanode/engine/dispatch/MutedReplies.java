@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine.dispatch;
 
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.resp.RespOverflowException;
 import io.redisreplicaset.datanode.resp.RespWriter;
@@ -11,7 +12,7 @@ import java.util.function.Consumer;
 final class MutedReplies {
     private final RespWriter muted;
 
-    /// Uses the normal reply limits, because a discarded reply takes as much heap as a sent one.
+    /// Uses the normal reply limits, because a discarded reply takes as much memory as a sent one.
     MutedReplies(MemoryLimits memoryLimits) {
         this.muted = memoryLimits.newReplies(512);
     }
@@ -41,7 +42,11 @@ final class MutedReplies {
     void advanceReplyMode(Client client, RespWriter reply, boolean wasMuted) {
         switch (client.replyMode()) {
             // CLIENT REPLY ON itself gets a reply.
-            case ON -> passOn(wasMuted ? muted.length() : 0, reply);
+            case ON -> {
+                if (wasMuted) {
+                    passOn(reply);
+                }
+            }
             case OFF -> {}
             case SKIP_NEXT -> client.replyMode(Client.ReplyMode.SKIPPING);
             case SKIPPING -> client.replyMode(Client.ReplyMode.ON);
@@ -51,11 +56,12 @@ final class MutedReplies {
 
     /// Sends a reply that was going to be discarded, because the request ran CLIENT REPLY ON. It can be a large
     /// EXEC reply, so it may overflow the output buffer.
-    private void passOn(int bytes, RespWriter reply) {
+    private void passOn(RespWriter reply) {
+        int mark = reply.length();
         try {
-            reply.raw(muted.buffer(), 0, bytes);
+            muted.writeTo(reply.asSink());
         } catch (RespOverflowException _) {
-            reply.replaceWithError(reply.length(), CommandFailures.TOO_LARGE);
+            reply.replaceWithError(mark, ErrorReply.replyTooLarge().text());
         }
     }
 }

@@ -16,7 +16,7 @@ public final class ReplicaStrayReply {
     public static void drop(NodeLog log, Client replica, RespWriter reply) {
         CommandSpec command = replica.lastCommand();
         String name = command == null ? "unknown" : command.name();
-        int shown = Math.min(reply.length(), MAX_SHOWN_BYTES);
+        int shown = reply.isContiguous() ? Math.min(reply.length(), MAX_SHOWN_BYTES) : 0;
         String text = new String(reply.buffer(), 0, shown, StandardCharsets.UTF_8).strip();
         if (text.startsWith("-")) {
             log.warning("== CRITICAL == This master is sending an error to its replica: '" + text.substring(1)

@@ -7,7 +7,7 @@ import io.redisreplicaset.datanode.command.client.NullConnection;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.engine.limits.PropagationBudget;
+import io.redisreplicaset.datanode.engine.limits.Reservations;
 import io.redisreplicaset.datanode.engine.propagation.Propagation;
 import io.redisreplicaset.datanode.engine.state.BusyClock;
 import io.redisreplicaset.datanode.engine.state.ClientState;
@@ -19,6 +19,7 @@ import io.redisreplicaset.datanode.script.ScriptCode;
 import io.redisreplicaset.datanode.script.ScriptFailure;
 import io.redisreplicaset.datanode.script.ScriptFlag;
 import io.redisreplicaset.datanode.script.ScriptHost;
+import io.redisreplicaset.datanode.script.ScriptKilledException;
 import io.redisreplicaset.datanode.text.LosslessUtf8;
 import java.nio.charset.StandardCharsets;
 import java.util.function.DoubleSupplier;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class ScriptRun implements ScriptHost {
     private final Diagnostics diagnostics;
     private final Propagation propagation;
-    private final PropagationBudget propagationBudget;
+    private final Reservations reservations;
     private final ClientState clientState;
     private final Admission admission;
     private final Dispatcher dispatcher;
@@ -53,7 +54,7 @@ final class ScriptRun implements ScriptHost {
     ScriptRun(
             Diagnostics diagnostics,
             Propagation propagation,
-            PropagationBudget propagationBudget,
+            Reservations reservations,
             ClientState clientState,
             Admission admission,
             Dispatcher dispatcher,
@@ -64,7 +65,7 @@ final class ScriptRun implements ScriptHost {
             boolean changesNothing) {
         this.diagnostics = diagnostics;
         this.propagation = propagation;
-        this.propagationBudget = propagationBudget;
+        this.reservations = reservations;
         this.clientState = clientState;
         this.admission = admission;
         this.dispatcher = dispatcher;
@@ -127,6 +128,7 @@ final class ScriptRun implements ScriptHost {
         // Check the time limits on each call: a loop over slow commands runs too few Lua instructions to trigger the
         // periodic check.
         watch.check(this, lastCommandEndNanos);
+        requireUnbroken();
         Command command = dispatcher.lookup().known(request);
         if (command == null) {
             throw refused("ERR Unknown Redis command called from script");
@@ -154,6 +156,13 @@ final class ScriptRun implements ScriptHost {
         return ScriptFailure.ofCountedRefusal(error);
     }
 
+    /// Ends a script that has run out of memory after writing, even if `pcall` has caught that error.
+    void requireUnbroken() {
+        if (reservations.work().isBroken()) {
+            throw new ScriptKilledException(CommandFailures.PARTIAL);
+        }
+    }
+
     private void requireAllowed(CommandSpec spec, Request request) {
         if (!spec.acceptsArity(request.count())) {
             throw new ErrorReply("ERR Wrong number of args calling Redis command from script");
@@ -174,9 +183,6 @@ final class ScriptRun implements ScriptHost {
         }
         if (writes || spec.has(CommandFlag.MAY_REPLICATE)) {
             dispatcher.scriptYield().requireMayChange();
-            if (!caller.isUpstream()) {
-                propagationBudget.require();
-            }
         }
         if (writes && !caller.isUpstream()) {
             admission.requireKeysWithinLimit(spec, request);

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.engine.dispatch;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.Connection.StopReason;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
@@ -13,6 +14,8 @@ import io.redisreplicaset.datanode.engine.port.ScriptMember;
 import io.redisreplicaset.datanode.engine.state.BusyClock;
 import io.redisreplicaset.datanode.script.ScriptKilledException;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// Supervises the running script. During a long one, it lets the event loop serve other connections, and kills the
@@ -169,6 +172,47 @@ public final class ScriptWatch {
             nowNanos = servedNanos;
         }
         return nowNanos;
+    }
+
+    /// Has the set discard the unpropagated writes of the client's request, as it does those of a script that never
+    /// ends. The master reports that it has reached the busy timeout, and serves only the set until it is replaced.
+    /// It does not step down by itself, because the set may be unable to fail over.
+    ///
+    /// @param offset the end of the replication stream, which the successor must have
+    /// @return false if no other data node took over, so that the writes stay
+    public boolean awaitRollback(Client client, long offset) {
+        if (member == null || !scriptYield.isPossible()) {
+            return false;
+        }
+        ScriptMember master = member;
+
+        phase = Phase.HOLDS_CLIENTS;
+        client.connection().readMore(false, StopReason.LONG_SCRIPT);
+        busy.work(BusyClock.Work.ROLLBACK);
+        // With `Async`, a successor that lags would lose acknowledged writes too.
+        boolean hasSuccessor = master.hasReplicaAt(0) && serveUntil(_ -> master.hasReplicaAt(offset));
+        if (hasSuccessor) {
+            busy.countFrom(env.clock().nanos() - MILLISECONDS.toNanos(limits.busyMillis()));
+        }
+        boolean isReplaced = hasSuccessor
+                && serveUntil(nowNanos -> master.memberState(nowNanos).isReplaced());
+        phase = Phase.UNDISTURBED;
+        busy.work(BusyClock.Work.COMMAND);
+        busy.countFrom(env.clock().nanos());
+        client.connection().readMore(true, StopReason.LONG_SCRIPT);
+        return isReplaced;
+    }
+
+    private boolean serveUntil(LongPredicate condition) {
+        long deadlineNanos = env.clock().nanos() + MILLISECONDS.toNanos(limits.failoverMillis());
+        while (!condition.test(env.clock().nanos())) {
+            if (env.clock().nanos() - deadlineNanos >= 0) {
+                return false;
+            }
+            serveOthers.run();
+            LockSupport.parkNanos(SERVE_EVERY_NANOS);
+        }
+        return true;
     }
 
     private void serve(ScriptRun run, Phase next, long nowNanos) {

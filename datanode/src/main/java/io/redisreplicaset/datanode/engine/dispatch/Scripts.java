@@ -14,6 +14,7 @@ import io.redisreplicaset.datanode.engine.propagation.Propagation;
 import io.redisreplicaset.datanode.engine.state.ClientState;
 import io.redisreplicaset.datanode.engine.state.Diagnostics;
 import io.redisreplicaset.datanode.engine.state.Functions;
+import io.redisreplicaset.datanode.heap.HeapSize;
 import io.redisreplicaset.datanode.script.FunctionLibraries;
 import io.redisreplicaset.datanode.script.LibraryFunction;
 import io.redisreplicaset.datanode.script.Script;
@@ -73,7 +74,7 @@ public final class Scripts implements ScriptControl, InfoSource {
         this.process = process;
         this.watch = watch;
         this.cache = new ScriptCache(
-                Runtime.getRuntime().maxMemory() / CACHE_HEAP_DIVISOR, () -> diagnostics.stats().evictedScripts++);
+                HeapSize.NOMINAL_BYTES / CACHE_HEAP_DIVISOR, () -> diagnostics.stats().evictedScripts++);
         long startNanos = env.clock().nanos();
         this.uptimeSeconds = () -> (env.clock().nanos() - startNanos) / 1e9;
         functions.whileRunning(this::working);
@@ -83,8 +84,8 @@ public final class Scripts implements ScriptControl, InfoSource {
     private ScriptEngine engine() {
         ScriptEngine present = engine;
         if (present == null) {
-            int maxReplyBytes = memoryLimits.use().bufferLimits().replyBytes() / 2;
-            present = new ScriptEngine(new Watch(), env.log()::ofScript, maxReplyBytes);
+
+            present = new ScriptEngine(new Watch(), env.log()::ofScript, memoryLimits.newReplies(1024));
             engine = present;
         }
         return present;
@@ -93,7 +94,7 @@ public final class Scripts implements ScriptControl, InfoSource {
     /// Creates the Lua engine ahead of the first script, so that INFO reports its memory from the start.
     public void start() {
         ScriptEngine _ = engine();
-        memoryLimits.pressure().scriptIsOver();
+        memoryLimits.reservations().scriptIsOver();
     }
 
     @Override
@@ -120,7 +121,7 @@ public final class Scripts implements ScriptControl, InfoSource {
         ScriptRun run = new ScriptRun(
                 diagnostics,
                 propagation,
-                memoryLimits.propagationBudget(),
+                memoryLimits.reservations(),
                 clientState,
                 admission,
                 dispatcher,
@@ -141,7 +142,14 @@ public final class Scripts implements ScriptControl, InfoSource {
             } else {
                 engine().run((Script) code, keys, arguments, run, in.reply());
             }
+            failIfBroken();
         } catch (ScriptFailure failure) {
+            failIfBroken();
+            if (!failure.isCounted() && memoryLimits.reservations().work().hasLackedMemory()) {
+                String error = failure.text() + " Do less at once, or raise " + ErrorReply.MEMORY_LIMIT;
+                memoryLimits.report().refused(in.client(), error);
+                throw new ErrorReply(error);
+            }
             if (!failure.isCounted()) {
                 throw new ErrorReply(failure.text());
             }
@@ -149,7 +157,7 @@ public final class Scripts implements ScriptControl, InfoSource {
             in.reply().error(failure.text());
         } finally {
             running = null;
-            memoryLimits.pressure().scriptIsOver();
+            memoryLimits.reservations().scriptIsOver();
             long excessiveNanos = watch.end(run);
             long requestNanos = watch.excessiveRequestNanos();
             if (excessiveNanos == 0 && requestNanos > 0 && quarantine.isRepeatedSuspect(code, requestNanos, nowNanos)) {
@@ -168,6 +176,12 @@ public final class Scripts implements ScriptControl, InfoSource {
     @Override
     public void allowDebug(boolean wanted) {
         mayDebug = wanted;
+    }
+
+    private void failIfBroken() {
+        if (memoryLimits.reservations().work().isBroken()) {
+            throw new ErrorReply(CommandFailures.PARTIAL);
+        }
     }
 
     /// Checks that the script's shebang flags, such as `allow-oom`, let it run now. This repeats the dispatcher's
@@ -238,8 +252,8 @@ public final class Scripts implements ScriptControl, InfoSource {
     public boolean isBusyChanging() {
         ScriptRun present = running;
         return isBusy()
-                && present != null
-                && (present.hasWritten() || dispatcher.scriptYield().progress().hasChanged());
+                && ((present != null && present.hasWritten())
+                        || dispatcher.scriptYield().progress().hasChanged());
     }
 
     @Override
@@ -293,7 +307,7 @@ public final class Scripts implements ScriptControl, InfoSource {
     private final class Watch implements Meter.Watch {
         @Override
         public long allowance(long wanted) {
-            return memoryLimits.pressure().grantToScript(wanted);
+            return memoryLimits.reservations().grantToScript(wanted);
         }
 
         @Override
@@ -306,6 +320,7 @@ public final class Scripts implements ScriptControl, InfoSource {
         ScriptRun present = running;
         if (present != null) {
             watch.check(present, env.clock().nanos());
+            present.requireUnbroken();
         }
     }
 }

@@ -32,13 +32,9 @@ final class SlotFinder implements IntConsumer {
     }
 
     int slotOf(Transaction transaction) {
-        List<Transaction.Queued> commands = transaction.commands();
-        int common = NO_KEYS;
-        for (int i = 0; i < commands.size(); i++) {
-            Transaction.Queued queued = commands.get(i);
-            common = combine(common, slotOf(queued.spec(), queued.request()));
-        }
-        return common;
+        int[] common = {NO_KEYS};
+        transaction.forEach((spec, request) -> common[0] = combine(common[0], slotOf(spec, request)));
+        return common[0];
     }
 
     @Override

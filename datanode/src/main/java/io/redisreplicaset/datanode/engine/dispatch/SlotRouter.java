@@ -83,7 +83,7 @@ final class SlotRouter {
         Transaction executed = flags.executed();
         return executed == null
                 ? !flags.isQueued() && isKeylessWrite(flags.spec())
-                : executed.commands().stream().anyMatch(queued -> isKeylessWrite(queued.spec()));
+                : executed.specs().stream().anyMatch(SlotRouter::isKeylessWrite);
     }
 
     /// Whether the command affects all slots, as FLUSHALL and FUNCTION LOAD do.

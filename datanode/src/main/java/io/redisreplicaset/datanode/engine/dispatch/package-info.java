@@ -18,6 +18,7 @@
 /// | [Monitors] | MONITOR |
 /// | [CommandTimeLimit] | kills a slow command before it causes a failover |
 /// | `SlotRouter`, `ScriptSlots`, `SlotFinder` | cluster mode: routes a request; a script's calls; finds the slot |
+/// | `RequestMemory` | reserves the memory for a request's arguments |
 @NullMarked
 package io.redisreplicaset.datanode.engine.dispatch;
 

@@ -45,7 +45,7 @@ public final class Expiry implements KeyLookup, InfoSource {
 
     /// Once a request has buffered this many bytes for replication, its reads stop deleting the expired keys that
     /// they find, and leave them to the active expire cycle.
-    private static final long MAX_LAZY_EXPIRY_BYTES = 2 << 20;
+    private static final long MAX_LAZY_EXPIRY_BYTES = 192 * 1024;
 
     /// Active expiry stays on a database while a round finds more than this many expired keys.
     private static final int CONTINUE_THRESHOLD = 2;
@@ -182,7 +182,7 @@ public final class Expiry implements KeyLookup, InfoSource {
                     || propagation.isOpen()
                     || aofBuffer.takesChanges();
         }
-        return !deletionsSuspended.getAsBoolean() && !in.database().isPinned(key) && hasLazyExpiryBudget(in);
+        return !deletionsSuspended.getAsBoolean() && !in.database().isPinned(key) && hasLazyExpiryBudget();
     }
 
     /// Whether the hash has an unexpired field; if not, the key counts as missing. May delete expired fields.
@@ -200,7 +200,7 @@ public final class Expiry implements KeyLookup, InfoSource {
                 requireBudget(in, lookup);
                 stats.expiredFields += deletions.expiredFields(in.database(), key, hash, FIELDS_PER_BATCH);
             } while (isLiving && hash.earliestExpiry() < in.nowMillis());
-        } else if (!isLiving || hasLazyExpiryBudget(in)) {
+        } else if (!isLiving || hasLazyExpiryBudget()) {
             stats.expiredFields += deletions.expiredFields(in.database(), key, hash, FIELDS_PER_LOOKUP);
         }
         return isLiving;
@@ -208,15 +208,15 @@ public final class Expiry implements KeyLookup, InfoSource {
 
     /// Whether the request may delete more of the expired keys that it finds. The amount is limited because each
     /// DEL takes replication buffer space, which the request needs for its own writes.
-    private boolean hasLazyExpiryBudget(Invocation in) {
-        return propagation.gatheredBytes() < MAX_LAZY_EXPIRY_BYTES && in.node().heapBudgetBytes() > 0;
+    private boolean hasLazyExpiryBudget() {
+        return propagation.gatheredBytes() < MAX_LAZY_EXPIRY_BYTES;
     }
 
     /// Fails a SORT that finds so many expired keys that their DELs do not fit in the replication buffer. A retry
     /// is safe and gets further: SORT has stored nothing yet, and the keys stay deleted. Other writes need no
     /// check, because they touch only the keys that they name.
-    private static void requireBudget(Invocation in, Lookup lookup) {
-        if (lookup == Lookup.SOURCE_OF_WRITE && in.node().heapBudgetBytes() < 0) {
+    private void requireBudget(Invocation in, Lookup lookup) {
+        if (lookup == Lookup.SOURCE_OF_WRITE && propagation.isOverdrawn()) {
             throw new ErrorReply("OOM '" + in.spec().name()
                     + "' found more expired keys or fields than this node can delete and replicate in "
                     + "one command: try again");

@@ -50,7 +50,7 @@ public final class ServerDeletions {
     /// Whether active expiry and eviction must pause: too much data is still waiting to be written to the AOF, or
     /// deleting keys would abort a snapshot.
     boolean mustPause() {
-        return aofBuffer.bytes() > use.bufferLimits().valueBytes() / 2 || throttle.isSnapshotOutOfMemory();
+        return aofBuffer.bytes() > use.bufferLimits().queueBytes() / 2 || throttle.isSnapshotOutOfMemory();
     }
 
     void expired(Database database, StoredKey key) {

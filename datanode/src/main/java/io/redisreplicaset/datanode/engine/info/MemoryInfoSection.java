@@ -8,6 +8,7 @@ import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
+import io.redisreplicaset.datanode.heap.HeapSize;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import java.util.Locale;
 
@@ -45,7 +46,7 @@ public final class MemoryInfoSection {
                 .add("maxmemory_human", human(memoryUse.maxBytes()))
                 .add("maxmemory_policy", settings.get(Directives.MAX_MEMORY_POLICY));
         waste(lines, facts);
-        lines.add("mem_limit_heap", buffers.heapBytes())
+        lines.add("mem_limit_heap", Math.min(HeapSize.MAX_BYTES, budget.usableBytes()))
                 .add("mem_limit_buffers", buffers.bufferBytes())
                 .add("mem_limit_jvm", budget.reservedBytes())
                 .add("mem_limit_data", budget.ceilingBytes())
@@ -53,6 +54,8 @@ public final class MemoryInfoSection {
                 .add("mem_limit_sockets", memoryUse.socketLimitBytes())
                 .add("mem_sockets", memoryUse.socketBytes())
                 .add("mem_budget_free", memoryUse.freeBytes())
+                .add("mem_spilled_to_disk", memoryUse.spill().bytes())
+                .add("mem_largest_element", keyspace.memory().largestElementBytes())
                 .add("mem_detached_values", keyspace.memory().detachedBytes());
         lines.add("mem_not_counted_for_evict", facts.used() - memoryUse.countedBytes())
                 .add("mem_held_by_snapshot", keyspace.memory().heldBySnapshot())

@@ -28,15 +28,17 @@ public final class ClientEviction implements MemoryPressure.Clients {
     private final NodeStats stats;
     private final ClientRegistry clients;
     private final MemoryUse use;
+    private final MemoryReport report;
     private final Consumer<Client> remover;
 
     /// @param remover closes a client's connection, and forgets the client at once
     public ClientEviction(
-            Environment env, NodeStats stats, MemoryUse memoryUse, ClientRegistry clients, Consumer<Client> remover) {
+            Environment env, NodeStats stats, MemoryLimits limits, ClientRegistry clients, Consumer<Client> remover) {
         this.env = env;
         this.stats = stats;
         this.clients = clients;
-        this.use = memoryUse;
+        this.use = limits.use();
+        this.report = limits.report();
         this.remover = remover;
     }
 
@@ -80,17 +82,22 @@ public final class ClientEviction implements MemoryPressure.Clients {
     }
 
     @Override
-    public boolean closeLargest(long wantedBytes, long minBytes) {
-        return closeLargest(wantedBytes, client -> bytesOf(client) >= minBytes);
+    public boolean closeLargest(long wantedBytes, long minBytes, boolean isInCommand) {
+        return closeLargest(
+                wantedBytes,
+                client -> bytesOf(client) >= minBytes && !(isInCommand && client.isClosing()),
+                isInCommand ? ClientEviction::dropBuffers : this::remove);
     }
 
     @Override
     public boolean closeLargestStuck(long wantedBytes, long minBytes) {
         return closeLargest(
-                wantedBytes, client -> client.connection().pendingBytes() >= minBytes || hasStalledUpload(client));
+                wantedBytes,
+                client -> client.connection().pendingBytes() >= minBytes || hasStalledUpload(client),
+                this::remove);
     }
 
-    private boolean closeLargest(long wantedBytes, Predicate<Client> isLarge) {
+    private boolean closeLargest(long wantedBytes, Predicate<Client> isLarge, Consumer<Client> closer) {
         use.recountClients();
         List<Client> largestFirst = clients.all().stream()
                 .filter(client -> mayClose(client) && isLarge.test(client))
@@ -100,8 +107,8 @@ public final class ClientEviction implements MemoryPressure.Clients {
         for (int i = 0; i < largestFirst.size() && freed <= Math.max(0, wantedBytes); i++) {
             Client client = largestFirst.get(i);
             freed += bytesOf(client);
-            report("id=" + client.id() + " addr=" + client.connection().remoteAddress(), "buffers", bytesOf(client));
-            remove(client);
+            report.closed(client, bytesOf(client));
+            closer.accept(client);
         }
         return !largestFirst.isEmpty();
     }
@@ -110,21 +117,22 @@ public final class ClientEviction implements MemoryPressure.Clients {
     public void reset(AcceptedSocket socket, long kernelBytes) {
         Optional<Client> client = socket.client();
         String id = client.map(served -> "id=" + served.id() + " ").orElse("");
-        report(id + "addr=" + socket.remoteAddress(), "socket buffers", kernelBytes);
+        report.closed(id + "addr=" + socket.remoteAddress(), "socket buffers", kernelBytes);
         socket.reset();
-        client.ifPresent(this::remove);
-    }
-
-    private void report(String client, String buffers, long bytes) {
-        env.log()
-                .warning("Closing client " + client + ": memory is short, and its " + buffers + " take " + bytes
-                        + " bytes. Fix that client, or raise " + MemoryBudget.LIMIT_NAME);
-        stats.evictedClients++;
+        client.ifPresent(ClientEviction::dropBuffers);
     }
 
     private void remove(Client client) {
         remover.accept(client);
         client.connection().discardInput();
+    }
+
+    /// Closes the client, but leaves it in all tables until the event loop reports the close.
+    private static void dropBuffers(Client client) {
+        client.closeAfterReply();
+        client.connection().close();
+        client.connection().discardInput();
+        client.transaction(null);
     }
 
     /// Whether a shortage of memory may close the client now.

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine.limits;
 
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import java.util.Locale;
 
 /// The memory available for loading a data set.
@@ -20,7 +21,7 @@ public record LoadMemoryBudget(long usedBytes, long maxBytes, long hardLimitByte
     /// @param neededBytes the estimated total size of the data set
     public String refusal(long neededBytes) {
         return "the data needs " + (neededBytes > hardLimitBytes ? "about " + megabytes(neededBytes) : "more memory")
-                + ", and this node has " + megabytes(hardLimitBytes) + " for it. Raise " + MemoryBudget.LIMIT_NAME
+                + ", and this node has " + megabytes(hardLimitBytes) + " for it. Raise " + ErrorReply.MEMORY_LIMIT
                 + " to at least " + MemoryBudget.limitMibFor(Math.max(neededBytes, hardLimitBytes)) + "Mi";
     }
 

@@ -1,5 +1,7 @@
 package io.redisreplicaset.datanode.engine.limits;
 
+import io.redisreplicaset.datanode.memory.Memory;
+
 /// The limits derived from the memory of the container or the machine.
 ///
 /// ```
@@ -14,9 +16,10 @@ package io.redisreplicaset.datanode.engine.limits;
 /// @param limitBytes the memory that the process may use
 /// @param isContainer whether that is a cgroup limit rather than the whole machine
 /// @param loadBytes the largest data set that a restart, a full sync or a restore accepts
-/// @param ceilingBytes the size to which a running command, script or transaction may grow the data set
+/// @param ceilingBytes the size to which a command may grow the data set
 /// @param maxDataBytes the largest safe `maxmemory`
 /// @param defaultDataBytes `maxmemory` if none is configured
+
 public record MemoryBudget(
         long limitBytes,
         boolean isContainer,
@@ -25,8 +28,6 @@ public record MemoryBudget(
         long ceilingBytes,
         long maxDataBytes,
         long defaultDataBytes) {
-    /// How messages name the setting that gives a data node more memory.
-    public static final String LIMIT_NAME = "the memory limit (spec.resources.limits.memory in Kubernetes)";
 
     private static final long MIB = 1 << 20;
 
@@ -46,8 +47,7 @@ public record MemoryBudget(
     /// compiler do not shrink with the data.
     private static final long SMALL_POD_FIXED_BYTES = 132 * MIB;
 
-    /// A running command may exceed `maxmemory` by 1/16 of the process's memory limit. That is enough for the
-    /// largest allowed value.
+    /// A running command may exceed `maxmemory` by 1/16 of the process's memory limit.
     private static final int OVERSHOOT_DIVISOR = 16;
 
     /// A fixed reserve that is subtracted from the machine's memory to compute the default `maxmemory` outside a
@@ -100,6 +100,16 @@ public record MemoryBudget(
         return limitBytes - usableBytes;
     }
 
+    /// The size to which a script or transaction that has written may grow the data set.
+    long atomicCeilingBytes() {
+        return Math.max(ceilingBytes, loadBytes - marginBytes());
+    }
+
+    /// The largest data set that can still be read and loaded if it has an element of this size.
+    long bytesBesideElement(long elementBytes) {
+        return loadBytes - Memory.ELEMENT_COPIES * elementBytes;
+    }
+
     /// A safety margin that is kept free for small allocations, which go unnoticed until memory use is next measured.
     long marginBytes() {
         return Math.min(MAX_MARGIN_BYTES, usableBytes / 20);
@@ -119,6 +129,11 @@ public record MemoryBudget(
     /// The part of [#lowWaterBytes] that is worth evicting keys for.
     long headroomBytes() {
         return marginBytes() + usableBytes / 32;
+    }
+
+    /// The free memory below which output goes to disk. It is above the margin, where clients are closed.
+    long outputFloorBytes() {
+        return marginBytes() / 2 * 3;
     }
 
     /// The kernel memory that clients' sockets may take even if no memory is spare.

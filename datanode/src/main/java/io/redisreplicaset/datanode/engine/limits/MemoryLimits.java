@@ -10,9 +10,10 @@ public record MemoryLimits(
         PausedUploads uploads,
         UpstreamThrottle upstreamThrottle,
         OutputBufferBudget outputBudget,
-        PropagationBudget propagationBudget) {
-    /// Creates a size-limited buffer for client replies.
+        Reservations reservations,
+        MemoryReport report) {
+    /// Creates a writer for replies of any size.
     public RespWriter newReplies(int initialBytes) {
-        return new RespWriter(initialBytes, use.bufferLimits().replyBytes(), pressure::reserveHeap);
+        return new RespWriter(initialBytes, use.bufferLimits().replyBytes(), reservations);
     }
 }

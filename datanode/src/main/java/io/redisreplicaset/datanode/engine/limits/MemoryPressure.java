@@ -1,15 +1,11 @@
 package io.redisreplicaset.datanode.engine.limits;
 
-import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.client.Connection;
 import io.redisreplicaset.datanode.engine.port.AcceptedSocket;
 import io.redisreplicaset.datanode.engine.port.Clock;
-import io.redisreplicaset.datanode.heap.JavaHeap;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.memory.Memory;
-import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /// Keeps the process within its [MemoryBudget]. Large allocations are checked in advance, and total use is measured
 /// every millisecond. When memory runs short, these steps run in order until enough is free:
@@ -21,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 /// 5. Disconnect the clients with small buffers.
 /// 6. Evict keys or reject writes, even though `maxmemory` is not reached. Socket memory never causes this.
 ///
-/// A large client request triggers only step 1 before it is rejected. If it has a large argument, stalled clients are
-/// disconnected too. Replication and data loading matter more, and may trigger steps 1 to 5.
-public final class MemoryPressure implements Memory.Guard {
+/// A reservation with [Priority#CLIENT] triggers only step 1 before it is refused. For a large argument, stalled
+/// clients are disconnected too. The other priorities may trigger steps 1 to 5.
+public final class MemoryPressure {
     private static final long MEASURE_NANOS = 1_000_000;
 
-    /// Allocations of at least this size must leave a safety margin of memory free. For writes, see [#isLargeWrite].
-    private static final long LARGE_BYTES = 256 * 1024;
+    /// A snapshot that holds less than this is not worth aborting.
+    private static final long MIN_SNAPSHOT_BYTES = 256 * 1024;
 
     /// When memory is short, clients whose buffers reach this size are disconnected first. A normal client stays
     /// below it, even while the [WriteThrottle] delays its requests.
@@ -51,8 +47,9 @@ public final class MemoryPressure implements Memory.Guard {
     interface Clients {
         /// Disconnects the largest clients that use at least `minBytes` each, until `wantedBytes` are freed.
         ///
+        /// @param isInCommand whether a command is running, which may be iterating over the clients
         /// @return whether any client was disconnected
-        boolean closeLargest(long wantedBytes, long minBytes);
+        boolean closeLargest(long wantedBytes, long minBytes, boolean isInCommand);
 
         /// Disconnects stalled clients, largest first, until `wantedBytes` are freed. A client is stalled if it
         /// has `minBytes` of unread output, or has stopped in the middle of sending a large request.
@@ -70,27 +67,25 @@ public final class MemoryPressure implements Memory.Guard {
     private final Keyspace keyspace;
     private final Memory memory;
     private final WriteThrottle throttle;
-    private final FreeHeap heap;
-    private final ScriptHeap scriptHeap;
+
     private final SocketBudget sockets;
     private final Clock clock;
-    private Clients clients = (_, _) -> false;
+    private Clients clients = (_, _, _) -> false;
     private BooleanSupplier dropLaggingReplica = () -> false;
-    private BooleanSupplier isApplyingOrLoading = () -> false;
+
     private boolean hasClosedClients;
     private long nextMeasureNanos;
     private long nextDefragNanos;
     private long nextForcedNanos;
 
-    public MemoryPressure(MemoryUse use, Keyspace keyspace, WriteThrottle throttle, JavaHeap heap, Clock clock) {
+    public MemoryPressure(MemoryUse use, Keyspace keyspace, WriteThrottle throttle, Clock clock) {
         this.clock = clock;
         this.nextForcedNanos = clock.nanos();
         this.use = use;
         this.keyspace = keyspace;
         this.memory = keyspace.memory();
         this.throttle = throttle;
-        this.heap = new FreeHeap(heap);
-        this.scriptHeap = new ScriptHeap(heap);
+
         this.nextMeasureNanos = clock.nanos();
         this.nextDefragNanos = clock.nanos();
         this.sockets = new SocketBudget(use, this::reset, clock.nanos());
@@ -100,14 +95,9 @@ public final class MemoryPressure implements Memory.Guard {
         return sockets;
     }
 
-    /// Starts guarding allocations, and sets how clients are disconnected to free memory.
-    ///
-    /// @param outranksClients whether the node is applying replicated writes or loading data. Clients may be
-    ///     disconnected to free memory for that work
-    public void connect(Clients closer, BooleanSupplier outranksClients) {
+    /// Sets how clients are disconnected to free memory.
+    public void connect(Clients closer) {
         clients = closer;
-        isApplyingOrLoading = outranksClients;
-        memory.guard(this);
     }
 
     /// Sets the callback that frees memory by disconnecting a lagging replica.
@@ -141,7 +131,7 @@ public final class MemoryPressure implements Memory.Guard {
         }
         keyspace.beginCompaction(true);
 
-        if (!recover(use.budget().marginBytes(), toleratedBytes())) {
+        if (!recover(use.budget().marginBytes(), toleratedBytes(), false)) {
             // An I/O thread frees the buffers of a closed client only later, so the next round may find enough.
             if (!hasClosedClients) {
                 use.lowerDataLimit();
@@ -169,105 +159,51 @@ public final class MemoryPressure implements Memory.Guard {
         }
     }
 
-    // ---- Checking whether the data set may grow
+    // ---- Freeing memory for a reservation
 
-    @Override
-    public boolean extendsSnapshotBudget() {
-        return throttle.protectsSnapshot() && use.freeBytes() > 0;
-    }
-
-    @Override
-    public boolean affords(long bytes) {
-        if (!isWithinCeiling(bytes)) {
-            return false;
-        }
+    /// Frees `bytes` by the steps that the priority allows.
+    ///
+    /// @param isLarge whether the margin should stay free too
+    boolean obtain(long bytes, boolean isLarge, Priority priority) {
         if (isPlentiful(bytes)) {
             return true;
         }
-        return isApplyingOrLoading.getAsBoolean() ? recover(bytes) : obtainForClient(bytes, isLargeWrite(bytes));
+        return isConceivable(bytes)
+                && switch (priority) {
+                    case CLIENT -> obtainForClient(bytes, isLarge);
+                    case ATOMIC ->
+                        obtainForCommand(bytes, isLarge ? use.budget().marginBytes() : 0);
+                    case STREAM -> obtainForStream(bytes);
+                };
     }
 
-    /// Unless a snapshot depends on the margin, writes of medium size may use it too. The next poll restores it by
-    /// closing slow readers.
-    private boolean isLargeWrite(long bytes) {
-        return bytes >= (throttle.protectsSnapshot() ? LARGE_BYTES : SnapshotThrottle.LARGE_BYTES);
+    /// False if the data leaves too little even without any buffer, so that no client is closed in vain.
+    private boolean isConceivable(long bytes) {
+        return bytes <= use.budget().usableBytes() - (keyspace.hasPendingLazyFree() ? 0 : memory.compactedBytes());
     }
 
-    /// Whether the data set may grow by `moreBytes`. Always true for replicated writes, which the master has
-    /// already checked, and while loading an RDB or AOF, which has its own higher limit.
-    public boolean isWithinCeiling(long moreBytes) {
-        return memory.compactedBytes() + moreBytes <= use.budget().ceilingBytes() || isApplyingOrLoading.getAsBoolean();
+    private boolean obtainForCommand(long bytes, long marginBytes) {
+        return reclaim(bytes + marginBytes, true) || recover(bytes + marginBytes / 2, 0, true);
     }
 
-    // ---- Reserving memory for clients and scripts
-
-    /// Reserves memory on the heap or in a buffer. It closes no connection, so any code may call it.
-    public boolean reserve(long bytes) {
-        boolean fits = isPlentiful(bytes) || obtainForClient(bytes);
-        if (fits) {
-            use.reserved(bytes);
-        }
-        return fits;
+    /// Whether `bytes` are spare, after a GC if that is likely to free much.
+    boolean hasSpare(long bytes) {
+        long wanted = bytes + use.budget().lowWaterBytes();
+        return isPlentiful(bytes)
+                || isFree(wanted)
+                || (use.process().reclaimableBytes() > use.budget().lowWaterBytes() && reclaim(wanted, false));
     }
 
-    public boolean reserveHeap(long bytes) {
-        return heap.has(bytes) && reserve(bytes);
+    /// Disconnects stalled clients. Their buffers can leave too little memory for any large write, yet not so little
+    /// that a poll disconnects them.
+    boolean closeStalledFor(long bytes) {
+        return isConceivable(bytes)
+                && (clients.closeLargestStuck(bytes, LARGE_CLIENT_BYTES) || sockets.closeSlowReaders())
+                && reclaim(bytes, true);
     }
 
-    public boolean reserveHeapForRequests(long bytes) {
-        return heap.hasForRequests(bytes) && reserve(bytes);
-    }
-
-    /// How much of `wantedBytes` a command may allocate on the heap without another check. Memory that could be
-    /// freed by a GC or by aborting the running snapshot counts as available.
-    long obtainableBytes(long wantedBytes) {
-        long obtainable =
-                use.freeBytes() + memory.heldBySnapshot() + use.process().reclaimableBytes();
-        return Math.min(wantedBytes, Math.max(obtainable, use.budget().marginBytes()));
-    }
-
-    /// Returns how much memory a script may allocate before it must ask again: at least `wantedBytes`, or 0 if
-    /// they are not available.
-    public long grantToScript(long wantedBytes) {
-        long offeredBytes = scriptHeap.grant(wantedBytes);
-        use.measure();
-        return offeredBytes >= wantedBytes && reserve(wantedBytes)
-                ? Math.clamp(use.freeBytes() / 4, wantedBytes, offeredBytes)
-                : 0;
-    }
-
-    /// Must be called when a script, a function or the loading of a library has ended.
-    public void scriptIsOver() {
-        scriptHeap.scriptIsOver();
-    }
-
-    /// Allocates off-heap memory for a large request argument.
-    ///
-    /// @param earlierBytes the size of the request's earlier off-heap arguments
-    /// @return the off-heap buffer, or null if memory is short
-    public @Nullable SharedBytes allocateArgument(int length, long earlierBytes) {
-        if (earlierBytes + length > use.bufferLimits().requestBytes()) {
-            return null;
-        }
-        SharedBytes bytes = allocateForClient(length);
-        // If the allocation failed, disconnect stalled clients and retry. Their buffers can leave too little memory for
-        // any large write, yet not so little that the regular cleanup disconnects them.
-        return bytes == null
-                        && (clients.closeLargestStuck(length, LARGE_CLIENT_BYTES) || sockets.closeSlowReaders())
-                        && reclaim(length, true)
-                ? allocateForClient(length)
-                : bytes;
-    }
-
-    public @Nullable SharedBytes allocateForClient(int length) {
-        memory.freeReleased();
-        boolean isWithinCap =
-                memory.detachedBytes() + length <= use.bufferLimits().detachedBytes();
-        return isWithinCap && obtainForClient(length) ? allocate(length) : null;
-    }
-
-    private boolean obtainForClient(long bytes) {
-        return obtainForClient(bytes, bytes >= LARGE_BYTES);
+    boolean closeClientsFor(long bytes, Priority priority) {
+        return clients.closeLargest(bytes, SMALL_CLIENT_BYTES, priority == Priority.ATOMIC);
     }
 
     /// @param isLarge whether the allocation must leave the margin free
@@ -286,40 +222,6 @@ public final class MemoryPressure implements Memory.Guard {
         return reclaim(wanted, isForced) || (!yieldsToSnapshot && endSnapshotFor(wanted));
     }
 
-    // ---- Reserving memory for the replication stream and the AOF
-
-    /// Allocates off-heap memory for a large argument from the replication stream or the AOF, disconnecting clients
-    /// if needed. Must be called between commands.
-    ///
-    /// @return null only if the data set itself leaves no memory for it
-    public @Nullable SharedBytes allocateForStream(int length) {
-        return obtainForStream(length) ? allocate(length) : null;
-    }
-
-    /// Frees heap for a replicated command, disconnecting clients if needed. Must be called between commands.
-    public void clearHeapForStream(long bytes) {
-        boolean _ = reserveHeapForStream(bytes, 0);
-    }
-
-    /// Like [#clearHeapForStream], and returns whether the memory is available.
-    ///
-    /// @param copyBytes further short-lived copies, which may use the heap's reserve
-    public boolean reserveHeapForStream(long bytes, long copyBytes) {
-        long total = bytes + copyBytes;
-        boolean hasHeap = heap.hasForStream(total);
-        while (!hasHeap && clients.closeLargest(total, SMALL_CLIENT_BYTES)) {
-            hasHeap = heap.hasForStream(total);
-        }
-        // The master had a margin free. Borrowing another from the JVM's reserve covers a JIT compilation here.
-        long borrowed = Math.min(copyBytes, use.budget().marginBytes());
-        boolean hasMemory = isPlentiful(total) || obtainForStream(total) || isFree(total - borrowed);
-        boolean fits = hasMemory && (hasHeap || heap.has(bytes));
-        if (fits) {
-            use.reserved(bytes);
-        }
-        return fits;
-    }
-
     /// Defragments synchronously if memory is low, because replicated commands cannot wait for background
     /// defragmentation.
     public void beforeStreamCommand(long nowNanos) {
@@ -333,28 +235,29 @@ public final class MemoryPressure implements Memory.Guard {
     private boolean obtainForStream(long bytes) {
         long wanted = bytes + use.budget().marginBytes();
         // Defragmentation is tried twice: it cannot run during a snapshot, and `recover` may abort that snapshot.
-        return reclaim(wanted, true) || defragment(wanted) || recover(wanted) || defragment(wanted) || isFree(bytes);
+        return reclaim(wanted, true)
+                || defragment(wanted)
+                || recover(wanted, 0, false)
+                || defragment(wanted)
+                || isFree(bytes);
     }
 
     // ---- Freeing memory during a shortage
 
-    private boolean recover(long bytes) {
-        return recover(bytes, 0);
-    }
-
     /// @param toleratedBytes a shortage that is worth closing only slow readers and large clients
-    private boolean recover(long bytes, long toleratedBytes) {
+    private boolean recover(long bytes, long toleratedBytes, boolean isInCommand) {
         return reclaim(bytes, bytes > use.budget().marginBytes())
                 || repeat(sockets::closeSlowReaders, bytes)
-                || repeat(() -> closeLargest(bytes - use.freeBytes(), LARGE_CLIENT_BYTES), bytes)
+                || repeat(() -> closeLargest(bytes - use.freeBytes(), LARGE_CLIENT_BYTES, isInCommand), bytes)
                 || use.freeBytes() >= bytes - toleratedBytes
                 || repeat(this::endSnapshot, bytes)
                 || repeat(dropLaggingReplica, bytes)
-                || repeat(() -> closeLargest(bytes - use.freeBytes(), SMALL_CLIENT_BYTES), bytes);
+                || repeat(() -> closeLargest(bytes - use.freeBytes(), SMALL_CLIENT_BYTES, isInCommand), bytes);
     }
 
-    private boolean closeLargest(long wantedBytes, long minBytes) {
-        boolean hasClosed = clients.closeLargest(wantedBytes, minBytes) || sockets.closeLargest(wantedBytes, minBytes);
+    private boolean closeLargest(long wantedBytes, long minBytes, boolean isInCommand) {
+        boolean hasClosed =
+                clients.closeLargest(wantedBytes, minBytes, isInCommand) || sockets.closeLargest(wantedBytes, minBytes);
         hasClosedClients |= hasClosed;
         return hasClosed;
     }
@@ -375,7 +278,7 @@ public final class MemoryPressure implements Memory.Guard {
     }
 
     /// Runs pending lazy frees, then a GC if needed, and returns whether `bytes` are free.
-    private boolean reclaim(long bytes, boolean isForced) {
+    boolean reclaim(long bytes, boolean isForced) {
         if (isFree(bytes)) {
             return true;
         }
@@ -395,7 +298,7 @@ public final class MemoryPressure implements Memory.Guard {
     /// Aborts the running snapshot to free its copy-on-write memory. A snapshot that uses almost none keeps
     /// running, so that a node that is out of memory can still save.
     private boolean endSnapshot() {
-        boolean helps = memory.heldBySnapshot() >= LARGE_BYTES;
+        boolean helps = memory.heldBySnapshot() >= MIN_SNAPSHOT_BYTES;
         if (helps) {
             memory.abortSnapshot();
         }
@@ -411,7 +314,7 @@ public final class MemoryPressure implements Memory.Guard {
     }
 
     /// Whether so much memory was free at the last measurement that `bytes` can be allocated without measuring again.
-    private boolean isPlentiful(long bytes) {
+    boolean isPlentiful(long bytes) {
         return use.freeBytes() - memory.idleBytes() >= bytes + use.budget().lowWaterBytes();
     }
 
@@ -422,13 +325,5 @@ public final class MemoryPressure implements Memory.Guard {
             memory.purge();
         }
         return use.freeBytes() >= bytes;
-    }
-
-    private @Nullable SharedBytes allocate(int length) {
-        try {
-            return keyspace.allocateDetached(length);
-        } catch (MemoryRefusedException _) {
-            return null;
-        }
     }
 }

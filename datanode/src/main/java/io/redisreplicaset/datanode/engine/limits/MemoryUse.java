@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine.limits;
 
+import io.redisreplicaset.datanode.buffer.Spill;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.stats.MemoryUsage;
@@ -25,6 +26,7 @@ public final class MemoryUse {
     private BufferLimits bufferLimits = BufferLimits.NONE;
     private MemoryBudget budget;
     private ProcessMemory process = ProcessMemory.NONE;
+    private Spill spill = Spill.NONE;
 
     /// The memory used for everything except keys and values: the last measurement ([ProcessMemory#usedBytes]),
     /// plus allocations announced since then.
@@ -75,6 +77,14 @@ public final class MemoryUse {
 
     ProcessMemory process() {
         return process;
+    }
+
+    public void spill(Spill disk) {
+        spill = disk;
+    }
+
+    public Spill spill() {
+        return spill;
     }
 
     public void bufferLimits(BufferLimits limits) {
@@ -149,7 +159,7 @@ public final class MemoryUse {
 
     private boolean isNearLimit() {
         return countedBytes() > maxBytes - maxBytes / 100
-                || memory.compactedBytes() > maxCompactedBytes - maxCompactedBytes / 100;
+                || memory.compactedBytes() > dataLimitBytes() - dataLimitBytes() / 100;
     }
 
     /// Records whether eviction failed to bring memory use below `maxmemory`.
@@ -182,7 +192,16 @@ public final class MemoryUse {
     /// Whether memory use is so high that keys must be evicted or writes rejected. Space that large values have
     /// allocated but not filled counts as used, since defragmentation cannot free it.
     public boolean isOverLimit() {
-        return countedBytes() > maxBytes || memory.compactedBytes() > maxCompactedBytes;
+        return countedBytes() > maxBytes || memory.compactedBytes() > dataLimitBytes();
+    }
+
+    private long dataLimitBytes() {
+        return Math.min(maxCompactedBytes, readableBytes() - budget.marginBytes());
+    }
+
+    /// The largest data set that leaves memory to read and to load the largest element.
+    long readableBytes() {
+        return budget.bytesBesideElement(memory.largestElementBytes());
     }
 
     /// How much more memory the process may use; negative if it is over its limit. Empty pages that the allocator

@@ -1,52 +1,38 @@
 package io.redisreplicaset.datanode.engine.limits;
 
+import io.redisreplicaset.datanode.buffer.Chunks;
+import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.client.Client;
-import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.client.Connection;
-import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.engine.propagation.ReplyGate;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
-import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
-/// Limits the total size of all unsent client output, including replies that wait for replica acks. Without a limit,
-/// clients could exhaust the buffer pool that replication also uses, which would end the process.
+/// Flow control for unsent client output, including replies that wait for replica acks.
 ///
-/// A client with much unsent output first has its next request delayed. If that is not enough, clients are
-/// disconnected: slow readers before others, and those with the most output first.
+/// A client with much unsent output has its next request delayed. What it is owed nevertheless goes into chunks, which
+/// may be on disk. It is disconnected only when neither memory nor disk has space.
 public final class OutputBufferBudget {
-    /// A client's requests are delayed once its unread output exceeds 1/64 of the limit for all clients. Output up
-    /// to [ReplyGate#MAX_HELD_BYTES_PER_CLIENT] is always allowed.
-    private static final int CLIENT_DIVISOR = 64;
+    /// A client's requests wait while it has this much unread output, and 1/16 of the window for held replies.
+    private static final long MIN_UNREAD_BYTES = ReplyGate.MAX_HELD_BYTES_PER_CLIENT;
 
-    /// All reads and writes are delayed once the replies that wait for replica acks fill 1/4 of the total output limit.
-    private static final int HELD_DIVISOR = 4;
+    private static final int UNREAD_DIVISOR = 16;
 
-    /// When total client output exceeds its limit, clients are disconnected until it is 1/16 below the limit. That
-    /// margin keeps the next reply from triggering another scan of all clients.
-    private static final int SPARE_DIVISOR = 16;
+    /// Output goes into chunks if the client has this much unread already.
+    private static final long MAX_BUFFERED_BYTES = 4 << 20;
 
-    private static final int SMALL_REPLY_BYTES = 1024;
+    /// Each client gets this much output without a reservation.
+    private static final int FREE_BYTES = 2048;
 
-    private record Share(Client client, long bytes) {}
-
-    private final ClientRegistry clients;
     private final ReplyGate gate;
-    private final NodeLog log;
-    private final MemoryPressure pressure;
-    private final LongSupplier maxBytes;
+    private final MemoryUse use;
+    private final Reservations reservations;
+    private final MemoryReport report;
 
-    /// An upper bound on pending output: the last exact count plus all output queued since.
-    private long estimatedBytes;
-
-    public OutputBufferBudget(
-            ClientRegistry clients, ReplyGate gate, NodeLog log, MemoryPressure pressure, LongSupplier maxBytes) {
-        this.pressure = pressure;
-        this.clients = clients;
+    public OutputBufferBudget(ReplyGate gate, MemoryUse use, Reservations reservations, MemoryReport report) {
         this.gate = gate;
-        this.log = log;
-        this.maxBytes = maxBytes;
+        this.use = use;
+        this.reservations = reservations;
+        this.report = report;
     }
 
     /// Whether the client's next request must wait because too much output is still unsent.
@@ -56,92 +42,45 @@ public final class OutputBufferBudget {
     public boolean postpones(Client client, boolean touchesData) {
         if (gate.heldBytes() > ReplyGate.MAX_HELD_BYTES_PER_CLIENT
                 && (client.heldBytes() > ReplyGate.MAX_HELD_BYTES_PER_CLIENT
-                        || (touchesData && gate.heldBytes() > maxBytes.getAsLong() / HELD_DIVISOR))) {
+                        || (touchesData && gate.heldBytes() > use.bufferLimits().heldReplyBytes()))) {
             return true;
         }
         Connection connection = client.connection();
         long unread = connection.pendingBytes();
         // Delay a client that is not reading its replies, with two exceptions. A client that is still sending a long
         // pipeline may read only afterwards, so it would deadlock. A subscriber must still be able to unsubscribe.
-        return unread > ReplyGate.MAX_HELD_BYTES_PER_CLIENT
-                && unread > maxBytes.getAsLong() / CLIENT_DIVISOR
+        return unread > MIN_UNREAD_BYTES
+                && unread > use.bufferLimits().heldReplyBytes() / UNREAD_DIVISOR
                 && connection.inputBytes() <= Connection.MAX_BYTES_AHEAD
                 && client.subscriptions().count() == 0;
     }
 
-    /// Reserves output buffer space for a reply. To make space it may disconnect any client, even `receiver`.
+    /// Reserves a network buffer for output.
     ///
-    /// @param replyBytes the bytes to buffer. Large values do not count, because they are sent without copying
-    public void reserveOutput(Client receiver, int replyBytes) {
-        keepWithinCap(receiver, replyBytes);
-        if (replyBytes > SMALL_REPLY_BYTES && !pressure.reserve(replyBytes) && receiver.isOrdinary()) {
-            log.warning("Closing client id=" + receiver.id() + " addr="
-                    + receiver.connection().remoteAddress() + ": there is no memory for its " + replyBytes
-                    + " bytes of output. Raise " + MemoryBudget.LIMIT_NAME);
+    /// @return false if the caller must try [#store], and then [#reserveOrClose]
+    public boolean reserveBuffer(Client receiver, int bytes) {
+        long unread = receiver.connection().pendingBytes();
+        return unread + receiver.heldBytes() + bytes < FREE_BYTES
+                || (unread < MAX_BUFFERED_BYTES
+                        && reservations.reserveBuffer(
+                                ReplyGate.costOf(bytes), use.budget().outputFloorBytes()));
+    }
+
+    /// Copies output into a chunk; null if there is no space. A monitor gets none, so that no writer waits for the disk
+    /// because of it.
+    public @Nullable SharedBytes store(Client receiver, byte[] bytes, int offset, int length) {
+        return length < Chunks.MIN_OFF_HEAP_BYTES || receiver.isMonitor() || !receiver.isOrdinary()
+                ? null
+                : reservations.store(bytes, offset, length);
+    }
+
+    /// Reserves a network buffer from the last free memory, or else disconnects the receiver.
+    public boolean reserveOrClose(Client receiver, int bytes) {
+        boolean fits = reservations.reserveBuffer(ReplyGate.costOf(bytes), 0) || !receiver.isOrdinary();
+        if (!fits) {
+            report.closed(receiver, receiver.connection().pendingBytes() + bytes);
             gate.drop(receiver);
         }
-    }
-
-    private void keepWithinCap(Client receiver, int replyBytes) {
-        long max = maxBytes.getAsLong();
-        estimatedBytes += ReplyGate.costOf(replyBytes);
-        if (estimatedBytes <= max) {
-            return;
-        }
-        List<Share> largestFirst = count(receiver, replyBytes);
-        estimatedBytes = largestFirst.stream().mapToLong(Share::bytes).sum();
-        long lingeringBytes = 0;
-        long target = max - max / SPARE_DIVISOR;
-        if (estimatedBytes <= target) {
-            return;
-        }
-        for (Share share : inClosingOrder(largestFirst, estimatedBytes - target)) {
-            if (estimatedBytes <= target) {
-                break;
-            }
-            close(share, max);
-            estimatedBytes -= share.bytes;
-            lingeringBytes += share.client.connection().pendingBytes();
-        }
-        // Keep counting the buffers of the clients that were just disconnected, because I/O threads free them only
-        // later.
-        estimatedBytes += lingeringBytes;
-        if (estimatedBytes > max + max / SPARE_DIVISOR && replyBytes > SMALL_REPLY_BYTES) {
-            close(new Share(receiver, replyBytes), max);
-        }
-    }
-
-    /// Slow readers go first, unless closing them all would not be enough. Then another client is the cause.
-    private static List<Share> inClosingOrder(List<Share> largestFirst, long excessBytes) {
-        List<Share> slow = largestFirst.stream()
-                .filter(share -> share.client.connection().isSlowReader())
-                .toList();
-        return slow.stream().mapToLong(Share::bytes).sum() >= excessBytes ? slow : largestFirst;
-    }
-
-    private List<Share> count(Client receiver, int replyBytes) {
-        List<Share> shares = new ArrayList<>();
-        for (Client client : clients.all()) {
-            long bytes = client.connection().pendingBytes()
-                    + client.heldBytes()
-                    - client.connection().sharedOutputBytes()
-                    + (client.equals(receiver) ? replyBytes : 0);
-            if (bytes > 0 && client.kind() == Client.Kind.NORMAL) {
-                shares.add(new Share(client, bytes));
-            }
-        }
-        shares.sort(Comparator.comparingLong(Share::bytes).reversed());
-        return shares;
-    }
-
-    private void close(Share share, long max) {
-        Client client = share.client;
-        if (!client.isClosing()) {
-            log.warning(
-                    "Client id=" + client.id() + " addr=" + client.connection().remoteAddress()
-                            + " closed for overcoming of output buffer limits: " + share.bytes
-                            + " bytes are pending, and the limit for all clients is " + max);
-        }
-        gate.drop(client);
+        return fits;
     }
 }

@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine.limits;
 
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.client.Connection.StopReason;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import java.util.LinkedHashMap;
@@ -10,11 +11,13 @@ import java.util.Map;
 /// Clients whose large argument waits in the socket, because it takes its memory as soon as it starts to arrive.
 public final class PausedUploads {
     private final WriteThrottle throttle;
+    private final ClientRegistry clients;
 
     /// The clients that are not being read, each with the length of the argument that it is sending.
     private final Map<Client, Integer> uploads = new LinkedHashMap<>();
 
-    public PausedUploads(WriteThrottle throttle) {
+    public PausedUploads(WriteThrottle throttle, ClientRegistry clients) {
+        this.clients = clients;
         this.throttle = throttle;
     }
 
@@ -25,6 +28,7 @@ public final class PausedUploads {
         boolean waits = client.isOrdinary() && throttle.holdsUpload(length);
         if (waits) {
             uploads.put(client, length);
+            clients.beginsToWait(client);
             client.connection().readMore(false, StopReason.NO_MEMORY);
         }
         return waits;

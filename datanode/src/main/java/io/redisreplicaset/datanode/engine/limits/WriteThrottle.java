@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine.limits;
 
+import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.Transaction;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
@@ -98,9 +99,12 @@ public final class WriteThrottle {
         return snapshot != null && !snapshot.isStalled() && waitsForSnapshot(bytes);
     }
 
-    /// The most memory that a large argument may need. Its command is not known yet.
+    /// The memory that a large argument probably needs. Its command is not known yet, but the largest are mostly
+    /// strings, which are not copied.
     long peakBytes(int length) {
-        return length <= use.bufferLimits().elementsBytes() ? (long) ELEMENT_COPIES * length : length;
+        return length <= Math.max(SharedBytes.MIN_BYTES, use.bufferLimits().queueBytes() / 2)
+                ? (long) ELEMENT_COPIES * length
+                : length;
     }
 
     // ---- Delaying clients

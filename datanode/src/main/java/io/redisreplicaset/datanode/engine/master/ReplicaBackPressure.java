@@ -163,8 +163,7 @@ public final class ReplicaBackPressure {
     }
 
     /// Applies `repl-throttle`. A user who has lowered the output buffer limit wants outside replicas disconnected
-    /// there.
-    /// A replica in a quorum mode would delay commits for them.
+    /// there. A replica in a quorum mode would delay commits for them. Only tools such as `redis-cli` send SYNC.
     private boolean mayThrottleFor(ReplicaPeer peer, BacklogReader reader) {
         String policy = env.settings().get(Directives.REPL_THROTTLE);
         if (peer.hello != null) {
@@ -175,6 +174,7 @@ public final class ReplicaBackPressure {
                 && hardBytes < Directives.OUTPUT_LIMITS.defaultValue().replica().hardBytes();
         return policy.equals("all")
                 || (policy.equals("auto")
+                        && peer.usesPsync()
                         && !isLowered
                         && !isQuorumReplica
                         && (reader.lagBytes() == 0 || peer.throttle.catchUpNanos() < MAX_OUTSIDE_CATCH_UP_NANOS));

@@ -79,7 +79,7 @@ public final class ReplicaPeer {
     private @Nullable FullSyncTransfer transfer;
 
     /// Whether the replica gets a replication id and offset in `+FULLRESYNC`; false for SYNC.
-    private boolean usesPsync;
+    private boolean usesPsync = true;
 
     ReplicaPeer(Client client, ReplicaOutput output, long nowNanos) {
         this.throttle = new CatchUpThrottle(nowNanos);

@@ -296,8 +296,7 @@ public final class ReplicaRegistry {
     public void tick(long nowNanos) {
         Settings settings = env.settings();
         long timeoutNanos = settings.getLong(Directives.REPL_TIMEOUT_SECONDS) * NANOS_PER_SECOND;
-        OutputLimitWatch.Limits limits =
-                limits(settings, memoryLimits.use().bufferLimits().outputBytes());
+        OutputLimitWatch.Limits limits = limits(settings, maxHeldBytes());
         for (ReplicaPeer peer : List.copyOf(attached)) {
             switch (peer.due(timeoutNanos, nowNanos)) {
                 case NOTHING -> {}
@@ -329,13 +328,18 @@ public final class ReplicaRegistry {
     /// periodic check is not enough: a spike of writes could use up all buffer memory first, which ends the
     /// process.
     private void keepWithinBuffers() {
-        long limitBytes = memoryLimits.use().bufferLimits().outputBytes();
+        long limitBytes = maxHeldBytes();
         for (int i = attached.size() - 1; i >= 0; i--) {
             if (attached.get(i).heldBytes() > limitBytes || blocksDisk(attached.get(i), limitBytes)) {
                 dropOverLimit(attached.get(i));
             }
         }
         backlog.keepWithinMemory();
+    }
+
+    private long maxHeldBytes() {
+        long window = memoryLimits.use().bufferLimits().outputBytes();
+        return window + Math.min(Long.MAX_VALUE - window, writePath.stream().largestWriteBytes());
     }
 
     /// Whether a replica for which no writer waits has filled the disk backlog. It must go before the memory is full

@@ -114,6 +114,11 @@ final class MemberBusy implements ScriptMember, BusyClock.Listener {
     }
 
     @Override
+    public boolean hasReplicaAt(long offset) {
+        return machine.membership().hasReplicaAt(offset);
+    }
+
+    @Override
     public void resign(long nowNanos) {
         machine.applyEffects(machine.membership().resign(nowNanos));
     }

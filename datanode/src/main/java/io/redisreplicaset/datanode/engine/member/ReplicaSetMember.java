@@ -127,7 +127,7 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
                 diagnostics.stats(),
                 dataset,
                 writePath,
-                memoryLimits.pressure(),
+                memoryLimits.reservations(),
                 clientState.clients(),
                 ports,
                 history);

@@ -84,6 +84,6 @@ final class StatusWatchers {
         scratch.protocol(watcher.protocol());
         writeHeader(scratch, event);
         status.accept(scratch);
-        watcher.pushes().deliver(scratch.buffer(), 0, scratch.length());
+        watcher.pushes().deliver(scratch);
     }
 }

@@ -70,6 +70,11 @@ public record BusyLimits(long busyMillis, long detectionMillis) {
         return busyMillis - detectionMillis / 4;
     }
 
+    /// How long a master that asks to be replaced waits for that.
+    public long failoverMillis() {
+        return Math.max(MIN_FAILOVER_MILLIS, 5 * detectionMillis);
+    }
+
     private long stallMillis() {
         return Math.min(busyMillis, MAX_STALL_MILLIS);
     }

@@ -36,6 +36,9 @@ public interface ProcessMemory {
     /// @param isForced do it even if it was just done and nothing has grown since
     default void shrink(boolean isForced) {}
 
+    /// Records that objects which survived the last [#shrink] may have become garbage.
+    default void expectGarbage() {}
+
     /// Triggers a GC once the heap grows by more than `bytes`, even during a command.
     default void limitHeapGrowth(long bytes) {}
 }

@@ -11,6 +11,9 @@ public interface ScriptMember {
     /// Whether writes are blocked only because the operator has paused them for a planned change of master.
     boolean isOnlyPaused(long nowNanos);
 
+    /// Whether a connected replica of this master has reported at least this offset.
+    boolean hasReplicaAt(long offset);
+
     /// Gives up the master's role if there are peers, so that one of them takes over.
     void resign(long nowNanos);
 }

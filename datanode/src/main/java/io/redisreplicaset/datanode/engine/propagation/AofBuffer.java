@@ -2,7 +2,6 @@ package io.redisreplicaset.datanode.engine.propagation;
 
 import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.command.AppendOnlyControl;
-import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.persistence.aof.CommandWriter;
@@ -28,7 +27,7 @@ public final class AofBuffer {
     private AppendOnlyControl file = AppendOnlyControl.NONE;
 
     // The writes of the current request.
-    private final PropagationBuffer gathered = new PropagationBuffer();
+    private final PropagationBuffer gathered;
     private int changes;
     private int firstDatabase;
     private int lastDatabase;
@@ -54,6 +53,7 @@ public final class AofBuffer {
     public AofBuffer(
             Clock clock, ReplyGate replies, QueryBufferBudget queryBufferBudget, Runnable allowOverwritingFiles) {
         this.clock = clock;
+        this.gathered = new PropagationBuffer(queryBufferBudget.memory());
         this.replies = replies;
         this.queryBufferBudget = queryBufferBudget;
         this.allowOverwritingFiles = allowOverwritingFiles;
@@ -89,13 +89,8 @@ public final class AofBuffer {
         return gathered;
     }
 
-    long gatheredBytes() {
-        return gathered.bytes();
-    }
-
-    /// The heap needed to replay the current request's writes from the AOF as one transaction.
-    long replayBytes() {
-        return HeapBudget.ofChanges(changes, gathered.bytes());
+    PropagationBuffer gathered() {
+        return gathered;
     }
 
     /// Queues the completed request's writes for the AOF.

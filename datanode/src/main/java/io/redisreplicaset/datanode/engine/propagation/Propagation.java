@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine.propagation;
 
-import io.redisreplicaset.datanode.command.HeapBudget;
+import io.redisreplicaset.datanode.buffer.BufferMemory;
+import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.Rewrite;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
@@ -27,7 +28,7 @@ public final class Propagation {
 
     private final ReplicationStream stream;
     private final AofBuffer aofBuffer;
-    private final PropagationBuffer gathered = new PropagationBuffer();
+    private final PropagationBuffer gathered;
 
     /// Holds the SELECT for the request's first write. It is kept separately so that it can be sent before MULTI.
     private final PropagationBuffer opening = new PropagationBuffer();
@@ -44,7 +45,8 @@ public final class Propagation {
     private @Nullable TimeRecords times;
     private boolean hasChangedData;
 
-    public Propagation(ReplicationStream stream, AofBuffer aofBuffer) {
+    public Propagation(ReplicationStream stream, AofBuffer aofBuffer, BufferMemory memory) {
+        this.gathered = new PropagationBuffer(memory);
         this.aofBuffer = aofBuffer;
         this.stream = stream;
     }
@@ -115,11 +117,19 @@ public final class Propagation {
         return streamDatabase;
     }
 
-    /// The heap needed for the current request's buffered writes. A replica and an AOF replay must buffer them too,
-    /// so this returns the largest of the three amounts.
+    /// The size of the current request's buffered writes.
     public long gatheredBytes() {
-        return Math.max(
-                HeapBudget.ofChanges(changes, gathered.bytes()) + aofBuffer.gatheredBytes(), aofBuffer.replayBytes());
+        return Math.max(gathered.bytes(), aofBuffer.gathered().bytes());
+    }
+
+    /// How often a write is buffered: for the replication stream, for the AOF, or both.
+    public int copies() {
+        return (stream.hasBacklog() ? 1 : 0) + (aofBuffer.takesChanges() ? 1 : 0);
+    }
+
+    /// Whether neither memory nor disk had space for the last buffered writes. The request must not write more.
+    public boolean isOverdrawn() {
+        return gathered.isOverdrawn() || aofBuffer.gathered().isOverdrawn();
     }
 
     /// Buffers the command, or its rewritten form, for replication and the AOF.
@@ -178,7 +188,7 @@ public final class Propagation {
     private static List<Rewrite> shared(Invocation in) {
         Request request = in.request();
         if (!in.changes().propagatesVerbatim()
-                || request.hasOffHeap()
+                || request.argumentBytes() >= SharedBytes.MIN_BYTES
                 || request.argumentBytes() < (long) request.count() * SHARED_BYTES) {
             return in.changes().replacements();
         }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine.propagation;
 
+import io.redisreplicaset.datanode.buffer.BufferMemory;
 import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.Rewrite;
@@ -11,13 +12,29 @@ import org.jspecify.annotations.Nullable;
 /// Buffers commands for propagation. It uses chunks, because growing one array by doubling would briefly take three
 /// times the heap.
 public final class PropagationBuffer {
-    private static final int CHUNK_BYTES = 64 * 1024;
+    /// Slightly below 64 KiB, so that a chunk and the headers that follow it fit one span of the allocator.
+    private static final int CHUNK_BYTES = 64 * 1024 - 64;
+
     private static final byte[] LINE_END = {'\r', '\n'};
 
-    private final Chunks chunks = new Chunks();
+    private final Chunks chunks;
     private final RespWriter last = new RespWriter();
 
     private @Nullable Request borrowed;
+
+    /// Creates a buffer on the heap. The caller must bound its size.
+    public PropagationBuffer() {
+        chunks = new Chunks();
+    }
+
+    public PropagationBuffer(BufferMemory memory) {
+        chunks = new Chunks(memory);
+    }
+
+    /// See [Chunks#isOverdrawn].
+    boolean isOverdrawn() {
+        return chunks.isOverdrawn();
+    }
 
     public long bytes() {
         return chunks.bytes() + last.length();
@@ -81,12 +98,13 @@ public final class PropagationBuffer {
         last.raw(LINE_END);
     }
 
-    /// Adds a final request to the buffer. A large request is referenced instead of copied.
+    /// Adds a final request to the buffer. One of medium size is referenced instead of copied. A larger one
+    /// becomes chunks, which the replication stream takes over.
     ///
     /// @param request must stay unchanged until [#appendTo], which must be the next call
     void addBorrowed(Request request) {
         requireNothingBorrowed();
-        if (request.rawLength() < CHUNK_BYTES) {
+        if (request.rawLength() < CHUNK_BYTES || request.rawLength() >= SharedBytes.MIN_BYTES) {
             add(request);
         } else {
             borrowed = request;
@@ -126,21 +144,25 @@ public final class PropagationBuffer {
     }
 
     private void copy(byte[] bytes, int offset, int length) {
-        for (int left = length; left > 0; left -= CHUNK_BYTES) {
-            last.raw(bytes, offset + (length - left), Math.min(left, CHUNK_BYTES));
-            if (last.length() >= CHUNK_BYTES) {
-                endChunk();
-            }
+        int done = 0;
+        while (length - done > CHUNK_BYTES - last.length()) {
+            int count = Math.max(0, CHUNK_BYTES - last.length());
+            last.raw(bytes, offset + done, count);
+            done += count;
+            endChunk();
         }
+        last.raw(bytes, offset + done, length - done);
     }
 
     private void endChunk() {
-        chunks.keep(last.toBytes());
+        chunks.append(last.buffer(), 0, last.length());
         last.clear();
     }
 
     void appendTo(ReplicationStream stream) {
-        chunks.writeTo(stream);
+        if (!chunks.isEmpty()) {
+            stream.append(chunks);
+        }
         stream.append(last.buffer(), 0, last.length());
         if (borrowed != null) {
             stream.append(borrowed.buffer(), borrowed.rawOffset(), borrowed.rawLength());

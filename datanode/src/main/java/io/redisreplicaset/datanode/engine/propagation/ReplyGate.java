@@ -149,14 +149,10 @@ public final class ReplyGate {
                 isOn && client.pushes().takeAnnouncementAmongReplies() && holdsAnnouncementsFor(client);
         boolean mustWait = touchedData && ((isOn && offset > committedOffset) || awaitedPosition > journaledPosition);
         if (!mustWait && !hasAnnouncement && client.heldBytes() == 0) {
-            if (replies.totalBytes() == replies.length()) {
-                client.connection().send(replies.buffer(), 0, replies.length());
-            } else {
-                client.connection().prepare(replies).send();
-            }
+            client.connection().send(replies);
             return;
         }
-        Held held = hold(client, client.connection().prepare(replies), replies.totalBytes());
+        Held held = hold(client, replies);
         held.isDataReply = touchedData;
         held.offset = offset;
         lastDeadlineNanos = nowNanos + timeoutNanos;
@@ -171,22 +167,22 @@ public final class ReplyGate {
 
     /// Sends a message that need not wait for replica acks, such as a MONITOR line. It still queues behind the
     /// client's earlier output.
-    public void deliver(Client client, byte[] bytes, int offset, int length) {
+    public void deliver(Client client, RespWriter message) {
         if (client.heldBytes() == 0) {
-            client.connection().send(bytes, offset, length);
+            client.connection().send(message);
             return;
         }
-        hold(client, bytes, offset, length).deadlineNanos = lastDeadlineNanos;
+        hold(client, message).deadlineNanos = lastDeadlineNanos;
         client.connection().enforceOutputLimit();
     }
 
     /// Sends a Pub/Sub message, keyspace event or invalidation. If writes need a quorum, the message first waits
     /// until a quorum has the write that caused it.
-    public void announce(Client client, byte[] bytes, int offset, int length) {
+    public void announce(Client client, RespWriter message) {
         if (!holdsAnnouncementsFor(client)) {
-            deliver(client, bytes, offset, length);
+            deliver(client, message);
         } else if (!client.isClosing()) {
-            awaitStamp(hold(client, bytes, offset, length));
+            awaitStamp(hold(client, message));
             client.connection().enforceOutputLimit();
         }
     }
@@ -197,12 +193,8 @@ public final class ReplyGate {
         return isOn && announceableOffset != Long.MAX_VALUE && client.isOrdinary();
     }
 
-    private Held hold(Client client, byte[] bytes, int from, int length) {
-        return hold(client, client.connection().prepare(bytes, from, length), length);
-    }
-
-    private Held hold(Client client, Outgoing output, long length) {
-        Held held = new Held(client, output, costOf(length), awaitedPosition);
+    private Held hold(Client client, RespWriter output) {
+        Held held = new Held(client, client.connection().prepare(output), costOf(output.length()), awaitedPosition);
         queue.addLast(held);
         client.addHeldBytes(held.bytes);
         heldBytes += held.bytes;

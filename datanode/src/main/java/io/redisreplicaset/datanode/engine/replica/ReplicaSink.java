@@ -102,7 +102,7 @@ public record ReplicaSink(
 
     @Override
     public void applied(Chunks bytes) {
-        bytes.writeTo(stream);
+        stream.append(bytes);
         membership.applied(stream.offset());
     }
 

@@ -6,7 +6,7 @@ import io.redisreplicaset.datanode.command.client.Connection.StopReason;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.StreamApplier;
-import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
+import io.redisreplicaset.datanode.engine.limits.Reservations;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
@@ -33,7 +33,7 @@ public final class UpstreamFollower {
     private final Environment env;
     private final NodeStats stats;
     private final Keyspace keyspace;
-    private final MemoryPressure pressure;
+    private final Reservations reservations;
     private final ClientRegistry clients;
     private final StreamApplier applier;
     private final ReplicationSink sink;
@@ -58,7 +58,7 @@ public final class UpstreamFollower {
             Environment env,
             NodeStats stats,
             Keyspace keyspace,
-            MemoryPressure pressure,
+            Reservations reservations,
             ClientRegistry clients,
             StreamApplier applier,
             SetMembership membership,
@@ -67,7 +67,7 @@ public final class UpstreamFollower {
         this.env = env;
         this.stats = stats;
         this.keyspace = keyspace;
-        this.pressure = pressure;
+        this.reservations = reservations;
         this.clients = clients;
         this.applier = applier;
         this.sink = sink;
@@ -220,7 +220,7 @@ public final class UpstreamFollower {
         Client client = new Client(clients.newId(), open, env.clock().unixMillis());
         client.kind(Client.Kind.UPSTREAM);
         clients.add(client);
-        stream = new UpstreamStream(env, stats, keyspace, pressure, applier, client, sink, membership);
+        stream = new UpstreamStream(env, stats, keyspace, reservations, applier, client, sink, membership);
     }
 
     // ---- Loading the RDB of a full sync

@@ -5,7 +5,7 @@ import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.StreamApplier;
-import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
+import io.redisreplicaset.datanode.engine.limits.Reservations;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
@@ -44,7 +44,7 @@ final class UpstreamStream implements StreamReader.Applier {
     private final Client client;
     private final ReplicationSink sink;
     private final SetMembership membership;
-    private final RespWriter discarded = new RespWriter();
+    private final RespWriter discarded = RespWriter.discarding();
     private final StreamReader reader;
     private @Nullable String marker;
     private boolean isOver;
@@ -80,7 +80,7 @@ final class UpstreamStream implements StreamReader.Applier {
             Environment env,
             NodeStats stats,
             Keyspace keyspace,
-            MemoryPressure pressure,
+            Reservations reservations,
             StreamApplier applier,
             Client client,
             ReplicationSink sink,
@@ -90,7 +90,7 @@ final class UpstreamStream implements StreamReader.Applier {
         this.applier = applier;
         this.reader = new StreamReader(
                 applier.arguments(),
-                pressure::clearHeapForStream,
+                reservations.forStream(),
                 applier.prefetcher().hookFor(client));
         this.client = client;
         this.sink = sink;

@@ -151,7 +151,7 @@ public final class Replication
                 env,
                 diagnostics.stats(),
                 dataset.keyspace(),
-                memoryLimits.pressure(),
+                memoryLimits.reservations(),
                 clientState.clients(),
                 wiring.applier(),
                 ports.membership(),

@@ -6,7 +6,6 @@ import io.redisreplicaset.datanode.command.cluster.Broadcaster;
 import io.redisreplicaset.datanode.command.cluster.ClusterState;
 import io.redisreplicaset.datanode.command.notify.PubSub;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
@@ -95,7 +94,7 @@ public final class Broadcast implements Broadcaster, EventLoopTask, InfoSource {
             ShardParts parts, ClusterState cluster, PubSub pubSub, ShardLink.Connector connector) {
         MemoryUse memory = parts.memoryLimits().use();
         // Each queue may use up to 1/16 of the heap.
-        LongSupplier maxQueueBytes = () -> memory.bufferLimits().valueBytes() / 4;
+        LongSupplier maxQueueBytes = () -> memory.bufferLimits().queueBytes() / 4;
         Broadcast broadcast =
                 new Broadcast(parts.env(), cluster, pubSub, new BroadcastStream(parts), connector, maxQueueBytes);
         cluster.broadcaster(broadcast);
@@ -133,7 +132,7 @@ public final class Broadcast implements Broadcaster, EventLoopTask, InfoSource {
         if (bytes > maxBytes) {
             throw new ErrorReply("OOM PUBLISH to " + shards + " shards is limited to " + maxBytes
                     + " bytes on a node of this size, got " + bytes + ". Use SPUBLISH, or raise "
-                    + MemoryBudget.LIMIT_NAME);
+                    + ErrorReply.MEMORY_LIMIT);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine.slots;
 
+import io.redisreplicaset.datanode.buffer.BufferMemory;
 import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.engine.propagation.PropagationBuffer;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -14,7 +15,7 @@ final class ChangeQueue {
     private static final byte[] SELECT = Ascii.bytes("SELECT");
     private static final int CHUNK_BYTES = 64 * 1024;
 
-    private final PropagationBuffer newest = new PropagationBuffer();
+    private final PropagationBuffer newest;
     private final Deque<Chunks> blocks = new ArrayDeque<>();
 
     /// The unsent parts of the first block; empty if sending it has not begun.
@@ -22,6 +23,10 @@ final class ChangeQueue {
 
     private long blockBytes;
     private int database = -1;
+
+    ChangeQueue(BufferMemory memory) {
+        newest = new PropagationBuffer(memory);
+    }
 
     /// Returns the buffer to which the next write, which ran in `wanted`, must be added.
     PropagationBuffer inDatabase(int wanted) {

@@ -37,7 +37,7 @@ final class SlotExport implements WriteObserver {
     private final ShardLink link;
     private final WriteFilter filter;
     private final SlotScan scan;
-    private final ChangeQueue changes = new ChangeQueue();
+    private final ChangeQueue changes;
     private final CatchUp catchUp = new CatchUp();
 
     /// The keys of the slots in database 0, for the target's [TableGrowth].
@@ -55,11 +55,14 @@ final class SlotExport implements WriteObserver {
         this.parts = parts;
         this.migration = begin.migration();
         this.link = link;
+        this.changes = new ChangeQueue(parts.memoryLimits().reservations());
         this.filter = new WriteFilter(parts.commands(), migration.slots());
         this.scan = new SlotScan(parts, migration.slots(), this::fail);
         this.keyCount = DecimalText.bytes(parts.dataset().keyspace().database(0).keysIn(migration.slots()));
         this.limitBytes = Math.min(
-                MAX_BACKLOG_BYTES, parts.memoryLimits().use().bufferLimits().replyBytes());
+                        MAX_BACKLOG_BYTES / 4,
+                        parts.memoryLimits().use().bufferLimits().queueBytes() / 3)
+                * 4;
         this.throttle = new ChangeThrottle(limitBytes, begin.neededBytes());
     }
 
@@ -192,7 +195,7 @@ final class SlotExport implements WriteObserver {
             return true;
         }
         reservedBytes = changes.bytes() + RESERVATION_BYTES;
-        return parts.memoryLimits().pressure().reserveHeap(RESERVATION_BYTES);
+        return parts.memoryLimits().reservations().reserveHeap(RESERVATION_BYTES);
     }
 
     private void fail(String why) {

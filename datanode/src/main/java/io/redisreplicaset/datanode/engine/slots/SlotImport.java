@@ -6,7 +6,7 @@ import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.NullConnection;
 import io.redisreplicaset.datanode.engine.StreamApplier;
 import io.redisreplicaset.datanode.engine.dispatch.CommandLookup;
-import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
+import io.redisreplicaset.datanode.engine.limits.Reservations;
 import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
 import io.redisreplicaset.datanode.engine.propagation.WriteObserver;
 import io.redisreplicaset.datanode.replication.replica.StreamReader;
@@ -49,7 +49,7 @@ final class SlotImport implements WriteObserver {
     private final TableGrowth growth;
     private final Client client;
     private final StreamReader reader;
-    private final RespWriter discarded = new RespWriter();
+    private final RespWriter discarded = RespWriter.discarding();
     private Optional<MigrationFailure> failure = Optional.empty();
     private int evictionMisses;
 
@@ -69,8 +69,8 @@ final class SlotImport implements WriteObserver {
         this.growth = new TableGrowth(parts.dataset().keyspace().database(0));
         this.client = new Client(
                 0, new NullConnection("slot-import"), parts.env().clock().unixMillis());
-        MemoryPressure pressure = parts.memoryLimits().pressure();
-        this.reader = new StreamReader(pressure::allocateForClient, pressure::clearHeapForStream, new KeyPrefetch());
+        Reservations reservations = parts.memoryLimits().reservations();
+        this.reader = new StreamReader(reservations::allocateArgument, reservations.forStream(), new KeyPrefetch());
         client.markSlotImport();
     }
 

@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.engine.source;
 import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
+import io.redisreplicaset.datanode.engine.limits.Reservations;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.port.InfoLines;
@@ -25,7 +25,7 @@ public final class Importer implements EventLoopTask {
     private final NodeStats stats;
     private final Dataset dataset;
     private final WritePath writePath;
-    private final MemoryPressure pressure;
+    private final Reservations reservations;
     private final ClientRegistry clients;
     private final SourcePorts ports;
     private final SourcePorts.Member member;
@@ -48,7 +48,7 @@ public final class Importer implements EventLoopTask {
             NodeStats stats,
             Dataset dataset,
             WritePath writePath,
-            MemoryPressure pressure,
+            Reservations reservations,
             ClientRegistry clients,
             SourcePorts ports,
             SourcePorts.Member member) {
@@ -56,7 +56,7 @@ public final class Importer implements EventLoopTask {
         this.stats = stats;
         this.dataset = dataset;
         this.writePath = writePath;
-        this.pressure = pressure;
+        this.reservations = reservations;
         this.clients = clients;
         this.ports = ports;
         this.member = member;
@@ -164,7 +164,7 @@ public final class Importer implements EventLoopTask {
                     stats,
                     dataset,
                     writePath,
-                    pressure,
+                    reservations,
                     clients,
                     ports,
                     member,

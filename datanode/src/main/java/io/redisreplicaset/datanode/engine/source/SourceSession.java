@@ -2,7 +2,7 @@ package io.redisreplicaset.datanode.engine.source;
 
 import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
-import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
+import io.redisreplicaset.datanode.engine.limits.Reservations;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.engine.replica.LinkReport;
@@ -52,7 +52,7 @@ final class SourceSession implements SourceControlConnection.Listener {
             NodeStats stats,
             Dataset dataset,
             WritePath writePath,
-            MemoryPressure pressure,
+            Reservations reservations,
             ClientRegistry clients,
             SourcePorts ports,
             SourcePorts.Member member,
@@ -66,7 +66,15 @@ final class SourceSession implements SourceControlConnection.Listener {
         this.handover = dataset.runtimeState().handover();
         this.sink = new SourceSink(env.log(), dataset, writePath.stream(), ports, member, access, () -> info);
         this.follower = new UpstreamFollower(
-                env, stats, dataset.keyspace(), pressure, clients, ports.applier(), member.history(), connector, sink);
+                env,
+                stats,
+                dataset.keyspace(),
+                reservations,
+                clients,
+                ports.applier(),
+                member.history(),
+                connector,
+                sink);
 
         this.control = new SourceControlConnection(env.clock(), access, connector, this);
         this.lag = new SourceLag(env.clock().nanos());

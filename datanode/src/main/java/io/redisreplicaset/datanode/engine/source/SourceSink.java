@@ -224,7 +224,7 @@ final class SourceSink implements ReplicationSink {
 
     @Override
     public void applied(Chunks bytes) {
-        bytes.writeTo(stream);
+        stream.append(bytes);
     }
 
     /// Called when the server being imported announces a master's epoch in its replication stream. That entry is

@@ -21,7 +21,10 @@ public final class BusyClock {
     public enum Work {
         COMMAND("command"),
         SCRIPT("script"),
-        WRITING_SCRIPT("script-write");
+        WRITING_SCRIPT("script-write"),
+
+        /// Waiting for a failover to discard a script or transaction that ran out of memory.
+        ROLLBACK("rollback");
 
         private final String word;
 

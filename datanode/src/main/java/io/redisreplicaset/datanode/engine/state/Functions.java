@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.engine.state;
 
 import io.redisreplicaset.datanode.command.FunctionControl;
-import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
-import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.heap.HeapSize;
 import io.redisreplicaset.datanode.persistence.rdb.KeyWriter;
 import io.redisreplicaset.datanode.persistence.rdb.LibrariesPayload;
 import io.redisreplicaset.datanode.persistence.rdb.RdbFormatException;
@@ -28,19 +28,17 @@ public final class Functions implements FunctionControl {
 
     private final Clock clock;
     private final NodeLog log;
-    private final MemoryUse memoryUse;
-    private final MemoryPressure pressure;
+    private final MemoryLimits limits;
     private FunctionLibraries libraries = blank();
     private @Nullable FunctionEngine engine;
     private Runnable whileRunning = () -> {};
     private boolean isLoading;
     private long loadingEndsNanos;
 
-    public Functions(Clock clock, NodeLog log, MemoryUse memoryUse, MemoryPressure pressure) {
-        this.pressure = pressure;
+    public Functions(Clock clock, NodeLog log, MemoryLimits limits) {
         this.clock = clock;
         this.log = log;
-        this.memoryUse = memoryUse;
+        this.limits = limits;
     }
 
     /// Sets the callback that supervises running functions.
@@ -54,8 +52,7 @@ public final class Functions implements FunctionControl {
     public FunctionEngine engine() {
         FunctionEngine present = engine;
         if (present == null) {
-            present = new FunctionEngine(
-                    new Watch(), log::ofScript, memoryUse.bufferLimits().replyBytes() / 2);
+            present = new FunctionEngine(new Watch(), log::ofScript, limits.newReplies(1024));
             engine = present;
         }
         return present;
@@ -70,7 +67,7 @@ public final class Functions implements FunctionControl {
     private final class Watch implements Meter.Watch {
         @Override
         public long allowance(long wanted) {
-            return pressure.grantToScript(wanted);
+            return limits.reservations().grantToScript(wanted);
         }
 
         @Override
@@ -92,7 +89,7 @@ public final class Functions implements FunctionControl {
 
     /// Creates an empty set of libraries, which stays invisible until it is passed to `adopt`.
     public FunctionLibraries blank() {
-        return new FunctionLibraries(Runtime.getRuntime().maxMemory() / LIBRARIES_HEAP_DIVISOR);
+        return new FunctionLibraries(HeapSize.NOMINAL_BYTES / LIBRARIES_HEAP_DIVISOR);
     }
 
     @Override
@@ -131,7 +128,7 @@ public final class Functions implements FunctionControl {
 
     private void endLoading() {
         isLoading = false;
-        pressure.scriptIsOver();
+        limits.reservations().scriptIsOver();
     }
 
     // ---- Writing and reading function libraries in RDB files

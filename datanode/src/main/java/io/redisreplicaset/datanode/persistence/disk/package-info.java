@@ -27,6 +27,7 @@
 /// | [SnapshotBlocks] | a source of RDB blocks for loading |
 /// | `BlockingSnapshotReader` | such a source that reads on the calling thread |
 /// | [DirectorySync] | fsyncs a directory |
+/// | [SpillFiles] | buffers that do not fit in memory |
 ///
 /// The main thread blocks here only for synchronous saves and reloads, at shutdown, and when the AOF is opened or
 /// turned off.

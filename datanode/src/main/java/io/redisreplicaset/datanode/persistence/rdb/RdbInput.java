@@ -10,6 +10,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 
 /// Splits RDB data into numbers and strings (tokens) as it arrives in chunks.
 ///
@@ -57,6 +58,7 @@ final class RdbInput {
 
     /// Longer strings are rejected.
     private final long maxStringBytes;
+    private final LongConsumer reserveHeap;
 
     /// The input buffer. Unread bytes are between `at` and `end`.
     private byte[] window = new byte[0];
@@ -86,11 +88,12 @@ final class RdbInput {
     private long number;
 
     RdbInput() {
-        this(MAX_STRING_BYTES);
+        this(MAX_STRING_BYTES, _ -> {});
     }
 
     /// @param maxStringBytes longer strings are rejected, because small compressed input could exhaust the heap
-    RdbInput(long maxStringBytes) {
+    RdbInput(long maxStringBytes, LongConsumer reserveHeap) {
+        this.reserveHeap = reserveHeap;
         this.maxStringBytes = maxStringBytes;
     }
 
@@ -367,6 +370,9 @@ final class RdbInput {
 
     private void add(RdbString part) {
         int wanted = gatheredLength + part.length();
+        if (gatheredLength <= KEPT_BYTES && wanted > KEPT_BYTES) {
+            reserveHeap.accept(stringLength);
+        }
         if (gathered.length < wanted) {
             gathered = Arrays.copyOf(gathered, (int) Math.min(Math.max(gathered.length * 2L, wanted), stringLength));
         }

@@ -119,7 +119,7 @@ public final class Backlog {
 
     /// Gives up a disk that has fallen too far behind. Call it before the stream allocates memory.
     public void keepWithinMemory() {
-        dropUnwrittenAbove(limits.memoryBytes());
+        dropUnwrittenAbove(limits.memoryBytes() + stream.largestWriteBytes());
     }
 
     /// Frees the memory that no replica depends on, and returns whether there was any.

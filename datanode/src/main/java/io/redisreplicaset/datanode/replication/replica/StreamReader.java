@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.replication.replica;
 
+import io.redisreplicaset.datanode.buffer.BufferMemory;
 import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.resp.LookAheadParser;
@@ -8,7 +9,6 @@ import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RequestParser;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
 import java.util.Arrays;
-import java.util.function.LongConsumer;
 
 /// Splits the replication stream into requests, and reports which of its bytes have been applied.
 ///
@@ -69,15 +69,13 @@ public final class StreamReader {
     /// A large buffer grows by at least 1/16.
     private static final int GROWTH_DIVISOR = 16;
 
-    private static final int QUEUED_COMMAND_FACTOR = 4;
-
     /// The size limit for a replicated argument. It is as high as possible, because the master may allow larger
     /// values than this node accepts from its own clients.
     private static final long MAX_BULK_BYTES = Integer.MAX_VALUE - 1024;
 
     private final RequestParser parser;
     private final LookAheadParser requests;
-    private final LongConsumer reserveHeap;
+    private final BufferMemory memory;
 
     /// Buffers replication input that cannot be applied yet: a MULTI block that lacks its EXEC, and any partly
     /// received command.
@@ -92,12 +90,12 @@ public final class StreamReader {
 
     /// Holds the start of a large unfinished MULTI transaction in chunks. Leaving it in the [#kept] array would
     /// take three times its size whenever that array is doubled.
-    private final Chunks setAside = new Chunks();
+    private final Chunks setAside;
 
-    /// @param reserveHeap called before a large command or transaction is buffered, with the extra heap bytes that
-    ///     it needs
-    public StreamReader(SharedBytes.Source largeArguments, LongConsumer reserveHeap, PrefetchHook hook) {
-        this.reserveHeap = reserveHeap;
+    /// @param memory holds large commands and transactions until they are complete
+    public StreamReader(SharedBytes.Source largeArguments, BufferMemory memory, PrefetchHook hook) {
+        this.memory = memory;
+        setAside = new Chunks(memory);
         parser = new RequestParser(largeArguments);
         parser.limits(MAX_BULK_BYTES, true);
         requests = new LookAheadParser(parser, hook);
@@ -139,8 +137,7 @@ public final class StreamReader {
             discardPrefix(reported);
         }
         if (runLength > KEPT_BUFFER_BYTES / 2) {
-            // Reserve extra heap: queued commands take more memory than their wire size.
-            reserveHeap.accept((long) QUEUED_COMMAND_FACTOR * KEPT_BUFFER_BYTES + runLength);
+
             setAside.append(kept, 0, runLength);
             discardPrefix(runLength);
             runLength = 0;
@@ -150,9 +147,13 @@ public final class StreamReader {
     /// Passes the raw bytes of executed commands to `applier`. If the start of a large transaction was buffered
     /// separately, that part goes first.
     private boolean reportApplied(Applier applier, byte[] buffer, int offset, int length) {
+        boolean isLarge = length > KEPT_BUFFER_BYTES;
+        if (isLarge) {
+            setAside.append(buffer, offset, length);
+        }
         boolean shouldContinue = setAside.isEmpty() || applier.applied(setAside);
         setAside.clear();
-        return shouldContinue && (length == 0 || applier.applied(buffer, offset, length));
+        return shouldContinue && (isLarge || length == 0 || applier.applied(buffer, offset, length));
     }
 
     private void discardPrefix(int reported) {
@@ -192,12 +193,13 @@ public final class StreamReader {
             }
             int start = runEnd;
             runEnd += requests.consumed();
+            boolean wasOffHeap = request.hasOffHeap();
             After after = applier.run(request);
             if (after == After.STOP) {
                 stop(applier, buffer, reportedTo, completeEnd);
                 return -1;
             }
-            if (request.hasOffHeap()) {
+            if (wasOffHeap) {
                 boolean shouldContinue = completeEnd == reportedTo
                         || reportApplied(applier, buffer, reportedTo, completeEnd - reportedTo);
                 setAside.append(buffer, completeEnd, start - completeEnd);
@@ -282,8 +284,8 @@ public final class StreamReader {
             long wanted = Math.min(
                     kept.length * 2L,
                     keptLength + missing + Math.max(KEPT_BUFFER_BYTES / 2, keptLength / GROWTH_DIVISOR));
-            if (wanted > KEPT_BUFFER_BYTES) {
-                reserveHeap.accept(wanted);
+            if (wanted > 2L * KEPT_BUFFER_BYTES && !memory.reserveHeap(wanted)) {
+                throw new RespProtocolException("no memory for a request of " + needed + " bytes or more");
             }
             kept = Arrays.copyOf(kept, (int) Math.min(MAX_KEPT_BYTES, Math.max(needed, wanted)));
         }

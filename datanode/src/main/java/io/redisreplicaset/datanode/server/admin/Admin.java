@@ -212,7 +212,12 @@ public final class Admin implements EventLoopTask {
                         .isAllKeys(),
                 diagnostics.stats().evictedKeys,
                 diagnostics.stats().evictedClients,
-                diagnostics.stats().errors().of("OOM"));
+                diagnostics.stats().errors().of("OOM"),
+                diagnostics.stats().memoryRefusals,
+                diagnostics.stats().partialRequests,
+                diagnostics.stats().rolledBackRequests,
+                diagnostics.stats().queryLimitDisconnections + diagnostics.stats().outputLimitDisconnections,
+                memoryUse.spill().bytes());
     }
 
     private NodeView.Traffic traffic(long replicas) {

@@ -117,6 +117,26 @@ final class NodeMetrics {
                 "Kernel memory of sockets; 0 without a cgroup v2 limit.",
                 NodeView.Memory::socketBytes);
         memory.counter("rrs.node.memory.refusals", "Requests answered with -OOM.", NodeView.Memory::refusals);
+        memory.counter(
+                "rrs.node.memory.limit.refusals",
+                "Requests that did not fit in the memory limit.",
+                NodeView.Memory::limitRefusals);
+        memory.counter(
+                "rrs.node.memory.partial.requests",
+                "Scripts and transactions that ran out of memory, and ran only in part.",
+                NodeView.Memory::partialRequests);
+        memory.counter(
+                "rrs.node.memory.rollbacks",
+                "Scripts and transactions that ran out of memory, and were discarded by a failover.",
+                NodeView.Memory::rolledBackRequests);
+        memory.counter(
+                "rrs.node.buffer.limit.disconnections",
+                "Clients and replicas closed at a query or output buffer limit.",
+                NodeView.Memory::bufferLimitDisconnections);
+        memory.gauge(
+                "rrs.node.memory.spilled.bytes",
+                "Disk space of buffers that did not fit in memory.",
+                NodeView.Memory::spilledBytes);
     }
 
     private static void describeTraffic(Group<NodeView.Traffic> traffic) {

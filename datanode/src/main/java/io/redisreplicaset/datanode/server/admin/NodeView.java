@@ -50,6 +50,7 @@ record NodeView(
     ///
     /// @param evicts whether `maxmemory-policy` is an `allkeys-*` policy, under which full memory is normal
     /// @param refusals the number of -OOM replies
+    /// @param limitRefusals the requests that did not fit in the memory limit
     record Memory(
             long usedBytes,
             long maxBytes,
@@ -57,7 +58,12 @@ record NodeView(
             boolean evicts,
             long evictedKeys,
             long evictedClients,
-            long refusals) {}
+            long refusals,
+            long limitRefusals,
+            long partialRequests,
+            long rolledBackRequests,
+            long bufferLimitDisconnections,
+            long spilledBytes) {}
 
     /// Client traffic since startup.
     ///
@@ -101,7 +107,7 @@ record NodeView(
                 new Service("starting", "the node is starting", true, false),
                 new Member(0, 0, false),
                 new Keys(0, 0, 0, 0),
-                new Memory(0, 0, 0, false, 0, 0, 0),
+                new Memory(0, 0, 0, false, 0, 0, 0, 0, 0, 0, 0, 0),
                 new Traffic(0, 0, 0, 0, 0, 0),
                 new Replication(0, 0, -1, 0, 0, 0, FullSyncLog.Totals.NONE, BacklogReport.NONE),
                 Source.NONE,

@@ -1,10 +1,11 @@
 package io.redisreplicaset.datanode.server.process;
 
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.heap.HeapSize;
 import io.redisreplicaset.datanode.heap.JavaHeap;
 
 /// Triggers a JVM garbage collection to free the heap that large requests and replies have used. Otherwise the JVM
-/// would grow the heap to `-Xmx` (by default 1/4 of RAM) and never return it to the OS.
+/// would grow the heap up to `-Xmx` and never return it to the OS.
 ///
 /// A collection pauses all clients, for about 20 ms with little live data. So it runs in only two cases:
 /// - There is a lot to free.
@@ -14,7 +15,7 @@ public final class GcTrigger implements EventLoopTask {
     private static final long SMALL_BYTES = 64L << 20;
 
     /// A GC is forced as soon as heap usage has grown by more than this since the last forced GC, and has also doubled.
-    private static final long MAX_GARBAGE_BYTES = 256L << 20;
+    private static final long MAX_GARBAGE_BYTES = Math.min(256L << 20, HeapSize.NOMINAL_BYTES / 2);
 
     /// Heap usage counts as stable while it varies by no more than this. The value is larger than the JVM's young
     /// generation, so ordinary short-lived objects do not count as a change.

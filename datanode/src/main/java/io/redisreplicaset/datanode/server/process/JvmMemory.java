@@ -134,6 +134,12 @@ public final class JvmMemory implements ProcessMemory, EventLoopTask {
     }
 
     @Override
+    public void expectGarbage() {
+        heap.expectGarbage();
+        shrunkBytes = Math.min(shrunkBytes, initialHeapBytes + bufferBytes + otherBytes);
+    }
+
+    @Override
     public void limitHeapGrowth(long bytes) {
         watchdog.allowGrowth(bytes);
         isTight = bytes < TIGHT_BYTES;

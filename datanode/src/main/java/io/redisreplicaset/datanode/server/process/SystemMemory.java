@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.server.process;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.ReplicaSetTlsMode;
@@ -10,6 +11,8 @@ import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.heap.HeapSize;
+import io.redisreplicaset.datanode.linux.ProcessLimit;
 import io.redisreplicaset.datanode.memory.Memory;
 import java.lang.management.ManagementFactory;
 import java.util.function.Supplier;
@@ -51,8 +54,7 @@ public final class SystemMemory implements EventLoopTask {
         use.budget(present.get());
     }
 
-    /// Checks the settings against this process's memory limit, and lowers `proto-max-bulk-len` and `maxclients` to
-    /// fit.
+    /// Checks the settings against this process's memory limit, and lowers `maxclients` to fit.
     ///
     /// @throws ConfigException the limit is too small for the replication backlog or for the process itself
     public static void fit(Settings settings, NodeLog log) throws ConfigException {
@@ -62,13 +64,13 @@ public final class SystemMemory implements EventLoopTask {
         long backlog = settings.getLong(Directives.REPL_BACKLOG_BYTES);
         if (backlog > buffers.outputBytes()) {
             throw new ConfigException("repl-backlog-size: expected at most " + buffers.outputBytes() + " bytes, got "
-                    + backlog + ". Lower it, or raise " + MemoryBudget.LIMIT_NAME);
+                    + backlog + ". Lower it, or raise " + ErrorReply.MEMORY_LIMIT);
         }
         long configured = settings.getLong(Directives.MAX_MEMORY);
         long maxBytes = budget.maxMemoryFor(configured);
         if (configured > maxBytes) {
             log.warning("maxmemory " + configured + " does not fit, and is capped at " + maxBytes + ". Raise "
-                    + MemoryBudget.LIMIT_NAME + " to " + MemoryBudget.limitMibFor(configured) + "Mi");
+                    + ErrorReply.MEMORY_LIMIT + " to " + MemoryBudget.limitMibFor(configured) + "Mi");
         }
         // The replication backlog counts towards `maxmemory`, and a node in a replica set always has one. Reject a
         // backlog size that would leave no memory for keys.
@@ -76,11 +78,7 @@ public final class SystemMemory implements EventLoopTask {
             throw new ConfigException("repl-backlog-size: expected less than maxmemory, towards which it counts ("
                     + maxBytes + " bytes), got " + backlog);
         }
-        if (settings.getLong(Directives.PROTO_MAX_BULK_BYTES) > buffers.valueBytes()) {
-            log.notice("proto-max-bulk-len is " + buffers.valueBytes() + ": for larger values, raise "
-                    + MemoryBudget.LIMIT_NAME);
-            settings.set(Directives.PROTO_MAX_BULK_BYTES, buffers.valueBytes());
-        }
+
         fitClients(settings, log);
     }
 
@@ -89,7 +87,7 @@ public final class SystemMemory implements EventLoopTask {
         long max = maxClients(settings);
         if (settings.getLong(Directives.MAX_CLIENTS) > max) {
             log.notice("maxclients is " + max + ": for more " + connections(settings) + ", raise "
-                    + MemoryBudget.LIMIT_NAME);
+                    + ErrorReply.MEMORY_LIMIT);
             settings.set(Directives.MAX_CLIENTS, max);
         }
     }
@@ -102,13 +100,13 @@ public final class SystemMemory implements EventLoopTask {
         long wanted = settings.getLong(Directives.MAX_CLIENTS);
         if (wanted > max) {
             throw new ConfigException("the heap holds at most " + max + " " + connections(settings) + ", got " + wanted
-                    + ". Raise " + MemoryBudget.LIMIT_NAME);
+                    + ". Raise " + ErrorReply.MEMORY_LIMIT);
         }
     }
 
     /// All connections together may take a quarter of the heap.
     private static long maxClients(Settings settings) {
-        return Runtime.getRuntime().maxMemory() / 4 / (takesTls(settings) ? TLS_CLIENT_BYTES : PLAIN_CLIENT_BYTES);
+        return HeapSize.NOMINAL_BYTES / 4 / (takesTls(settings) ? TLS_CLIENT_BYTES : PLAIN_CLIENT_BYTES);
     }
 
     private static String connections(Settings settings) {
@@ -137,14 +135,12 @@ public final class SystemMemory implements EventLoopTask {
     }
 
     private static MemoryBudget budget() {
-        long limit = Memory.limitOfSystem();
-        return Memory.isLimitedByCgroup()
-                ? MemoryBudget.ofContainer(limit)
-                : MemoryBudget.ofMachine(limit, bufferLimits());
+        long limit = ProcessLimit.bytes();
+        return ProcessLimit.isOwn() ? MemoryBudget.ofContainer(limit) : MemoryBudget.ofMachine(limit, bufferLimits());
     }
 
     public static BufferLimits bufferLimits() {
-        long heapBytes = Runtime.getRuntime().maxMemory();
+        long heapBytes = HeapSize.NOMINAL_BYTES;
         String option = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
                 .getVMOption("MaxDirectMemorySize")
                 .getValue();

@@ -7,12 +7,14 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.Connection;
 import io.redisreplicaset.datanode.command.client.Connection.StopReason;
 import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Sessions;
 import io.redisreplicaset.datanode.resp.RequestParser;
@@ -38,6 +40,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     private final RequestRunner runner;
     private final OutputBufferLimiter outputGuard;
     private final SessionHandoff handoff;
+    private final JoinedMessages messages = new JoinedMessages();
     private final ReadSwitch readSwitch = new ReadSwitch();
     private final AtomicLong sharedOutput = new AtomicLong();
 
@@ -167,7 +170,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     }
 
     private @Nullable SharedBytes allocateArgument(int length) {
-        return sessions.pressure().allocateArgument(length, parser.offHeapBytes());
+        return sessions.reservations().allocateArgument(length);
     }
 
     private boolean pausesUpload(int length) {
@@ -181,8 +184,15 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
                 && (!isUnauthenticated || inputBudget.hasForUnauthenticated(size))) {
             return true;
         }
-        sessions.log("Closing client addr=" + remoteAddress + ": no memory to buffer " + size
-                + " bytes of input; query buffers already use " + inputBudget.takenBytes() + " bytes of the heap");
+        if (client != null && !isClosing) {
+            sessions.memoryReport().closed(client, pending.length() + size);
+            if (client.heldBytes() == 0 && !waits(client)) {
+                RespWriter error = new RespWriter(256);
+                error.error(ErrorReply.noMemory("the rest of this request").text());
+                send(error);
+                context().flush();
+            }
+        }
         close();
         return false;
     }
@@ -249,19 +259,16 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
 
     @Override
     public void send(byte[] bytes, int offset, int length) {
-        if (length > PreparedOutput.BUFFER_BYTES) {
+        if (length > PreparedOutput.BUFFER_BYTES || !reserveBuffer(length)) {
             prepare(bytes, offset, length).send();
-            return;
-        }
-        reserveOutputBytes(length);
-        if (length > 0 && !isClosing) {
+        } else if (length > 0 && !isClosing) {
             write(copyToBuffer(bytes, offset, length));
         }
     }
 
     @Override
     public Outgoing prepare(byte[] bytes, int offset, int length) {
-        reserveOutputBytes(length);
+
         PreparedOutput output = new PreparedOutput(this);
         output.append(bytes, offset, length);
         return output;
@@ -269,7 +276,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
 
     @Override
     public Outgoing prepare(RespWriter replies) {
-        reserveOutputBytes(replies.length());
+
         PreparedOutput output = new PreparedOutput(this);
         replies.writeTo(output);
         return output;
@@ -290,10 +297,18 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         return sharedOutput.get();
     }
 
-    void reserveOutputBytes(int length) {
-        if (client != null && !isClosing) {
-            sessions.outputBudget().reserveOutput(client, length);
-        }
+    boolean reserveBuffer(int length) {
+        return client == null || sessions.outputBudget().reserveBuffer(client, length);
+    }
+
+    boolean reserveOrClose(int length) {
+        return client == null || sessions.outputBudget().reserveOrClose(client, length);
+    }
+
+    /// See [OutputBufferBudget#store].
+    @Nullable
+    SharedBytes storeOutput(byte[] bytes, int offset, int length) {
+        return client == null ? null : sessions.outputBudget().store(client, bytes, offset, length);
     }
 
     /// Copies the bytes into a direct buffer. Closes the connection if none can be allocated.
@@ -313,7 +328,15 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
             piece.release();
             return;
         }
-        ChannelActions.write(context(), piece);
+        if (isUnflushed
+                && piece.readableBytes() < Chunks.MIN_OFF_HEAP_BYTES
+                && client != null
+                && client.subscriptions().count() > 0) {
+            messages.add(context(), piece);
+        } else {
+            messages.writeTo(context());
+            ChannelActions.write(context(), piece);
+        }
         if (!isReading) {
             markUnflushed();
         }
@@ -406,6 +429,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         isInBatch = false;
         ChannelHandlerContext ctx = context;
         if (ctx != null) {
+            messages.writeTo(ctx);
             sessions.stats().writesProcessed += pendingBytes() > 0 ? 1 : 0;
             ctx.flush();
         }
@@ -424,9 +448,31 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
                 && activeClient.heldBytes() == 0;
         if (isAnswered && (isProxied || pendingBytes() > 0)) {
             closeAfterFlush();
-        } else if (!isProxied) {
+        } else if (!isProxied && (isAnswered || !isOnlySlowed(activeClient))) {
             close();
         }
+    }
+
+    /// Whether the client waits only where Redis would not make it wait, so that it is still owed its replies.
+    private static boolean isOnlySlowed(Client activeClient) {
+        return switch (activeClient.blockReason()) {
+            case null -> true;
+            case BlockReason.Postponed held -> held.reason().isFlowControl();
+            case BlockReason.ForScan _, BlockReason.ForKeys _ -> true;
+            case BlockReason.ForAcks _, BlockReason.ForDisk _, BlockReason.ForTransfer _, BlockReason.ForShutdown _ ->
+                false;
+        };
+    }
+
+    /// A proxy closes its sending side to drain, and still relays the replies.
+    @Override
+    public boolean hasInputEnded() {
+        return !isProxied
+                && (readSwitch.hasEnded()
+                        || (context != null
+                                && ClientSocket.of(channel())
+                                        .filter(ClientSocket::hasPeerClosed)
+                                        .isPresent()));
     }
 
     @Override
@@ -449,7 +495,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
             return 0;
         }
         ChannelOutboundBuffer buffer = ctx.channel().unsafe().outboundBuffer();
-        return buffer == null ? 0 : buffer.totalPendingWriteBytes();
+        return buffer == null ? 0 : buffer.totalPendingWriteBytes() + messages.bytes();
     }
 
     @Override
@@ -494,6 +540,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         ChannelHandlerContext ctx = context;
         if (ctx != null && !isClosing) {
             isClosing = true;
+            messages.writeTo(ctx);
             ChannelActions.closeAfterWrites(ctx);
         }
     }
@@ -503,6 +550,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         if (context != null && !isClosing && (isOnIoThread || isUnflushed)) {
             // Send the pending replies now. They are normally flushed at the end of the event-loop iteration, but the
             // connection will be closed by then.
+            messages.writeTo(context);
             context.flush();
         }
         abort();
@@ -527,6 +575,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     /// Sends the replies that are waiting for the batched flush. They would otherwise be lost if another client's
     /// command, such as CLIENT KILL, ends this session first.
     private void leaveBatch(ChannelHandlerContext ctx) {
+        messages.writeTo(ctx);
         if (isInBatch) {
             isInBatch = false;
             ctx.flush();

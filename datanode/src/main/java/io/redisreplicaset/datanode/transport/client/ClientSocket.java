@@ -168,6 +168,10 @@ public final class ClientSocket extends ChannelOutboundHandlerAdapter implements
         return channel.isOpen() && (isBackedUp || tcp(channel).sendQueue().waitsForPeer());
     }
 
+    boolean hasPeerClosed() {
+        return !channel.isOpen() || tcp(channel).hasPeerClosed();
+    }
+
     @Override
     public void reset() {
         isReset = true;

@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.transport.client;
 
 import io.netty.buffer.ByteBuf;
+import io.redisreplicaset.datanode.buffer.BufferMemory;
 import io.redisreplicaset.datanode.buffer.ByteSink;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.client.Connection;
@@ -14,7 +15,7 @@ import java.util.List;
 final class PreparedOutput implements ByteSink, Connection.Outgoing {
     /// Large replies are split into buffers of this size. This avoids fragmenting Netty's buffer pool, and each
     /// buffer can be freed as soon as it is sent.
-    static final int BUFFER_BYTES = 256 * 1024;
+    static final int BUFFER_BYTES = BufferMemory.CHUNK_BYTES;
 
     private final ClientSession session;
     private final List<ByteBuf> buffers = new ArrayList<>(1);
@@ -26,25 +27,41 @@ final class PreparedOutput implements ByteSink, Connection.Outgoing {
     @Override
     public void append(byte[] bytes, int offset, int length) {
         for (int left = length; left > 0 && !session.isClosing(); left -= BUFFER_BYTES) {
-            buffers.add(session.copyToBuffer(bytes, offset + (length - left), Math.min(left, BUFFER_BYTES)));
+            appendPiece(bytes, offset + (length - left), Math.min(left, BUFFER_BYTES));
+        }
+    }
+
+    private void appendPiece(byte[] bytes, int offset, int length) {
+        boolean hasBuffer = session.reserveBuffer(length);
+        SharedBytes chunk = hasBuffer ? null : session.storeOutput(bytes, offset, length);
+        if (chunk != null) {
+            append(chunk);
+            chunk.release();
+        } else if (hasBuffer || session.reserveOrClose(length)) {
+            buffers.add(session.copyToBuffer(bytes, offset, length));
         }
     }
 
     @Override
     public void append(SharedBytes bytes) {
-        int pieceBytes = BUFFER_BYTES;
-        if (!session.isClosing() && session.channel().pipeline().get(TlsSessionHandler.class) != null) {
-            pieceBytes = PacedWrites.TLS_WINDOW_BYTES;
-            session.reserveOutputBytes(pieceBytes);
+        if (session.isClosing()) {
+            return;
         }
-        if (!session.isClosing()) {
+        boolean isTls = session.channel().pipeline().get(TlsSessionHandler.class) != null;
+        int pieceBytes = isTls ? PacedWrites.TLS_WINDOW_BYTES : BUFFER_BYTES;
+        // Shared bytes need only their handles, and with TLS a buffer to encrypt one piece.
+        if (!session.reserveOrClose(isTls ? Math.min(bytes.length(), pieceBytes) : 0)) {
+            return;
+        }
+        if (isTls || bytes.length() >= PacedWrites.TLS_WINDOW_BYTES) {
             PacedWrites.install(session.channel());
-            for (int left = bytes.length(); left > 0; left -= pieceBytes) {
-                int count = Math.min(left, pieceBytes);
-                session.countSharedOutput(count);
-                buffers.add(
-                        bytes.retainedByteBuf(bytes.length() - left, count, () -> session.countSharedOutput(-count)));
-            }
+        }
+        for (int left = bytes.length(); left > 0; left -= pieceBytes) {
+            int count = Math.min(left, pieceBytes);
+            int ofDataSet = bytes.isChunk() ? 0 : count;
+            session.countSharedOutput(ofDataSet);
+            buffers.add(
+                    bytes.retainedByteBuf(bytes.length() - left, count, () -> session.countSharedOutput(-ofDataSet)));
         }
     }
 

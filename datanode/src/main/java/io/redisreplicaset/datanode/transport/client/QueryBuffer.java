@@ -149,7 +149,7 @@ final class QueryBuffer {
     }
 
     /// Chooses the query buffer's new size. It grows several times over, but not beyond the current request's
-    /// announced length. If memory is short, it grows only to `needed`.
+    /// announced length. If memory is short, it grows only by 1/32.
     private int sizeFor(int needed) {
         long missing = parser.bytesMissing(needed);
         long known = missing > 1 ? needed + missing : needed;
@@ -160,7 +160,9 @@ final class QueryBuffer {
         }
         long size = Math.max(needed, Math.min(known, Math.max(pending.length * GROWTH_FACTOR, MAX_PREALLOCATED_BYTES)));
         boolean fitsBudget = budget.has(size);
-        return fitsBudget ? (int) Math.min(size, Integer.MAX_VALUE - 8L) : needed;
+        return fitsBudget
+                ? (int) Math.min(size, Integer.MAX_VALUE - 8L)
+                : (int) Math.min(size, Math.min(needed + needed / 32L, Integer.MAX_VALUE - 8L));
     }
 
     private void replacePending(byte[] next) {

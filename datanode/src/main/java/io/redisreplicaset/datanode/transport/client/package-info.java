@@ -7,7 +7,7 @@
 /// | [ProtectedMode], [LocalClients] | `protected-mode`; which clients are local |
 /// | [ClientSession], `OutputBufferLimiter` | one client connection; `client-output-buffer-limit` |
 /// | [LoopbackClient] | a client inside the process, for the JIT warm-up |
-/// | `PreparedOutput` | a client's output in buffers |
+/// | `PreparedOutput`, `JoinedMessages` | a client's output in buffers; short messages in one buffer |
 /// | `QueryBuffer` | a client's query buffer |
 /// | `SessionHandoff`, `HandoffBuffer` | hands a session off to the next master; its state and unexecuted requests |
 /// | [RequestRunner] | parses the input of a session and runs its requests |

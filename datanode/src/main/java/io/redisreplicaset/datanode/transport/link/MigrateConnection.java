@@ -16,7 +16,10 @@ import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
 import io.redisreplicaset.datanode.transport.OutgoingConnection;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -59,10 +62,10 @@ final class MigrateConnection extends OutgoingConnection {
     /// The number of outstanding replies to AUTH and SELECT.
     private int setupRepliesDue;
 
-    /// The index of the next key to send, and the bytes of its request already sent.
-    private int nextKey;
+    /// The parts of the requests that have yet to be sent. Invalid once the transfer has ended.
+    private Deque<ByteBuffer> unsent = new ArrayDeque<>();
 
-    private int sentBytes;
+    private long sentBytes;
 
     /// Whether this is a reused connection that has not yet had a reply in the current transfer.
     private boolean isUntried;
@@ -86,7 +89,7 @@ final class MigrateConnection extends OutgoingConnection {
     /// Starts a transfer. The connection must be new or idle.
     void begin(KeyMigration next) {
         transfer = next;
-        nextKey = 0;
+        unsent = new ArrayDeque<>(next.requests().asByteBuffers());
         sentBytes = 0;
         lastProgressNanos = mainLoop.nanos();
         if (isOpen()) {
@@ -139,7 +142,7 @@ final class MigrateConnection extends OutgoingConnection {
 
     /// Sends as much as the socket takes for now.
     private void sendKeys(KeyMigration present) {
-        while (nextKey < present.size() && channel().isWritable()) {
+        while (!present.hasEnded() && !unsent.isEmpty() && channel().isWritable()) {
             ByteBuf part;
             try {
                 part = channel().alloc().directBuffer(PART_BYTES, PART_BYTES);
@@ -147,14 +150,13 @@ final class MigrateConnection extends OutgoingConnection {
                 fail(Failure.WRITING); // out of direct memory, which other connections' output is using
                 return;
             }
-            while (nextKey < present.size() && part.isWritable()) {
-                byte[] request = present.request(nextKey);
-                int count = Math.min(part.writableBytes(), request.length - sentBytes);
-                part.writeBytes(request, sentBytes, count);
+            while (!unsent.isEmpty() && part.isWritable()) {
+                ByteBuffer first = unsent.removeFirst();
+                int count = Math.min(part.writableBytes(), first.limit());
+                part.writeBytes(first.slice(0, count));
                 sentBytes += count;
-                if (sentBytes == request.length) {
-                    nextKey++;
-                    sentBytes = 0;
+                if (count < first.limit()) {
+                    unsent.addFirst(first.slice(count, first.limit() - count));
                 }
             }
             write(part);
@@ -200,7 +202,7 @@ final class MigrateConnection extends OutgoingConnection {
             } else if (setupRepliesDue == 0) {
                 sendKeys(present);
             }
-        } else if (present.answers() >= nextKey) {
+        } else if (sentBytes < present.unansweredRequestEnd()) {
             fail(Failure.READING); // the target sent more replies than it was sent keys
         } else {
             present.answered(error);
@@ -232,7 +234,7 @@ final class MigrateConnection extends OutgoingConnection {
         if (!wasOpened()) {
             return Failure.CONNECTING;
         }
-        return setupRepliesDue == 0 && nextKey < present.size() ? Failure.WRITING : Failure.READING;
+        return setupRepliesDue == 0 && !unsent.isEmpty() ? Failure.WRITING : Failure.READING;
     }
 
     private void fail(Failure where) {

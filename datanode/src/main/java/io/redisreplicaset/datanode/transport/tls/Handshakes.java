@@ -8,6 +8,7 @@ import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.heap.HeapSize;
 import io.redisreplicaset.datanode.tls.TlsContext;
 import io.redisreplicaset.datanode.transport.socket.ChannelActions;
 import io.redisreplicaset.datanode.transport.socket.ConnectionAddresses;
@@ -28,7 +29,7 @@ final class Handshakes {
 
     static final String INPUT_BUDGET_ERROR = "the memory limit for incomplete TLS records is reached";
 
-    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+    private static final long HEAP_BYTES = HeapSize.NOMINAL_BYTES;
 
     /// Limits connections that wait for a handshake. Each uses about 3 KiB of heap.
     private static final int MAX_PENDING = Math.clamp(HEAP_BYTES / (32 * 1024), 1024, 16_384);

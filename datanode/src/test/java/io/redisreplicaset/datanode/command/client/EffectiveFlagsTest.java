@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.command.client;
 import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.buffer.CountingMemory;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
@@ -23,7 +24,7 @@ final class EffectiveFlagsTest {
             .container()
             .spec();
 
-    private final Transaction transaction = new Transaction(10, new QueryBufferBudget(10_000));
+    private final Transaction transaction = new Transaction(new QueryBufferBudget(10_000, new CountingMemory()));
 
     @Test
     void outside_multi_the_effective_flags_are_the_flags_of_the_command_itself() {

@@ -3,12 +3,13 @@ package io.redisreplicaset.datanode.command.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.datanode.buffer.CountingMemory;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.resp.Request;
 import org.junit.jupiter.api.Test;
 
 final class QueryBufferBudgetTest {
-    private final QueryBufferBudget budget = new QueryBufferBudget(1_000);
+    private final QueryBufferBudget budget = new QueryBufferBudget(1_000, new CountingMemory());
 
     @Test
     void only_small_requests_may_slightly_exceed_the_query_buffer_budget() {
@@ -55,20 +56,20 @@ final class QueryBufferBudgetTest {
 
     @Test
     void free_heap_is_checked_after_each_megabyte_of_growth() {
-        boolean[] isFree = {true};
-        QueryBufferBudget large = new QueryBufferBudget(Long.MAX_VALUE, _ -> isFree[0]);
+        CountingMemory memory = new CountingMemory();
+        QueryBufferBudget large = new QueryBufferBudget(Long.MAX_VALUE, memory);
         Request set = Request.of("SET", "a", "x".repeat(900_000));
         Request first = large.keep(set);
         Request second = large.keep(set);
         large.free(first);
         large.free(second);
 
-        isFree[0] = false;
+        memory.isFull = true;
         Request _ = large.keep(set);
 
         assertThatThrownBy(() -> large.keep(set)).hasMessageStartingWith("OOM ");
         assertThat(large.has(100)).isTrue();
-        isFree[0] = true;
+        memory.isFull = false;
         assertThat(large.has(900_000)).isTrue();
     }
 }

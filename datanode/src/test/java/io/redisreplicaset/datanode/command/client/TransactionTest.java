@@ -4,11 +4,14 @@ import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.datanode.buffer.CountingMemory;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.resp.Request;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class TransactionTest {
@@ -21,31 +24,29 @@ final class TransactionTest {
             .container()
             .spec();
 
-    private final Transaction transaction = new Transaction(2, new QueryBufferBudget(10_000));
+    private final Transaction transaction = new Transaction(new QueryBufferBudget(10_000, new CountingMemory()));
 
     @Test
-    void queues_copies_of_its_commands_in_order() {
-        Request request = Request.of("SET", "a", "1");
-        transaction.queue(SET, request);
-        transaction.queue(GET, Request.of("GET", "a"));
+    void commands_of_any_size_leave_the_heap_and_come_back_in_order() {
+        CountingMemory memory = new CountingMemory();
+        QueryBufferBudget budget = new QueryBufferBudget(1 << 20, memory);
+        Transaction large = new Transaction(budget);
+        List<String> queued = new ArrayList<>();
+        for (int i = 0; i < 5000; i++) {
+            int length = i == 2500 ? 300_000 : i % 1000;
+            CommandSpec spec = i % 3 == 0 ? GET : SET;
+            large.queue(spec, Request.of(spec.name(), "k" + i, "x".repeat(length)));
+            queued.add(spec.name() + " k" + i + " " + length);
+        }
+        assertThat(memory.liveBytes).isGreaterThan(2_000_000);
 
-        assertThat(transaction.commands()).extracting(Transaction.Queued::spec).containsExactly(SET, GET);
-        assertThat(transaction.commands().getFirst().request()).isNotSameAs(request);
-        assertThat(transaction.commands().getFirst().request().text(2)).isEqualTo("1");
-    }
+        List<String> visited = new ArrayList<>();
+        large.drain((spec, request) -> visited.add(spec.name() + " " + request.text(1) + " " + request.length(2)));
 
-    @Test
-    void exceeding_the_command_limit_aborts_the_transaction() {
-        transaction.queue(GET, Request.of("GET", "a"));
-        transaction.queue(GET, Request.of("GET", "a"));
-        assertThat(transaction.isAborted()).isFalse();
-
-        assertThatThrownBy(() -> transaction.queue(GET, Request.of("GET", "a")))
-                .isInstanceOf(ErrorReply.class)
-                .hasMessage("ERR a transaction holds at most 2 commands");
-
-        assertThat(transaction.isAborted()).isTrue();
-        assertThat(transaction.commands()).hasSize(2);
+        assertThat(visited).isEqualTo(queued);
+        assertThat(memory.liveBytes).isZero();
+        large.release();
+        assertThat(budget.takenBytes()).isZero();
     }
 
     @Test

@@ -285,13 +285,13 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void the_write_size_limit_of_scripts_applies_to_the_aof_without_replication() {
+    void the_changes_of_a_script_need_memory_for_the_aof_without_replication() {
         AofNode aof = AofNode.standalone(directory);
         aof.node.core.writePath().propagation().closedWhile(() -> true);
-        aof.node.core.memoryLimits().use().bufferLimits(new BufferLimits(1 << 20, 1 << 20));
+        aof.node.leaveFree(6 << 20);
 
-        assertThat(aof.ask("EVAL " + "redis.call('incr','n');".repeat(3000) + " 0"))
-                .startsWith("-OOM the changes of this script or transaction are too large");
+        assertThat(aof.ask("EVAL " + "redis.call('set','n',('x'):rep(30000));".repeat(300) + " 0"))
+                .startsWith("-OOM the script or transaction ran out of memory");
     }
 
     @Test

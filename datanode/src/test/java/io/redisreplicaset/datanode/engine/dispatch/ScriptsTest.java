@@ -2,9 +2,9 @@ package io.redisreplicaset.datanode.engine.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.buffer.CountingMemory;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
-import io.redisreplicaset.datanode.engine.limits.BufferLimits;
 import io.redisreplicaset.datanode.engine.port.WritePauseReason;
 import io.redisreplicaset.datanode.membership.WriteVerdict;
 import java.util.ArrayList;
@@ -377,29 +377,32 @@ final class ScriptsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "local s=string.rep('x',10000) for i=1,200 do redis.call('SET','k',s) end",
-                "for i=1,20000 do redis.call('SET','k',i) end"
+                "local s=string.rep('x',10000) for i=1,900 do redis.call('SET','k',s) end",
+                "for i=1,50000 do redis.call('SET','k',i..('x'):rep(50)) end"
             })
-    void script_writes_beyond_the_replication_size_limit_fail_with_oom(String script) {
-        node.core.memoryLimits().use().bufferLimits(new BufferLimits(2 << 20, 2 << 20));
-        node.takePropagated();
+    void changes_that_exceed_the_free_memory_go_to_disk_and_are_replicated_whole(String script) {
+        CountingMemory disk = new CountingMemory();
+        node.core.memoryLimits().use().spill(disk::store);
+        node.leaveFree(6 << 20);
 
-        assertThat(eval(script)).startsWith("-OOM the changes of this script or transaction are too large");
+        assertThat(eval(script + " return 1")).isEqualTo(":1");
 
-        assertThat(node.takePropagated()).contains("MULTI").endsWith("EXEC").hasSizeLessThan(10_000);
-        assertThat(client.send("SET k v")).isEqualTo("+OK");
+        assertThat(disk.liveBytes).isPositive();
+        assertThat(node.replica().digest()).isEqualTo(node.digest());
     }
 
     @Test
-    void scripts_in_a_transaction_share_one_replication_size_limit() {
-        node.core.memoryLimits().use().bufferLimits(new BufferLimits(2 << 20, 2 << 20));
+    void a_script_whose_changes_fit_neither_memory_nor_disk_ends_its_transaction_and_says_so() {
+        node.leaveFree(6 << 20);
         client.send("MULTI");
-        client.send("EVAL", "for i=1,20000 do redis.pcall('SET','k',i) end return 1", "0");
-        client.send("EVAL", "return redis.call('SET','k','v')", "0");
+        client.send("EVAL", "local s=string.rep('x',10000) for i=1,900 do redis.pcall('SET','k',s..i) end", "0");
+        client.send("SET later 1");
         String answer = client.send("EXEC");
         node.runIteration();
 
-        assertThat(answer + client.received()).contains("-OOM the changes of this script or transaction are too large");
+        assertThat(answer + client.received()).contains("ran only in part");
+        assertThat(client.send("EXISTS later")).isEqualTo(":0");
+        assertThat(node.replica().digest()).isEqualTo(node.digest());
     }
 
     @Test

@@ -164,7 +164,7 @@ final class InfoReportTest {
         assertThat(lines("memory"))
                 .contains(
                         "total_system_memory:" + 640 * megabyte,
-                        "mem_limit_heap:" + 50 * megabyte,
+                        "mem_limit_heap:" + 570 * megabyte,
                         "mem_limit_buffers:" + 40 * megabyte,
                         "mem_limit_jvm:" + 70 * megabyte,
                         "mem_limit_data:" + 490 * megabyte,

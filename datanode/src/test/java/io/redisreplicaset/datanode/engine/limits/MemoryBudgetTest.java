@@ -45,13 +45,13 @@ final class MemoryBudgetTest {
 
     @Test
     void a_zero_buffer_limit_is_rejected_instead_of_meaning_unlimited() {
-        assertThat(BufferLimits.NONE.valueBytes()).isEqualTo(Long.MAX_VALUE);
+        assertThat(BufferLimits.NONE.queueBytes()).isEqualTo(Long.MAX_VALUE);
         assertThatIllegalArgumentException().isThrownBy(() -> new BufferLimits(200 * MIB, 0));
     }
 
     @Test
-    void a_value_is_limited_to_a_quarter_of_the_heap_or_buffer_limit() {
-        assertThat(new BufferLimits(200 * MIB, 400 * MIB).valueBytes()).isEqualTo(50 * MIB);
-        assertThat(new BufferLimits(400 * MIB, 200 * MIB).valueBytes()).isEqualTo(50 * MIB);
+    void a_queue_may_take_a_quarter_of_the_heap_or_buffer_limit() {
+        assertThat(new BufferLimits(200 * MIB, 400 * MIB).queueBytes()).isEqualTo(50 * MIB);
+        assertThat(new BufferLimits(400 * MIB, 200 * MIB).queueBytes()).isEqualTo(50 * MIB);
     }
 }

@@ -90,11 +90,11 @@ final class MemoryPressureTest {
         liveBytes = 60 * MIB;
         large.connection.inputBytes = 24 * MIB;
 
-        assertThat(node.core.memoryLimits().pressure().allocateArgument(20 * MIB, 0))
+        assertThat(node.core.memoryLimits().reservations().allocateArgument(20 * MIB))
                 .isNull();
         assertThat(large.isDisconnected()).isFalse();
 
-        assertThat(node.core.memoryLimits().pressure().allocateForStream(20 * MIB))
+        assertThat(node.core.memoryLimits().reservations().allocateForStream(20 * MIB))
                 .isNotNull();
         assertThat(large.isDisconnected()).isTrue();
     }
@@ -104,9 +104,46 @@ final class MemoryPressureTest {
         liveBytes = 60 * MIB;
         large.connection.pendingBytes = 24 * MIB;
 
-        assertThat(node.core.memoryLimits().pressure().allocateArgument(20 * MIB, 0))
+        assertThat(node.core.memoryLimits().reservations().allocateArgument(20 * MIB))
                 .isNotNull();
         assertThat(large.isDisconnected()).isTrue();
+    }
+
+    @Test
+    void a_transaction_that_has_written_takes_the_memory_of_clients_and_the_snapshot() {
+        liveBytes = 50 * MIB;
+        large.connection.pendingBytes = 15 * MIB;
+        node.advanceTime(1);
+        holdInSnapshot(15 * MIB);
+        node.core.memoryLimits().writeThrottle().snapshotBegan(node.clock.nanos());
+
+        String replies = writer.sendPipeline("MULTI", "SET first 1", "SETRANGE second 40000000 x", "EXEC");
+
+        assertThat(replies).endsWith("[+OK, :40000001]");
+        assertThat(large.isDisconnected()).isTrue();
+        assertThat(memory.hasSnapshot()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, new", "true, false, old", "false, true, old"})
+    void a_held_write_is_refused_only_if_its_client_has_stopped_sending_and_it_was_overtaken(
+            boolean hasInputEnded, boolean isOvertaken, String result) {
+        liveBytes = 70 * MIB;
+        node.advanceTime(1);
+        holdInSnapshot(10 * MIB);
+        assertThat(writer.send("SET", "page", "old".repeat(MIB))).isEmpty();
+        writer.connection.hasInputEnded = hasInputEnded;
+        if (isOvertaken) {
+            assertThat(small.send("SET page new")).isEqualTo("+OK");
+        }
+
+        memory.endSnapshot();
+        liveBytes = 0;
+        node.advanceTime(1);
+
+        assertThat(small.send("GETRANGE page 0 2")).contains(result);
+        assertThat(writer.received())
+                .startsWith(result.equals("old") ? "+OK" : "-ERR this write and later commands did not run");
     }
 
     @Test
@@ -132,7 +169,7 @@ final class MemoryPressureTest {
         liveBytes = use.freeBytes() - use.budget().marginBytes();
         use.measure();
 
-        assertThat(node.core.memoryLimits().pressure().affords(MIB / 2)).isFalse();
+        assertThat(node.core.memoryLimits().reservations().affords(MIB / 2)).isFalse();
         assertThat(memory.hasSnapshot()).isTrue();
     }
 
@@ -168,7 +205,8 @@ final class MemoryPressureTest {
         liveBytes = 94 * MIB;
         node.core.memoryLimits().use().measure();
         for (int i = 0; i < 100; i++) {
-            assertThat(node.core.memoryLimits().pressure().reserve(2 * MIB)).isFalse();
+            assertThat(node.core.memoryLimits().reservations().reserveHeap(2 * MIB))
+                    .isFalse();
         }
 
         assertThat(forcedCollections).isOne();
@@ -179,17 +217,20 @@ final class MemoryPressureTest {
         liveBytes = 60 * MIB;
         holdInSnapshot(24 * MIB);
         node.core.memoryLimits().use().measure();
-        assertThat(node.core.memoryLimits().pressure().reserve(20 * MIB)).isFalse();
+        assertThat(node.core.memoryLimits().reservations().reserveHeap(20 * MIB))
+                .isFalse();
         assertThat(memory.hasSnapshot()).isTrue();
 
         node.core
                 .memoryLimits()
                 .writeThrottle()
                 .snapshotAdvanced(0, 0, node.clock.nanos() + SnapshotThrottle.STALLED_NANOS + 1);
-        assertThat(node.core.memoryLimits().pressure().reserve(20 * MIB)).isFalse();
+        assertThat(node.core.memoryLimits().reservations().reserveHeap(20 * MIB))
+                .isFalse();
 
         node.core.memoryLimits().writeThrottle().ignoreSnapshot();
-        assertThat(node.core.memoryLimits().pressure().reserve(20 * MIB)).isTrue();
+        assertThat(node.core.memoryLimits().reservations().reserveHeap(20 * MIB))
+                .isTrue();
         assertThat(memory.hasSnapshot()).isFalse();
     }
 

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.buffer.CountingMemory;
 import io.redisreplicaset.datanode.command.client.Connection;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
@@ -14,7 +15,7 @@ final class OutputBufferBudgetTest {
     private final ClientUnderTest client = node.client();
     private final ClientUnderTest other = node.client();
 
-    /// These limits give clients an output buffer budget of 12 MiB.
+    /// These limits give clients a window of 3 MiB for held replies.
     OutputBufferBudgetTest() {
         node.core.memoryLimits().use().bufferLimits(new BufferLimits(48 * MB, 32 * MB));
     }
@@ -78,57 +79,33 @@ final class OutputBufferBudgetTest {
     }
 
     @Test
-    void the_client_with_the_largest_output_buffer_is_evicted_to_fit_another_reply() {
-        node.sessions.outputBudget().reserveOutput(other.client(), 10 * MB);
-        other.connection.pendingBytes = 10 * MB;
+    void output_goes_into_chunks_once_much_is_unread_and_closes_no_client() {
+        OutputBufferBudget budget = node.sessions.outputBudget();
+        other.connection.pendingBytes = 100 * MB;
 
-        node.sessions.outputBudget().reserveOutput(client.client(), 3 * MB);
-
-        assertThat(other.isDisconnected()).isTrue();
-        assertThat(client.isDisconnected()).isFalse();
-    }
-
-    @Test
-    void replies_already_sent_do_not_count_against_the_output_buffer_budget() {
-        node.sessions.outputBudget().reserveOutput(other.client(), 10 * MB);
-        node.sessions.outputBudget().reserveOutput(client.client(), 10 * MB);
-
-        assertThat(other.isDisconnected()).isFalse();
-        assertThat(client.isDisconnected()).isFalse();
-    }
-
-    @Test
-    void a_client_with_a_large_reply_is_closed_if_evicting_another_client_frees_no_memory_in_time() {
-        node.sessions.outputBudget().reserveOutput(other.client(), 11 * MB);
-        other.connection.pendingBytes = 11 * MB;
-        other.connection.freesLater = true;
-
-        node.sessions.outputBudget().reserveOutput(client.client(), 3 * MB);
-
-        assertThat(client.isDisconnected()).isTrue();
-    }
-
-    @Test
-    void a_slow_reader_is_closed_before_a_client_that_reads_a_larger_reply() {
-        client.connection.pendingBytes = 5 * MB;
-        client.connection.isSlowReader = true;
-        OutputBufferBudget budget = node.core.memoryLimits().outputBudget();
-        budget.reserveOutput(client.client(), 5 * MB);
-
-        budget.reserveOutput(other.client(), 8 * MB);
-
-        assertThat(client.isDisconnected()).isTrue();
+        assertThat(budget.reserveBuffer(client.client(), MB / 4)).isTrue();
+        assertThat(budget.reserveBuffer(other.client(), MB / 4)).isFalse();
+        assertThat(budget.store(other.client(), new byte[MB / 4], 0, MB / 4)).isNotNull();
         assertThat(other.isDisconnected()).isFalse();
     }
 
     @Test
-    void a_slow_reader_is_not_closed_for_a_reply_that_could_never_fit() {
-        client.connection.pendingBytes = MB;
-        client.connection.isSlowReader = true;
+    void a_client_is_closed_and_counted_only_if_neither_memory_nor_disk_holds_its_output() {
+        OutputBufferBudget budget = node.sessions.outputBudget();
+        CountingMemory disk = new CountingMemory();
+        node.core.memoryLimits().use().spill(disk::store);
+        node.leaveFree(MB / 8);
 
-        node.core.memoryLimits().outputBudget().reserveOutput(other.client(), 13 * MB);
+        assertThat(budget.reserveBuffer(client.client(), MB / 4)).isFalse();
+        assertThat(budget.store(client.client(), new byte[MB / 4], 0, MB / 4)).isNotNull();
+        assertThat(disk.liveBytes).isEqualTo(MB / 4);
 
-        assertThat(other.isDisconnected()).isTrue();
-        assertThat(client.isDisconnected()).isFalse();
+        disk.isFull = true;
+        assertThat(budget.store(client.client(), new byte[MB / 4], 0, MB / 4)).isNull();
+        assertThat(budget.reserveOrClose(client.client(), MB / 4)).isFalse();
+        assertThat(client.isDisconnected()).isTrue();
+        assertThat(other.isDisconnected()).isFalse();
+        assertThat(other.send("INFO stats")).contains("evicted_clients:1");
+        assertThat(node.logged).anyMatch(line -> line.contains("memory is short"));
     }
 }

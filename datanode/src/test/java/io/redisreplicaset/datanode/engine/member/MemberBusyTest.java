@@ -174,6 +174,7 @@ final class MemberBusyTest {
 
         clock.nanosPerRead(1000 * MILLI);
         client.send("EXEC");
+        node.engine.runIteration();
         clock.nanosPerRead(0);
 
         assertThat(node.engine.core.dataset().keyspace().size()).isOne();

@@ -27,7 +27,7 @@ final class ReplyGateTest {
     private static void deliver(Client whose, String text) {
         RespWriter message = new RespWriter();
         message.simple(text);
-        whose.pushes().deliver(message.buffer(), 0, message.length());
+        whose.pushes().deliver(message);
     }
 
     private static String sent(FakeConnection to) {
@@ -126,7 +126,7 @@ final class ReplyGateTest {
     void a_push_message_is_held_until_its_offset_is_assigned_and_committed() {
         on();
         gate.committed(100, 100);
-        gate.announce(client, "+message\r\n".getBytes(US_ASCII), 0, 10);
+        gate.announce(client, RespWriter.of("+message\r\n".getBytes(US_ASCII)));
 
         gate.committed(110, 110);
         gate.expire(60_000 * MILLI);
@@ -143,7 +143,7 @@ final class ReplyGateTest {
         on();
         RespWriter replies = new RespWriter();
         client.pushes().running(replies);
-        client.pushes().announce("+evicted\r\n".getBytes(US_ASCII), 0, 10);
+        client.pushes().announce(RespWriter.of("+evicted\r\n".getBytes(US_ASCII)));
         replies.simple("PONG");
         client.pushes().stopped();
 

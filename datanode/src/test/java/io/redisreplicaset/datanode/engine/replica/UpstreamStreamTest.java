@@ -80,7 +80,7 @@ final class UpstreamStreamTest {
                 node.core.env(),
                 node.core.diagnostics().stats(),
                 node.core.dataset().keyspace(),
-                node.core.memoryLimits().pressure(),
+                node.core.memoryLimits().reservations(),
                 node.applier,
                 upstream,
                 intake,

@@ -40,7 +40,7 @@ final class SetReplicationTest {
             node.core.env(),
             node.core.diagnostics().stats(),
             node.core.dataset().keyspace(),
-            node.core.memoryLimits().pressure(),
+            node.core.memoryLimits().reservations(),
             node.core.clientState().clients(),
             node.applier,
             membership,

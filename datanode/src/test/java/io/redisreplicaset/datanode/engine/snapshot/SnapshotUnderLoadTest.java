@@ -112,7 +112,7 @@ final class SnapshotUnderLoadTest {
     @Test
     void a_large_transaction_is_throttled_while_small_writes_continue() {
         fillAndBegin("SET key", VALUE);
-        overwriteKeys(35);
+        overwriteKeys(17);
         writer.send("MULTI");
         overwriteKeys(20);
 

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.engine.state;
 import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.buffer.CountingMemory;
 import io.redisreplicaset.datanode.command.client.EffectiveFlags;
 import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
 import io.redisreplicaset.datanode.command.client.Transaction;
@@ -38,7 +39,7 @@ final class PauseGateTest {
     }
 
     private static Transaction of(CommandSpec... specs) {
-        Transaction transaction = new Transaction(10, new QueryBufferBudget(Long.MAX_VALUE));
+        Transaction transaction = new Transaction(new QueryBufferBudget(Long.MAX_VALUE, new CountingMemory()));
         for (CommandSpec spec : specs) {
             transaction.queue(spec, Request.of("x"));
         }

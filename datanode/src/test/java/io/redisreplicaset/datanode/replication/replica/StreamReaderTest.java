@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.buffer.Chunks;
+import io.redisreplicaset.datanode.buffer.CountingMemory;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.memory.Memory;
@@ -76,7 +77,7 @@ final class StreamReaderTest {
         }
     }
 
-    private final StreamReader reader = new StreamReader(_ -> null, _ -> {}, PrefetchHook.NONE);
+    private final StreamReader reader = new StreamReader(_ -> null, new CountingMemory(), PrefetchHook.NONE);
     private final Recorder node = new Recorder();
 
     private static byte[] requests(String... names) {
@@ -106,7 +107,7 @@ final class StreamReaderTest {
                 AtomicInteger left = new AtomicInteger(deferrals);
                 StreamReader deferring = new StreamReader(
                         SharedBytes.Source.of(memory::allocateDetached, _ -> left.getAndDecrement() > 0),
-                        _ -> {},
+                        new CountingMemory(),
                         PrefetchHook.NONE);
                 Recorder replica = new Recorder();
                 for (int at = 0; at < bytes.length; at += readBytes) {

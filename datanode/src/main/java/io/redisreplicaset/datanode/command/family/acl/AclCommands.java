@@ -24,6 +24,7 @@ import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
+import io.redisreplicaset.datanode.heap.HeapSize;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.io.IOException;
@@ -39,7 +40,7 @@ public final class AclCommands {
     private static final int DEFAULT_PASSWORD_BITS = 256;
 
     /// ACL users are stored on the heap, and may use 1/16 of it.
-    private static final long MAX_USERS_BYTES = Runtime.getRuntime().maxMemory() / 16;
+    private static final long MAX_USERS_BYTES = HeapSize.NOMINAL_BYTES / 16;
 
     private AclCommands() {}
 

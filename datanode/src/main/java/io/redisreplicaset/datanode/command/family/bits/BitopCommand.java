@@ -107,7 +107,7 @@ final class BitopCommand {
         // A command from a master is left as it is, because no heap budget limits its result.
         boolean propagatesResult = !operation.isInRedis7() && !in.client().isUpstream();
         if (propagatesResult) {
-            new HeapBudget(in).takeResult(1, length);
+            new HeapBudget(in).takeChanges(1, 2L * length);
         }
         if (length == 0) {
             removeResult(in);
@@ -127,7 +127,9 @@ final class BitopCommand {
         if (result == null) {
             in.propagateInstead(Ascii.bytes("DEL"), in.bytes(2));
         } else {
-            in.propagateInstead(Ascii.bytes("SET"), in.bytes(2), result.bytes());
+            byte[] copy = new byte[result.length()]; // reserved before the write, so it must not be refused now
+            result.copyOut(0, copy, 0, copy.length);
+            in.propagateInstead(Ascii.bytes("SET"), in.bytes(2), copy);
         }
     }
 

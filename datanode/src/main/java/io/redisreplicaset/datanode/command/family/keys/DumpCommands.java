@@ -89,7 +89,9 @@ final class DumpCommands {
         }
 
         boolean packsStrings = in.node().settings().isOn(Directives.RDB_COMPRESSION);
-        PayloadReply.write(key, packsStrings, in.reply(), in.node().offHeapBuffers());
+        int mark = in.reply().length();
+        DumpPayload.write(key, packsStrings, in.reply()::raw);
+        in.reply().bulkAt(mark);
     }
 
     /// The RESTORE options after the payload.
@@ -173,7 +175,7 @@ final class DumpCommands {
         boolean isGood = false;
         String fault = "the collection is empty or has a duplicate element";
         try {
-            DumpPayload.read(payload, maxElementBytes(in), value);
+            DumpPayload.read(payload, maxElementBytes(in), bytes -> new HeapBudget(in).takeElementCopies(bytes), value);
             isGood = value.isValid();
         } catch (RdbFormatException broken) {
             fault = String.valueOf(broken.getMessage());
@@ -210,7 +212,7 @@ final class DumpCommands {
     private static void put(Invocation in, RestoredValue value, long expireAt, boolean reencodes) {
         try {
             if (reencodes) {
-                new HeapBudget(in).takeResult(1, PAYLOAD_GROWTH * value.collectionBytes());
+                new HeapBudget(in).takeChanges(1, 2L * PAYLOAD_GROWTH * value.collectionBytes());
             }
             value.put(expireAt);
         } catch (MemoryRefusedException | ErrorReply refused) {

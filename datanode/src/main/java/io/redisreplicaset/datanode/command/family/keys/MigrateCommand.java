@@ -19,6 +19,7 @@ import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.persistence.rdb.DumpPayload;
+import io.redisreplicaset.datanode.resp.RespLimits;
 import io.redisreplicaset.datanode.resp.RespOverflowException;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -143,12 +144,7 @@ final class MigrateCommand {
         }
         KeyMigration.Target target = new KeyMigration.Target(
                 in.text(HOST), port(in), database, options.login, timeout <= 0 ? DEFAULT_TIMEOUT_MILLIS : timeout);
-        send(
-                in,
-                new KeyMigration(
-                        target, in.node().watches(), in.node().clients().queryBufferBudget()),
-                present,
-                options);
+        send(in, new KeyMigration(target, in.node().watches()), present, options);
     }
 
     private static int port(Invocation in) {
@@ -157,14 +153,25 @@ final class MigrateCommand {
 
     private static void send(Invocation in, KeyMigration transfer, List<Integer> present, Options options) {
         QueryBufferBudget budget = in.node().clients().queryBufferBudget();
+        RespWriter requests =
+                new RespWriter(512, RespLimits.MAX_OUTPUT_BYTES, in.node().memory());
         boolean isUnderWay = false;
         try {
             for (int keyIndex : present) {
-                add(in, transfer, keyIndex, options.replaces);
+                StoredKey key = in.lookupNoStats(keyIndex);
+                if (key != null) {
+                    long end = key.expireAtMillis();
+                    restore(in, keyIndex, key, options.replaces, requests);
+                    transfer.add(in.database(), in.bytes(keyIndex), keyIndex, end, requests.length(), in.nowMillis());
+                }
             }
+            requests.writeTo(transfer.requests());
             in.client().block(new BlockReason.ForTransfer(budget.keep(in.request()), budget, transfer));
             isUnderWay = true;
+        } catch (RespOverflowException _) {
+            throw ErrorReply.noMemory("the serialized keys of MIGRATE");
         } finally {
+            requests.clear();
             if (!isUnderWay) {
                 transfer.end();
             }
@@ -172,39 +179,21 @@ final class MigrateCommand {
         in.node().migration().send(transfer);
     }
 
-    private static void add(Invocation in, KeyMigration transfer, int keyIndex, boolean replaces) {
-        StoredKey key = in.lookupNoStats(keyIndex);
-        if (key != null) {
-            long end = key.expireAtMillis();
-            byte[] request = restore(in, keyIndex, key, replaces);
-            transfer.add(in.database(), in.bytes(keyIndex), keyIndex, end, request, in.nowMillis());
-        }
-    }
-
     /// Encodes the RESTORE request that sends one key to the target.
-    private static byte[] restore(Invocation in, int keyIndex, StoredKey key, boolean replaces) {
-        // The RESTORE request may use only half of the free heap budget, because resizing its buffer briefly needs both
-        // the old and the new array.
-        long max = in.node().clients().queryBufferBudget().freeBytes() / 2;
-        RespWriter request = new RespWriter(512, Math.clamp(max, 512, Integer.MAX_VALUE - 8));
-        try {
-            request.array(replaces ? 5 : 4);
-            request.bulk("RESTORE");
-            request.bulk(
-                    in.request().buffer(),
-                    in.request().offset(keyIndex),
-                    in.request().length(keyIndex));
-            request.bulk(key.hasExpiry() ? Math.max(1, key.expireAtMillis() - in.nowMillis()) : 0);
-            int mark = request.length();
-            DumpPayload.write(key, in.node().settings().isOn(Directives.RDB_COMPRESSION), request::raw);
-            request.bulkAt(mark);
-            if (replaces) {
-                request.bulk("REPLACE");
-            }
-        } catch (RespOverflowException _) {
-            throw new ErrorReply("OOM not enough heap memory to serialize the keys for MIGRATE");
+    private static void restore(Invocation in, int keyIndex, StoredKey key, boolean replaces, RespWriter request) {
+        request.array(replaces ? 5 : 4);
+        request.bulk("RESTORE");
+        request.bulk(
+                in.request().buffer(),
+                in.request().offset(keyIndex),
+                in.request().length(keyIndex));
+        request.bulk(key.hasExpiry() ? Math.max(1, key.expireAtMillis() - in.nowMillis()) : 0);
+        int mark = request.length();
+        DumpPayload.write(key, in.node().settings().isOn(Directives.RDB_COMPRESSION), request::raw);
+        request.bulkAt(mark);
+        if (replaces) {
+            request.bulk("REPLACE");
         }
-        return request.toBytes();
     }
 
     // ---- Deleting the keys that the target accepted, and replying

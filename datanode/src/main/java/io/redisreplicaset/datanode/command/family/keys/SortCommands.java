@@ -7,6 +7,7 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.acl.Category;
 import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
@@ -33,12 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /// SORT and SORT_RO: sort a list, set or sorted set, optionally looking up other keys with BY and GET.
 final class SortCommands {
-    /// The memory limit of one SORT. It copies the elements to the Java heap, which is much smaller than the data set.
-    private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 4;
-
-    /// The fixed heap overhead of each element that SORT holds. The element's bytes and BY value are counted
-    /// separately.
-    private static final int ELEMENT_BYTES = 80;
+    /// The heap of one [Sorted], and of the references to it during and after the sort.
+    private static final int SORTED_BYTES = 40;
 
     /// An element and its sort key: a score, or text with ALPHA.
     @SuppressWarnings("ArrayRecordComponent") // the array fields are safe, because equals() is never called
@@ -173,30 +170,18 @@ final class SortCommands {
         return gathered;
     }
 
-    /// Collects elements on the heap, up to a size limit.
+    /// Collects elements on the heap.
     private static final class Gathered {
         final List<byte[]> elements = new ArrayList<>();
-        private final long maxBytes;
-        private long bytes;
+        final HeapBudget budget;
 
-        /// Sets the memory limit for one SORT. For a client, the limit shrinks when little heap is free. A SORT
-        /// replicated from the master always gets the full limit, because it must not fail on the replica.
         Gathered(Invocation in) {
-            maxBytes = in.client().isUpstream()
-                    ? MAX_BYTES
-                    : Math.min(MAX_BYTES, in.node().heapBudgetBytes() / 2);
+            budget = new HeapBudget(in);
         }
 
         void add(byte[] element) {
+            budget.take(element);
             elements.add(element);
-            count(element.length);
-        }
-
-        void count(int length) {
-            bytes += ELEMENT_BYTES + length;
-            if (bytes > maxBytes) {
-                throw new ErrorReply("ERR the value is too large to be sorted");
-            }
         }
     }
 
@@ -207,12 +192,13 @@ final class SortCommands {
             boolean isAlphabetic,
             @Nullable SortPattern weight) {
         Gathered gathered = all(in, value);
+        gathered.budget.take((long) SORTED_BYTES * gathered.elements.size());
         List<Sorted> all = new ArrayList<>(gathered.elements.size());
         boolean areNumbers = true;
         for (byte[] element : gathered.elements) {
             byte[] text = weight == null ? element : weight.lookUp(in, element);
             if (weight != null && text != null) {
-                gathered.count(text.length);
+                gathered.budget.take(text);
             }
             // A missing weight counts as 0.
             double score = isAlphabetic || text == null ? 0 : score(text);

@@ -7,7 +7,6 @@
 /// | `ScanCommands` | SCAN, KEYS, RANDOMKEY |
 /// | `VisibleKeySearch` | RANDOMKEY on a shard whose keys are mostly hidden |
 /// | `ObjectCommands` | OBJECT |
-/// | `PayloadReply` | DUMP's reply, off the heap if it is large |
 /// | `DumpCommands`, `RestoredValue` | DUMP and RESTORE; the value that RESTORE decodes |
 /// | `MigrateCommand` | MIGRATE |
 /// | `SortCommands`, `SortOptions`, `SortPattern` | SORT; its options; its BY and GET patterns |

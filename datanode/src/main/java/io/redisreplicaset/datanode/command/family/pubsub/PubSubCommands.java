@@ -163,7 +163,7 @@ public final class PubSubCommands {
     private static void confirm(Invocation in, String verb, Kind kind, @Nullable KeyBytes name) {
         RespWriter push = PubSub.confirmation(in.client(), verb, kind, name);
         // Sent as a push, so the confirmation arrives even under CLIENT REPLY OFF.
-        in.client().pushes().deliver(push.buffer(), 0, push.length());
+        in.client().pushes().deliver(push);
     }
 
     private static void publish(Invocation in) {

@@ -70,7 +70,7 @@ final class SetRandomCommands {
             return;
         }
         byte[] member = set.random(ThreadLocalRandom.current());
-        new HeapBudget(in).take(member);
+
         in.reply().bulk(member);
         boolean _ = set.remove(member);
         in.event(KeyspaceEvents.SET, "spop", 1);

@@ -41,10 +41,10 @@ public final class ResultPropagation {
         List<byte[][]> commands = new ArrayList<>();
         commands.add(new byte[][] {Ascii.bytes("DEL"), key});
         for (long from = 0; from < result.size(); from += MEMBERS_PER_COMMAND) {
-            budget.takeResult(1, key.length);
+            budget.takeChanges(1, key.length);
             List<byte[]> words = new ArrayList<>(List.of(Ascii.bytes("ZADD"), key));
             result.forEach(from, Math.min(result.size(), from + MEMBERS_PER_COMMAND), (member, score) -> {
-                budget.takeResult(0, (long) MEMBER_BYTES + member.length);
+                budget.takeChanges(0, (long) MEMBER_BYTES + member.length);
                 words.add(Ascii.bytes(FloatText.text(score)));
                 words.add(member);
             });

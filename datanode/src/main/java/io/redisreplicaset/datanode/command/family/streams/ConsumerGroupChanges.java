@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 /// Replicas cannot replay the original command (such as XREADGROUP), because its result depends on the clock and on
 /// what other consumers have read.
 final class ConsumerGroupChanges {
-    /// The most stream entries that one request delivers to a consumer; the next request gets the rest. This bounds
-    /// heap use, because each delivered entry queues an XCLAIM for the replicas until the command ends.
-    static final int MAX_ENTRIES = 10_000;
 
     /// The fixed size of each XCLAIM that [#propagateClaim] sends to replicas. The key, group and consumer names
     /// are counted separately.

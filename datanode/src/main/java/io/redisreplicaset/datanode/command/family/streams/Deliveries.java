@@ -167,12 +167,16 @@ final class Deliveries {
     ///
     /// @throws io.redisreplicaset.datanode.command.spec.ErrorReply if not even one entry can be delivered. An empty
     ///     reply would wrongly tell the client that there are no entries
-    long maxEntries(ConsumerGroupChanges work) {
+    long maxEntries(ConsumerGroupChanges work, long wanted) {
         long max = assignsEntries() ? budget.commandsOf(propagatedSize(work)) : Long.MAX_VALUE;
         if (max == 0 && streams == 0) {
             throw HeapBudget.tooManyChanges();
         }
-        return Math.min(max, ConsumerGroupChanges.MAX_ENTRIES);
+        max = Math.min(max, Math.min(wanted, work.stream.size()));
+        while (max > 1 && !hasMemoryFor(work, max)) {
+            max /= 2;
+        }
+        return max;
     }
 
     private long propagatedSize(ConsumerGroupChanges work) {

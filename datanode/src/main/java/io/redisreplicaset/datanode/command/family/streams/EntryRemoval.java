@@ -67,7 +67,7 @@ final class EntryRemoval {
         if (!isPending(group, id)) {
             return false;
         }
-        budget.takeResult(0, ID_BYTES);
+        budget.takeChanges(0, ID_BYTES);
         return acknowledged
                 .computeIfAbsent(new KeyBytes(group.name()), _ -> new LinkedHashSet<>())
                 .add(id);
@@ -78,7 +78,7 @@ final class EntryRemoval {
         if (!release(id)) {
             return Outcome.REFERENCED;
         }
-        budget.takeResult(0, ID_BYTES);
+        budget.takeChanges(0, ID_BYTES);
         return stream.has(id) && deleted.add(id) ? Outcome.DELETED : Outcome.MISSING;
     }
 
@@ -97,7 +97,7 @@ final class EntryRemoval {
             return StreamTrim.Verdict.KEEP;
         }
         if (hasKeptAny) {
-            budget.takeResult(0, ID_BYTES);
+            budget.takeChanges(0, ID_BYTES);
             deleted.add(id);
         } else {
             trimmed++;

@@ -213,7 +213,7 @@ final class GroupClaims {
         }
         in.propagateNoRequest();
         in.reply().array(3);
-        new Search(in, work, minIdle, wantsIds).run(from, Math.min(max, ConsumerGroupChanges.MAX_ENTRIES));
+        new Search(in, work, minIdle, wantsIds).run(from, max);
         work.attempted(in.bytes(3));
     }
 

@@ -84,7 +84,7 @@ final class NackCommand {
         ConsumerGroupChanges work = new ConsumerGroupChanges(in, 1, Objects.requireNonNull(stream), group);
         Options options = Options.parse(in);
         int count = options.ids.size();
-        new HeapBudget(in).takeResult(count, count * work.propagatedBytes(0));
+        new HeapBudget(in).takeChanges(count, count * work.propagatedBytes(0));
         if (!group.reservePending(count)) {
             throw ErrorReply.memoryRefused();
         }

@@ -185,7 +185,7 @@ final class StreamReads {
             return;
         }
         long wanted = max(in, options);
-        long max = Math.min(wanted == 0 ? work.stream.size() : wanted, deliveries.maxEntries(work));
+        long max = deliveries.maxEntries(work, wanted == 0 ? work.stream.size() : wanted);
         List<PendingEntry> idle = options.claims() ? idleEntries(in, options, work, max) : List.of();
         if (max == 0 || (!hasNew && idle.isEmpty())) {
             return;

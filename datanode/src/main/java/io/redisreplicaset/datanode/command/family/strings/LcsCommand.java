@@ -4,6 +4,7 @@ import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 
 import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
@@ -85,6 +86,7 @@ final class LcsCommand {
         if (cells > in.node().settings().getLong(Directives.PROTO_MAX_BULK_BYTES) / Integer.BYTES) {
             throw new ErrorReply("ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");
         }
+        new HeapBudget(in).take(cells / Byte.SIZE);
         LongestCommonSubsequence common = first == null || second == null || firstLength == 0 || secondLength == 0
                 ? new LongestCommonSubsequence(new byte[0], new byte[0])
                 : new LongestCommonSubsequence(first.bytes(), second.bytes());

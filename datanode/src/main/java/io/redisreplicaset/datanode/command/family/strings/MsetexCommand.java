@@ -56,7 +56,7 @@ final class MsetexCommand {
             }
         }
         new HeapBudget(in)
-                .takeResult(keys, (long) keys * SET_BYTES + in.request().heapBytes());
+                .takeChanges(keys, (long) keys * SET_BYTES + in.request().heapBytes());
         if (expireAt >= 0) {
             in.database().reserveExpiries(keys);
         }

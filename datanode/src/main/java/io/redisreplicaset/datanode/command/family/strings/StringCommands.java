@@ -7,6 +7,7 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
+import io.redisreplicaset.datanode.buffer.ByteSink;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
@@ -19,6 +20,7 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.keyspace.StoredString;
 import io.redisreplicaset.datanode.keyspace.Strings;
+import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -188,6 +190,10 @@ public final class StringCommands {
     private static void replyPart(Invocation in, StoredString value, int from, int count) {
         SharedBytes shared =
                 count < SharedBytes.MIN_BYTES ? null : in.database().strings().share(value, from, count);
+        if (shared == null && count >= SharedBytes.MIN_BYTES) {
+            replyInPieces(in.reply(), value, from, count);
+            return;
+        }
         if (shared == null) {
             int at = in.reply().bulkFrame(count);
             value.copyOut(from, in.reply().buffer(), at, count);
@@ -198,6 +204,17 @@ public final class StringCommands {
         } finally {
             shared.release();
         }
+    }
+
+    private static void replyInPieces(RespWriter reply, StoredString value, int from, int count) {
+        int mark = reply.length();
+        byte[] piece = new byte[ByteSink.COPY_BYTES];
+        for (int left = count; left > 0; left -= piece.length) {
+            int size = Math.min(left, piece.length);
+            value.copyOut(from + (count - left), piece, 0, size);
+            reply.raw(piece, 0, size);
+        }
+        reply.bulkAt(mark);
     }
 
     private static void get(Invocation in) {

@@ -5,16 +5,13 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.ALLOW_BUSY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.EXECUTES;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.LOADING;
-import static io.redisreplicaset.datanode.command.spec.CommandFlag.MAY_REPLICATE;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.SKIP_SLOWLOG;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.STREAM_FRAMING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.TRANSACTION;
-import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
@@ -70,12 +67,11 @@ public final class TransactionCommands {
             throw new ErrorReply("ERR MULTI calls can not be nested");
         }
         in.client()
-                .transaction(
+                .transaction(new Transaction(
                         in.client().isUpstream()
-                                ? new Transaction(Integer.MAX_VALUE, new QueryBufferBudget(Long.MAX_VALUE))
-                                : new Transaction(
-                                        Transaction.MAX_COMMANDS,
-                                        in.node().clients().queryBufferBudget()));
+                                ? new QueryBufferBudget(
+                                        Long.MAX_VALUE, in.node().memory())
+                                : in.node().clients().queryBufferBudget()));
         in.reply().ok();
     }
 
@@ -85,20 +81,17 @@ public final class TransactionCommands {
         if (transaction == null) {
             throw new ErrorReply("ERR EXEC without MULTI");
         }
-        // Retain the queued requests until they have run. `run` first clears the client's MULTI state, and that would
-        // free their off-heap arguments.
-        transaction.commands().forEach(queued -> queued.request().retain());
+        client.detachTransaction();
         try {
             run(in, client, transaction);
         } finally {
-            transaction.commands().forEach(queued -> queued.request().release());
+            transaction.release();
         }
     }
 
     private static void run(Invocation in, Client client, Transaction transaction) {
         boolean isStale = client.watched().isTouched()
                 || WatchTable.hasExpired(client, in.node().keyspace()::database, in.nowMillis());
-        client.transaction(null);
         in.node().watches().unwatchAll(client);
         if (transaction.isAborted()) {
             throw new ErrorReply("EXECABORT Transaction discarded because of previous errors.");
@@ -107,20 +100,9 @@ public final class TransactionCommands {
             in.reply().nilArray();
             return;
         }
-        requireBudgetForWrites(in, transaction);
-        in.reply().array(transaction.commands().size());
-        in.node().control().runTransaction(in, transaction);
-    }
 
-    /// Checks that there is enough heap to replicate all of a transaction's writes. This happens before any of them
-    /// runs, so that EXEC does not fail halfway.
-    private static void requireBudgetForWrites(Invocation in, Transaction transaction) {
-        HeapBudget budget = new HeapBudget(in);
-        for (Transaction.Queued queued : transaction.commands()) {
-            if (queued.spec().has(WRITE) || queued.spec().has(MAY_REPLICATE)) {
-                budget.takeChanges(1, queued.request().argumentBytes());
-            }
-        }
+        in.reply().array(transaction.size());
+        in.node().control().runTransaction(in, transaction);
     }
 
     private static void discard(Invocation in) {

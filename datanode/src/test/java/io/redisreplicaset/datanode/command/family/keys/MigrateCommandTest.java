@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.datanode.command.client.KeyMigration;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,9 @@ final class MigrateCommandTest {
     }
 
     private String request(int key) {
-        return new String(transfer().request(key), StandardCharsets.ISO_8859_1);
+        ByteArrayOutputStream sent = new ByteArrayOutputStream();
+        transfer().requests().writeTo(sent::write);
+        return sent.toString(StandardCharsets.ISO_8859_1).split("(?=\\*\\d\r\n\\$7\r\nRESTORE)", -1)[key];
     }
 
     /// Makes the target accept all outstanding keys, and returns the reply to MIGRATE.

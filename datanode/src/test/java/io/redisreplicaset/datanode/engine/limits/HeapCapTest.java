@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.datanode.heap.JavaHeap;
 import org.junit.jupiter.api.Test;
 
-final class FreeHeapTest {
+final class HeapCapTest {
     private static final long MB = 1 << 20;
 
     private long freeBytes = 20 * MB;
     private long garbageBytes = 10 * MB;
     private long nanos;
     private long pauseNanos;
-    private final FreeHeap heap =
-            new FreeHeap(new JavaHeap(48 * MB, () -> 48 * MB - freeBytes, () -> 48 * MB, this::collect, () -> nanos));
+    private final HeapCap heap =
+            new HeapCap(new JavaHeap(48 * MB, () -> 48 * MB - freeBytes, () -> 48 * MB, this::collect, () -> nanos));
 
     private void collect() {
         nanos += pauseNanos;
@@ -34,21 +34,20 @@ final class FreeHeapTest {
     void reserves_part_of_the_heap_for_small_allocations() {
         assertThat(heap.has(23 * MB)).isFalse();
 
-        freeBytes = 2 * MB;
-        assertThat(heap.has(MB)).isTrue();
+        assertThat(heap.has(22 * MB)).isTrue();
     }
 
     @Test
     void repeated_rejections_force_at_most_one_gc_per_second() {
         freeBytes = 2 * MB;
         garbageBytes = 0;
-        assertThat(heap.hasForRequests(MB)).isFalse();
+        assertThat(heap.has(MB)).isFalse();
 
         garbageBytes = 20 * MB;
         nanos = 1_000;
-        assertThat(heap.hasForRequests(MB)).isFalse();
+        assertThat(heap.has(MB)).isFalse();
         nanos = 1_000_000_000;
-        assertThat(heap.hasForRequests(MB)).isTrue();
+        assertThat(heap.has(MB)).isTrue();
     }
 
     @Test

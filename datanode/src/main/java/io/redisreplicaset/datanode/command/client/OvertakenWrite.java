@@ -1,0 +1,34 @@
+package io.redisreplicaset.datanode.command.client;
+
+/// Detects a write that waited while other clients wrote, and whose client has stopped sending meanwhile.
+///
+/// That client may have timed out and written a newer value on another connection, which the old write must not
+/// replace. It may also have closed only its sending side, which TCP does not distinguish. So the write runs if nothing
+/// has overtaken it, and gets an error otherwise.
+public final class OvertakenWrite {
+    private static final long NOT_WAITING = -1;
+
+    /// The data node's count of writes when the wait began, plus this client's own writes since.
+    private long expectedWrites = NOT_WAITING;
+
+    /// @param writes the number of write requests that the data node has run
+    public void beginsToWait(long writes) {
+        if (expectedWrites == NOT_WAITING) {
+            expectedWrites = writes;
+        }
+    }
+
+    /// Whether the client's write, which is about to run, must be refused.
+    public boolean isAbandoned(Connection connection, long writes) {
+        endWaitIfSending(connection);
+        // After the end of input the wait is remembered, because the rest of the pipeline has waited too.
+        return expectedWrites != NOT_WAITING && expectedWrites++ != writes;
+    }
+
+    /// Must be called when a request has been answered.
+    public void endWaitIfSending(Connection connection) {
+        if (expectedWrites != NOT_WAITING && !connection.hasInputEnded()) {
+            expectedWrites = NOT_WAITING;
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package io.redisreplicaset.datanode.command.client;
+
+import io.redisreplicaset.datanode.buffer.Chunks;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.resp.RequestParser;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Consumer;
+
+/// Requests in their wire form, which is far more compact than an object for each. Full blocks move off the heap.
+final class RequestQueue {
+    /// Below this size, a request is always copied into a block.
+    private static final int BLOCK_BYTES = 128 * 1024;
+
+    /// The most bytes that RESP adds to an argument, or to the array around them.
+    private static final int FRAME_BYTES = 16;
+
+    private sealed interface Part {}
+
+    /// Whole requests.
+    private record Block(Chunks bytes) implements Part {}
+
+    /// A request with a large string, which the data set takes over without a copy.
+    private record Kept(Request request) implements Part {}
+
+    private final QueryBufferBudget budget;
+    private final Deque<Part> parts = new ArrayDeque<>(0);
+
+    /// The newest requests.
+    private final RespWriter open = new RespWriter(256);
+
+    private int largestBlockBytes;
+
+    RequestQueue(QueryBufferBudget budget) {
+        this.budget = budget;
+    }
+
+    /// Adds a copy of the request.
+    ///
+    /// @throws ErrorReply there is no memory for it
+    void add(Request request) {
+        long bytes = request.rawLength() > 0
+                ? request.rawLength()
+                : request.argumentBytes() + (request.count() + 1L) * FRAME_BYTES;
+        if (open.length() > 0 && open.length() + bytes > BLOCK_BYTES) {
+            addBlock(open.buffer(), 0, open.length());
+            clearOpen();
+        }
+        if (bytes <= BLOCK_BYTES) {
+            budget.take(bytes);
+            int before = open.length();
+            open.request(request);
+            budget.resized(bytes, open.length() - before);
+        } else if (request.rawLength() > 0) {
+            addBlock(request.buffer(), request.rawOffset(), request.rawLength());
+        } else {
+            parts.add(new Kept(budget.keep(request)));
+        }
+    }
+
+    private void addBlock(byte[] bytes, int offset, int length) {
+        Chunks block = Chunks.offHeap(budget.memory());
+        if (!block.tryAppend(bytes, offset, length)) {
+            throw ErrorReply.noMemory("the commands of this transaction");
+        }
+        parts.add(new Block(block));
+        largestBlockBytes = Math.max(largestBlockBytes, length);
+    }
+
+    /// The heap that [#forEach] and [#drain] need.
+    int largestBlockBytes() {
+        return largestBlockBytes;
+    }
+
+    /// Visits each request, which is valid only during its visit.
+    void forEach(Consumer<Request> visitor) {
+        parts.forEach(part -> visit(part, visitor, false));
+        parse(open.buffer(), open.length(), visitor);
+    }
+
+    /// Like [#forEach], but frees each block before its requests are visited, so that they can use its memory.
+    void drain(Consumer<Request> visitor) {
+        while (!parts.isEmpty()) {
+            visit(parts.getFirst(), visitor, true);
+            free(parts.removeFirst());
+        }
+        parse(open.buffer(), open.length(), visitor);
+    }
+
+    private static void visit(Part part, Consumer<Request> visitor, boolean frees) {
+        switch (part) {
+            case Kept(Request request) -> visitor.accept(request);
+            case Block(Chunks chunks) -> {
+                ByteBuffer copy = ByteBuffer.allocate((int) chunks.bytes());
+                chunks.asByteBuffers().forEach(copy::put);
+                if (frees) {
+                    chunks.clear();
+                }
+                parse(copy.array(), copy.capacity(), visitor);
+            }
+        }
+    }
+
+    private static void parse(byte[] bytes, int length, Consumer<Request> visitor) {
+        RequestParser parser = new RequestParser();
+        parser.limits(length, true);
+        for (int at = 0; parser.parse(bytes, at, length); at += parser.consumed()) {
+            visitor.accept(parser.request());
+        }
+    }
+
+    private void free(Part part) {
+        switch (part) {
+            case Kept(Request request) -> budget.free(request);
+            case Block(Chunks chunks) -> chunks.clear();
+        }
+    }
+
+    private void clearOpen() {
+        budget.resized(open.length(), 0);
+        open.clear();
+    }
+
+    void clear() {
+        while (!parts.isEmpty()) {
+            free(parts.removeFirst());
+        }
+        clearOpen();
+    }
+}

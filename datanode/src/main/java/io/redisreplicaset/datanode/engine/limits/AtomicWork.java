@@ -1,0 +1,61 @@
+package io.redisreplicaset.datanode.engine.limits;
+
+/// What the running request has done so far, which decides what a lack of memory means for it.
+///
+/// ```
+///   nothing written   it has a client's priority, and can be refused
+///   written           it is a script or transaction, and has Priority.ATOMIC
+///   broken            it has lacked memory nevertheless, and runs no further command
+/// ```
+public final class AtomicWork {
+    private boolean hasWritten;
+    private boolean hasLackedMemory;
+    private boolean isBroken;
+    private boolean isReading;
+    private long initialDataBytes;
+
+    /// Records that a command inside a script or transaction has changed data.
+    public void wrote(long dataBytes) {
+        if (!hasWritten) {
+            hasWritten = true;
+            initialDataBytes = dataBytes;
+        }
+    }
+
+    /// The size of the data set after the first write.
+    long initialDataBytes() {
+        return initialDataBytes;
+    }
+
+    public boolean hasWritten() {
+        return hasWritten;
+    }
+
+    public void lackedMemory() {
+        hasLackedMemory = true;
+        isBroken |= hasWritten;
+    }
+
+    public boolean hasLackedMemory() {
+        return hasLackedMemory;
+    }
+
+    public boolean isBroken() {
+        return isBroken;
+    }
+
+    /// Records whether a read-only command is running, which may fail at any point.
+    public void reading(boolean value) {
+        isReading = value;
+    }
+
+    boolean isReading() {
+        return isReading;
+    }
+
+    public void reset() {
+        hasWritten = false;
+        hasLackedMemory = false;
+        isBroken = false;
+    }
+}

@@ -1,0 +1,55 @@
+package io.redisreplicaset.datanode.engine.limits;
+
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.engine.port.Environment;
+
+/// Logs and counts what a lack of memory has cost: refused requests, closed clients and broken atomic work.
+public final class MemoryReport {
+    /// Clients retry refused requests, so those are logged at most this often.
+    private static final long LOG_INTERVAL_NANOS = 1_000_000_000;
+
+    private final Environment env;
+    private final NodeStats stats;
+    private long nextLogNanos;
+
+    public MemoryReport(Environment env, NodeStats stats) {
+        this.env = env;
+        this.stats = stats;
+        this.nextLogNanos = env.clock().nanos();
+    }
+
+    public void refused(Client client, String error) {
+        stats.memoryRefusals++;
+        if (env.clock().nanos() - nextLogNanos >= 0) {
+            nextLogNanos = env.clock().nanos() + LOG_INTERVAL_NANOS;
+            env.log().warning("Refused a request of client " + nameOf(client) + ": " + error);
+        }
+    }
+
+    public void closed(Client client, long bufferBytes) {
+        closed(nameOf(client), "buffers", bufferBytes);
+    }
+
+    void closed(String client, String buffers, long bytes) {
+        stats.evictedClients++;
+        env.log()
+                .warning("Closing client " + client + ": memory is short, and its " + buffers + " take " + bytes
+                        + " bytes. Fix that client, or raise " + ErrorReply.MEMORY_LIMIT);
+    }
+
+    /// Reports a script or transaction that ran out of memory after it had written.
+    public void broken(Client client, boolean isRolledBack, String error) {
+        if (isRolledBack) {
+            stats.rolledBackRequests++;
+        } else {
+            stats.partialRequests++;
+        }
+        env.log().warning("A request of client " + nameOf(client) + " failed: " + error);
+    }
+
+    private static String nameOf(Client client) {
+        return "id=" + client.id() + " addr=" + client.connection().remoteAddress();
+    }
+}
