@@ -139,6 +139,32 @@ groups:
         annotations:
           summary: "{{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} is out of memory and rejects requests with -OOM."
           runbook_url: RUNBOOK.md#rrsoutofmemory
+      - alert: RrsRequestsTooLarge
+        expr: |-
+          sum by (namespace, redisreplicaset_io_set) (increase(rrs_node_memory_limit_refusals_total[10m]))
+          + sum by (namespace, redisreplicaset_io_set) (increase(rrs_node_memory_rollbacks_total[10m])) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} has refused requests that do not fit in its memory limit."
+          runbook_url: RUNBOOK.md#rrsrequeststoolarge
+      - alert: RrsClientsClosed
+        expr: |-
+          sum by (namespace, redisreplicaset_io_set) (increase(rrs_node_evicted_clients_total[10m]))
+          + sum by (namespace, redisreplicaset_io_set) (increase(rrs_node_buffer_limit_disconnections_total[10m])) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} has closed connections because of their buffers."
+          runbook_url: RUNBOOK.md#rrsclientsclosed
+      - alert: RrsPartialWrite
+        expr: |-
+          sum by (namespace, redisreplicaset_io_set) (increase(rrs_node_memory_partial_requests_total[10m])) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} ran a script or transaction only in part."
+          runbook_url: RUNBOOK.md#rrspartialwrite
       - alert: RrsSourceBehind
         expr: >-
           max by (namespace, redisreplicaset_io_set) (rrs_node_source_failing) == 1
