@@ -15,13 +15,17 @@ from .deployment import CLEAN_EXIT_CODES, Deployment, Node, output_of
 CONFIG = {"bind": "127.0.0.1", "shutdown-on-sigterm": "save", "repl-diskless-sync-delay": "0"}
 
 
-@functools.cache
 def operator_java_options(launcher: Path, limit: int) -> str:
-    """Runs NodeMemory of the launcher's checkout, so that the benchmark has no copy of its formula."""
-    target = (launcher.resolve().parent / "../../../../operator/target").resolve()
-    if not (target / "dist/lib").is_dir():
-        raise Failure(f"{target}/dist/lib not found: run `make build`, or pass --java-options")
-    return output_of(f"{output_of(PROJECT / 'config/jdk25')}/bin/java", "-cp", f"{target}/classes:{target}/dist/lib/*",
+    """Asks the operator of the launcher's checkout."""
+    return pod_java_options((launcher.resolve().parent / "../../../../operator/target/dist").resolve(), limit)
+
+
+@functools.cache
+def pod_java_options(operator_dist: Path, limit: int) -> str:
+    """Runs the operator's NodeMemory, so that tests and benchmarks have no copy of its formula."""
+    if not (operator_dist / "lib").is_dir():
+        raise Failure(f"{operator_dist}/lib not found: run `make build` first")
+    return output_of(f"{output_of(PROJECT / 'config/jdk25')}/bin/java", "-cp", f"{operator_dist}/lib/*",
                      Path(__file__).with_name("NodeJavaOptions.java"), str(limit))
 
 
@@ -40,10 +44,11 @@ class Processes(Deployment):
         for name in self.names:
             (self.directory / name).mkdir()
             self.cleanup.callback(shutil.rmtree, self.directory / name)
-            cgroup = Cgroup.create(f"rrs-bench-{os.getpid()}-{name}")
+            cgroup = Cgroup.create(f"rrs-bench-{os.getpid()}-{self.directory.name}-{name}")
             self.cleanup.callback(cgroup.remove)
             cgroup.set_limit(self.limit)
             self._launch(name, Address("127.0.0.1", free_port()), cgroup)
+        self._assign_roles()
         self.wait_for_replicas()
 
     def restart(self) -> None:
@@ -62,12 +67,17 @@ class Processes(Deployment):
         return [f"{name} exited with code {process.returncode}"
                 for name, process in self.processes.items() if process.poll() is not None]
 
+    def _role_arguments(self, name: str) -> list[str]:
+        return ["--replicaof", "127.0.0.1", str(self.nodes[0].address.port)] if self.nodes else []
+
+    def _assign_roles(self) -> None:
+        """For members of a set, which get their roles at runtime."""
+
     def _launch(self, name: str, address: Address, cgroup: Cgroup) -> None:
         command = [str(self.program.absolute()), "--port", str(address.port), "--dir", str(self.directory / name)]
         for directive, value in self.config.items():
             command += [f"--{directive}", value]
-        if self.nodes:
-            command += ["--replicaof", "127.0.0.1", str(self.nodes[0].address.port)]
+        command += self._role_arguments(name)
         with open(self.directory / f"{name}.log", "ab") as log:
             process = subprocess.Popen(cgroup.wrap(command), stdout=log, stderr=log, env=self.environment,
                                        cwd=self.directory, start_new_session=True)

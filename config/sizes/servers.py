@@ -1,0 +1,47 @@
+"""Starts the data nodes and Valkey for one memory limit."""
+
+import argparse
+import tempfile
+from collections.abc import Mapping
+from pathlib import Path
+
+from bench.memory_bench.processes import Processes, pod_java_options
+
+from .quorum import QuorumSet
+
+COMMON = {"enable-debug-command": "yes", "save": "", "shutdown-on-sigterm": "nosave"}
+CACHE = {"maxmemory-policy": "volatile-lru"}
+# Without rewrites, a reload replays the commands of the case.
+AOF = {"appendonly": "yes", "auto-aof-rewrite-percentage": "0"}
+# Valkey is judged by its peak resident size. Its cgroup only protects the machine.
+VALKEY_EXTRA_BYTES = 1 << 30
+
+
+class Servers:
+    """`allowance` is the limit less the JVM's reserve."""
+
+    def __init__(self, options: argparse.Namespace, limit: int) -> None:
+        self.options, self.limit = options, limit
+        self.java_options = pod_java_options(options.operator_dist, limit)
+        with tempfile.TemporaryDirectory(dir=options.directory) as directory:
+            with self.ours(Path(directory), "empty", "single", {}).running() as probe:
+                info = probe.master().info()
+        self.maxmemory = int(info["maxmemory"])
+        self.allowance = limit - int(info["mem_limit_jvm"])
+
+    def ours(self, directory: Path, fill: str, mode: str, directives: Mapping[str, str]) -> Processes:
+        """The mode `single` has no replica."""
+        config = {**_config(fill, mode), **directives}
+        kind = QuorumSet if mode == "quorum" else Processes
+        directory.mkdir(parents=True, exist_ok=True)
+        return kind(self.options.dist / "bin/rrs-node", self.limit, config, directory, mode != "single", self.java_options)
+
+    def valkey(self, directory: Path, fill: str, mode: str) -> Processes:
+        """Only a cache has maxmemory: Valkey counts clients' buffers towards it, and would refuse work that fits."""
+        config = _config(fill, mode) | {"maxmemory": str(self.maxmemory if fill == "cache" else 0)}
+        directory.mkdir(parents=True, exist_ok=True)
+        return Processes(self.options.valkey, self.limit + VALKEY_EXTRA_BYTES, config, directory, mode != "single")
+
+
+def _config(fill: str, mode: str) -> dict[str, str]:
+    return COMMON | (CACHE if fill == "cache" else {}) | (AOF if mode == "aof" else {})

@@ -1,0 +1,90 @@
+"""Work whose result must not depend on who waits: abandoned writes, half-closed clients and slow diagnostic tools."""
+
+import itertools
+import math
+import socket
+import time
+from contextlib import suppress
+
+from bench.memory_bench.client import Failure
+from bench.memory_bench.workers import Workers
+from lib.resp import frame
+from lib.waiting import wait_for
+
+from .. import ballast
+from ..case import Target, Work
+from ..data import Data, noise
+from ..replies import END_REQUEST, exchange, read_all
+
+CLIENT_TIMEOUT_SECONDS = 0.5
+SNAPSHOT_SECONDS = 8
+PAGES = 12
+SLOW_READ_BYTES, SLOW_READ_PAUSE_SECONDS = 50_000, 0.05
+# Wide enough for a busy machine. Throttled writes take a second per megabyte.
+MAX_SLOWDOWN, SLOWDOWN_SLACK_SECONDS = 4, 10
+
+
+def abandoned_writes(size: int) -> Work:
+    def run(target: Target) -> None:
+        control, writer = target.connect(), ballast.connect(target)
+        keys = writer.call("DBSIZE")
+        blocks = itertools.cycle(range(keys // ballast.BLOCK_KEYS))
+        pages, stale = [f"page:{number}" for number in range(PAGES)], noise(size)
+        control.call("CONFIG", "SET", "rdb-key-save-delay", SNAPSHOT_SECONDS * 1_000_000 // keys)
+        control.call("BGSAVE")
+        clients = control.info()["connected_clients"]
+        with Workers() as workers:
+            workers.repeat("writer", lambda: workers.write(writer, ballast.block(next(blocks)), ballast.BLOCK_KEYS))
+            for page in pages:
+                time.sleep(CLIENT_TIMEOUT_SECONDS / 2)
+                with target.connect() as impatient, suppress(TimeoutError):
+                    impatient.socket.settimeout(CLIENT_TIMEOUT_SECONDS)
+                    impatient.call("SET", page, stale)
+                control.call("SET", page, "new")
+            control.call("CONFIG", "SET", "rdb-key-save-delay", 0)
+        wait_for("the snapshot to end", lambda: control.info()["rdb_bgsave_in_progress"] == "0")
+        wait_for("the abandoned connections to close", lambda: int(control.info()["connected_clients"]) <= int(clients))
+        target.record("acknowledged writes replaced", sum(control.call("GET", page) != b"new" for page in pages))
+
+    return Work(f"clients abandon a SET of {size:,} bytes during BGSAVE", run)
+
+
+def half_closed(clients: int) -> Work:
+    def run(target: Target) -> None:
+        for _ in range(clients):
+            client = target.connect()
+            client.socket.sendall(frame(["INCR", "n"]) + END_REQUEST)
+            client.socket.shutdown(socket.SHUT_WR)
+            target.record("INCR", read_all([client]))
+
+    return Work(f"{clients:,} clients send INCR and close their sending side", run)
+
+
+def slow_sync_reader(megabytes: int) -> Work:
+    """The reader acts like `redis-cli --replica`, and may be disconnected."""
+
+    def write(target: Target, max_seconds: float) -> float:
+        requests = b"".join(Data("string", 100, 10_000).writes(1)) + frame(["WAIT", 1, 0])
+        client, started = target.connect(), time.monotonic()
+        for written in range(1, megabytes + 1):
+            exchange([client], requests)
+            if time.monotonic() - started > max_seconds:
+                raise Failure(f"the reader slows the writer: {written} of {megabytes} MB after {max_seconds:.0f} s")
+        return time.monotonic() - started
+
+    def run(target: Target) -> None:
+        undisturbed = write(target, math.inf)
+        reader = target.connect()
+        reader.send(["SYNC"])
+        target.allowed_full_syncs += 1
+
+        def read() -> None:
+            reader.socket.recv(SLOW_READ_BYTES)
+
+        with Workers() as workers:
+            workers.repeat("reader", read, SLOW_READ_PAUSE_SECONDS)
+            wait_for("the reader's snapshot", lambda: "state=online" in target.master.info().get("slave1", ""))
+            write(target, MAX_SLOWDOWN * undisturbed + SLOWDOWN_SLACK_SECONDS)
+        reader.close()
+
+    return Work(f"{megabytes} MB of writes while a SYNC client reads 1 MB/s", run)
