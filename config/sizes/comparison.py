@@ -4,6 +4,7 @@ import math
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
+from functools import partial
 from itertools import zip_longest
 from pathlib import Path
 from typing import NamedTuple
@@ -53,7 +54,7 @@ class Comparison:
             return FAILED, f"no reference, because Valkey failed: {error}"
         reference = f"Valkey's peak {expected.peak >> 20} MiB"
         try:
-            actual = self._observe(lambda *where: self.servers.ours(*where, self.case.directives), is_reference=False)
+            actual = self._observe(partial(self.servers.ours, directives=self.case.directives), is_reference=False)
         except (*ERRORS, Timeout) as error:
             return FAILED, f"{error} ({reference})"
         for (what, wanted), (_, got) in zip_longest(expected.results, actual.results, fillvalue=("results", None)):

@@ -65,7 +65,7 @@ def read_all(clients: Sequence[Client], unordered: int = 0) -> list[str]:
                 if not piece or digests[key.data].add(piece):
                     selector.unregister(key.fileobj)
     if closed:
-        raise Failure(f"{len(closed)} of {len(clients)} clients were closed, the first after {closed[0].length:,} bytes")
+        raise Failure(f"{len(closed)} of {len(clients)} clients were closed, one after {closed[0].length:,} bytes")
     return list(map(str, digests.values()))
 
 

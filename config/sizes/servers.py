@@ -34,7 +34,8 @@ class Servers:
         config = {**_config(fill, mode), **directives}
         kind = QuorumSet if mode == "quorum" else Processes
         directory.mkdir(parents=True, exist_ok=True)
-        return kind(self.options.dist / "bin/rrs-node", self.limit, config, directory, mode != "single", self.java_options)
+        program = self.options.dist / "bin/rrs-node"
+        return kind(program, self.limit, config, directory, mode != "single", self.java_options)
 
     def valkey(self, directory: Path, fill: str, mode: str) -> Processes:
         """Only a cache has maxmemory: Valkey counts clients' buffers towards it, and would refuse work that fits."""

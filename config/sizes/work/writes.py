@@ -43,7 +43,8 @@ def drain(data: Data) -> Work:
 
 
 def command(data: Data, *words: object, growth: int = 0) -> Work:
-    return Work(f"{' '.join(map(str, words))} on {data}", lambda target: target.call(str(words[0]), words), data, growth)
+    title = f"{' '.join(map(str, words))} on {data}"
+    return Work(title, lambda target: target.call(str(words[0]), words), data, growth)
 
 
 def pop(data: Data) -> Work:
