@@ -34,6 +34,9 @@ jobs:
           - latency
           - power-cuts
           - recovery-matrix
+          - sizes-256Mi
+          - sizes-512Mi
+          - sizes-2Gi
           - guest-long
     steps:
       - uses: actions/checkout@v5

@@ -19,7 +19,7 @@ PROJECT = Path(__file__).resolve().parents[2]
 RESULTS = PROJECT / "target/test-results"
 
 EVERYDAY = ("lint", "unit", "simulation", "smoke")
-REMAINING = ("integration", "redis-suite", "fuzz", "frameworks", "guest", "cluster")
+REMAINING = ("integration", "redis-suite", "fuzz", "sizes", "frameworks", "guest", "cluster")
 ALL = EVERYDAY + REMAINING
 # Each of these tiers is the make target of the same name.
 MAKE_TARGETS = (
@@ -34,7 +34,8 @@ MAKE_TARGETS = (
     "power-cuts",
     "recovery-matrix",
 )
-LONG = (*LONG_TIERS.values(), *MAKE_TARGETS, "guest-long")
+SIZES_PARTS = {f"sizes-{limit}": limit for limit in ("256Mi", "512Mi", "2Gi")}
+LONG = (*LONG_TIERS.values(), *MAKE_TARGETS, *SIZES_PARTS, "guest-long")
 JUNIT = ("unit", "simulation", "smoke", "integration", "cluster", *LONG_TIERS.values())
 IN_PROCESS = ("unit", "simulation")
 
@@ -42,7 +43,7 @@ IN_PROCESS = ("unit", "simulation")
 COMPUTING_JOBS = 2
 WAITING_JOBS = 3
 MAX_FORKS = 4  # the tests divide their ports into this many ranges
-MISSING_TOOL = 3  # the exit code of config/test/tools and scripts, config/clients/frameworks/run and config/guest/run
+MISSING_TOOL = 3  # the exit code of config/test/tools and scripts, and of the frameworks, guest and sizes tests
 COMPAT_MISSING_TOOL = 2
 FRAMEWORKS = "config/clients/frameworks"
 MAVEN = ("mvn", "-B", "-ntp", "-q", "-Dstyle.color=never")
@@ -182,6 +183,12 @@ def fuzz() -> None:
     with reporting("fuzz") as directory:
         command = ["config/compat/fuzz", "--commands", "20000", "--seed", "1", "--reports", str(directory / "fuzz")]
         step(directory, "fuzz", command, COMPAT_MISSING_TOOL)
+
+
+def sizes(tier: str, seed: int) -> None:
+    with reporting(tier) as directory:
+        options = ["--limits", SIZES_PARTS[tier], "--variants", "2"] if tier in SIZES_PARTS else ["--sample"]
+        check(directory, tier, ["config/sizes/run", "--seed", str(seed), *options], MISSING_TOOL)
 
 
 def frameworks() -> None:
