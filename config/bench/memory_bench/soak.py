@@ -59,8 +59,8 @@ def apply_load(run: Run, deployment: Deployment) -> None:
             for node in deployment.nodes:
                 workers.repeat("INFO", partial(record_info, node), 1)
             next_progress = PROGRESS_SECONDS
-            while (elapsed := load.elapsed()) < seconds:
-                if elapsed > next_progress:
+            while not load.is_over():
+                if load.elapsed() > next_progress:
                     run.report(f"after {next_progress} s", f"{workers.counts()['writes']:,} writes")
                     next_progress += PROGRESS_SECONDS
                 time.sleep(0.5)

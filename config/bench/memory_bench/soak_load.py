@@ -19,8 +19,10 @@ from .workers import Workers
 # Value sizes. Small and large alternate, so that what one phase frees does not fit the values of the next.
 PHASES = ((20, 100), (33_000, 40_000), (200, 1000), (100_000, 500_000), (40, 300), (2000, 16_000), (20, 70_000))
 MAX_PHASE_SECONDS = 30
+MAX_EXTRA_SECONDS = 180
 KEY_OVERHEAD_BYTES = 40
 REQUEST_OVERHEAD_BYTES = 1024
+MAX_VALUE_SHARE = 0.25  # Of maxmemory: a string, its overwrite and an element must fit at once.
 SLOW_KEY = b"slow-reader:0000"
 SLOW_VALUE_BYTES = 256 << 10
 SLOW_READERS = 8
@@ -48,18 +50,22 @@ class SoakLoad:
         """The seconds under load, without the pauses for comparing digests."""
         return (self.paused_at or time.monotonic()) - self.started
 
+    def is_over(self) -> bool:
+        """A short soak goes on until a large value of every type has been verified under load."""
+        is_complete = self.strings.has_verified_every_type() and self.elements.has_verified_every_type()
+        return self.elapsed() >= self.seconds + (0 if is_complete else MAX_EXTRA_SECONDS)
+
     def start(self) -> None:
-        largest = self.deployment.master().max_value_bytes()
-        # No setting shows the limit for elements, so they are tried at the string limit and at half of it.
-        element_sizes = [size - REQUEST_OVERHEAD_BYTES for size in (largest, largest // 2)]
+        largest = min(self.deployment.master().max_value_bytes(), int(self.maxmemory * MAX_VALUE_SHARE))
         collections = [kind for kind in COMMANDS if kind != "string"]
-        self.strings = LargeValues(self.deployment, self.workers, self.seed, ["string"], [largest])
-        elements = LargeValues(self.deployment, self.workers, self.seed + 1, collections, element_sizes)
+        self.strings = LargeValues(self.deployment, self.workers, self.seed, ["string"], largest)
+        self.elements = LargeValues(self.deployment, self.workers, self.seed + 1, collections,
+                                    largest - REQUEST_OVERHEAD_BYTES)
         repeat = self.workers.repeat
         repeat("slow readers' key", self._write_slow_key, 1)
         repeat("writer", self._write_phase)
         repeat("large strings", self.strings.step, PAUSE_SECONDS)
-        repeat("large elements", elements.step, PAUSE_SECONDS)
+        repeat("large elements", self.elements.step, PAUSE_SECONDS)
         repeat("full sync", self._force_full_sync, SYNC_PAUSE_SECONDS)
         for node in self.deployment.nodes:
             repeat("BGSAVE", partial(self._save, node), PAUSE_SECONDS)

@@ -15,9 +15,9 @@ from lib.paths import PROJECT
 
 SECONDS = 600
 MISSED_TARGET = 3
-# These depend on speed: whether the replica catches up under load, and whether each large collection is read before its
-# eviction. `make bench-memory` requires them. The digests are still compared after the load.
-NEEDS_SPEED = re.compile(r"never happened.*(equal digests|: (hash|list|z?set|stream))$")
+# Whether the replica catches up under load depends on speed, and `make bench-memory` requires it.
+# The digests are still compared after the load.
+NEEDS_SPEED = re.compile(r"never happened.*equal digests$")
 
 
 def run(machine: Machine, options: Options) -> None:
