@@ -45,6 +45,11 @@ class Cgroup:
         (parent / name).mkdir()
         return Cgroup(parent / name)
 
+    def delegate(self) -> None:
+        """Lets its children have memory limits."""
+        if IS_V2:
+            (self.path / "cgroup.subtree_control").write_text("+memory")
+
     def set_limit(self, limit: int) -> None:
         (self.path / ("memory.max" if IS_V2 else "memory.limit_in_bytes")).write_text(str(limit))
         for name, value in (("memory.swap.max", 0), ("memory.memsw.limit_in_bytes", limit), ("memory.swappiness", 0)):
