@@ -37,6 +37,7 @@ jobs:
           - sizes-256Mi
           - sizes-512Mi
           - sizes-2Gi
+          - backlogs
           - guest-long
     steps:
       - uses: actions/checkout@v5

@@ -35,7 +35,7 @@ MAKE_TARGETS = (
     "recovery-matrix",
 )
 SIZES_PARTS = {f"sizes-{limit}": limit for limit in ("256Mi", "512Mi", "2Gi")}
-LONG = (*LONG_TIERS.values(), *MAKE_TARGETS, *SIZES_PARTS, "guest-long")
+LONG = (*LONG_TIERS.values(), *MAKE_TARGETS, *SIZES_PARTS, "backlogs", "guest-long")
 JUNIT = ("unit", "simulation", "smoke", "integration", "cluster", *LONG_TIERS.values())
 IN_PROCESS = ("unit", "simulation")
 
@@ -198,6 +198,11 @@ def frameworks() -> None:
         options = ["--switchovers", "3", "--kills", "1", "--timeout", "15"]
         command = ["env", "RRS_NODE_JAVA_OPTS=-XX:TieredStopAtLevel=1", f"{FRAMEWORKS}/run", *options]
         check(directory, "frameworks", command, MISSING_TOOL)
+
+
+def backlogs() -> None:
+    with reporting("backlogs") as directory:
+        check(directory, "backlogs", [f"{FRAMEWORKS}/backlog"], MISSING_TOOL)
 
 
 def guest(tier: str, seed: int) -> None:
