@@ -133,7 +133,7 @@ clients: build ## Test the node with redis-py, ioredis, node-redis and go-redis,
 	@config/clients/suites/run
 	@config/clients/follow
 	@config/clients/dead-master
-	@config/clients/frameworks/run
+	@config/sizes/in-pods 512Mi config/clients/frameworks/run
 
 .PHONY: clients-shards
 clients-shards: build ## Run Redis Cluster clients through a resharding and a failover, with and without TLS, and redis-py's tests (ARGS=--help: options).

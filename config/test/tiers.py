@@ -46,6 +46,7 @@ MAX_FORKS = 4  # the tests divide their ports into this many ranges
 MISSING_TOOL = 3  # the exit code of config/test/tools and scripts, and of the frameworks, guest and sizes tests
 COMPAT_MISSING_TOOL = 2
 FRAMEWORKS = "config/clients/frameworks"
+IN_PODS = ("config/sizes/in-pods", "512Mi")
 MAVEN = ("mvn", "-B", "-ntp", "-q", "-Dstyle.color=never")
 
 
@@ -197,7 +198,7 @@ def frameworks() -> None:
         check(directory, "checker", [sys.executable, "-B", "-m", "unittest", "discover", "-qbs", FRAMEWORKS])
         options = ["--switchovers", "3", "--kills", "1", "--timeout", "15"]
         command = ["env", "RRS_NODE_JAVA_OPTS=-XX:TieredStopAtLevel=1", f"{FRAMEWORKS}/run", *options]
-        check(directory, "frameworks", command, MISSING_TOOL)
+        check(directory, "frameworks", [*IN_PODS, *command], MISSING_TOOL)
 
 
 def backlogs() -> None:
