@@ -176,7 +176,7 @@ def _maven_test(batch: Sequence[TestClass], forks: int, reports: Path) -> list[s
 def redis_suite() -> None:
     with reporting("redis-suite") as directory:
         command = ["env", f"JOBS={WAITING_JOBS}", f"REPORTS={directory / 'compat'}", "config/compat/run", "quick"]
-        step(directory, "compat", command, COMPAT_MISSING_TOOL)
+        step(directory, "compat", [*IN_PODS, *command], COMPAT_MISSING_TOOL)
 
 
 def fuzz() -> None:
