@@ -177,6 +177,10 @@ final class ActionRunner {
                 sendCommand(promote.node(), NodeCommand.promote(runtime.setId(), coordinator, promote));
             case Action.Pause pause -> sendCommand(pause.node(), NodeCommand.pause(runtime.setId(), pause));
             case Action.PollStatus(String node) -> sendCommand(node, NodeCommand.STATUS);
+            case Action.TrySave(String node, String runId) -> {
+                links.link(node).ifPresent(link -> link.trialSaver().start(runId));
+                yield Deadlines.STABLE;
+            }
             case Action.Follow follow -> {
                 sendCommand(follow.node(), NodeCommand.follow(runtime.setId(), follow));
                 yield COOLDOWN;
@@ -213,7 +217,7 @@ final class ActionRunner {
                 runtime.delete(node, why);
                 yield COOLDOWN;
             }
-            case Action.SaveRecord _, Action.Emit _, Action.WaitUntil _ ->
+            case Action.SaveRecord _, Action.Emit _, Action.DeferStop _, Action.WaitUntil _ ->
                 throw new IllegalStateException("this action must be executed by SetCoordinator: " + action);
         };
     }
@@ -244,7 +248,8 @@ final class ActionRunner {
             case Action.Permit permit -> "sending the election permit to " + permit.node();
             case Action.SuspendPermit suspend -> "suspending self-election on " + suspend.node();
             case Action.PollStatus(String node) -> "reading the status of " + node;
-            case Action.SaveRecord _, Action.Emit _, Action.WaitUntil _ -> action.toString();
+            case Action.TrySave trial -> "starting a trial save on " + trial.node();
+            case Action.SaveRecord _, Action.Emit _, Action.DeferStop _, Action.WaitUntil _ -> action.toString();
         };
     }
 }

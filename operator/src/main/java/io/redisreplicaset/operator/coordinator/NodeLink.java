@@ -32,6 +32,7 @@ final class NodeLink implements AutoCloseable {
     private final InstantSource clock;
     private final Runnable wakeup;
     private final NodeWatch watch;
+    private final TrialSaver trialSaver;
     private final PollSchedule schedule;
     private final LatestStatus status;
 
@@ -69,6 +70,7 @@ final class NodeLink implements AutoCloseable {
         this.wakeup = wakeup;
         this.status = new LatestStatus(new Observation.Unknown<>("it has not been polled yet", clock.instant()));
         this.watch = new NodeWatch(this, clock, wakeup);
+        this.trialSaver = new TrialSaver(name, address, runtime, clock, wakeup);
         this.schedule = new PollSchedule(poll, clock.instant());
     }
 
@@ -82,6 +84,10 @@ final class NodeLink implements AutoCloseable {
 
     Address address() {
         return address;
+    }
+
+    TrialSaver trialSaver() {
+        return trialSaver;
     }
 
     Duration timeout() {
@@ -297,5 +303,6 @@ final class NodeLink implements AutoCloseable {
         // Do not take the lock: closing the socket wakes the thread that is waiting for a reply.
         connection.close();
         watch.close();
+        trialSaver.close();
     }
 }

@@ -5,8 +5,10 @@ import io.redisreplicaset.operator.topology.model.MasterSign;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Observation;
 import io.redisreplicaset.operator.topology.model.RejectedCommand;
+import io.redisreplicaset.operator.topology.model.TrialSave;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,6 +97,12 @@ final class NodeLinks implements ViewBuilder.Answers, AutoCloseable {
     /// Whether the first status request to every node has succeeded or failed.
     boolean wereAllPolled() {
         return links.values().stream().allMatch(NodeLink::wasPolled);
+    }
+
+    Map<String, TrialSave> trialSaves() {
+        Map<String, TrialSave> trials = new HashMap<>();
+        links.forEach((name, link) -> link.trialSaver().last().ifPresent(trial -> trials.put(name, trial)));
+        return trials;
     }
 
     Optional<NodeLink> link(String name) {

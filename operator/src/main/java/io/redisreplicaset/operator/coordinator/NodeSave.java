@@ -3,17 +3,21 @@ package io.redisreplicaset.operator.coordinator;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.RespReply;
 import io.redisreplicaset.operator.topology.model.Address;
+import io.redisreplicaset.operator.topology.model.TrialSave;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// Runs BGSAVE on one data node and waits for it to finish. It blocks, so run it on a dedicated thread.
 public final class NodeSave {
     private static final Duration LONGEST_SAVE = Duration.ofHours(1);
-    private static final Duration REPLY = Duration.ofSeconds(10);
+    static final Duration REPLY = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(200);
+    private static final Pattern SAVE_SECONDS = Pattern.compile("(?m)^rdb_last_bgsave_time_sec:(\\d{1,9})");
+    private static final Pattern DATABASE = Pattern.compile("(?m)^db(\\d{1,9}):keys=");
 
     private final NodeConnection node;
     private final InstantSource clock;
@@ -33,6 +37,23 @@ public final class NodeSave {
         try (NodeConnection node = runtime.connect(name, address, REPLY)) {
             new NodeSave(node, clock).run();
         }
+    }
+
+    /// Saves twice. The save at shutdown needs space beside a snapshot of the present data, which only the second one
+    /// tests.
+    TrialSave trial(String runId) throws IOException, InterruptedException {
+        run();
+        run();
+        Duration took = Duration.ofSeconds(highest(SAVE_SECONDS, info()));
+        return new TrialSave(runId, clock.instant(), took, highest(DATABASE, info("keyspace")), "");
+    }
+
+    private static int highest(Pattern number, String info) {
+        return number.matcher(info)
+                .results()
+                .mapToInt(match -> Integer.parseInt(match.group(1)))
+                .max()
+                .orElse(0);
     }
 
     /// A save that was cancelled, as by a full sync, leaves the status `ok`. Only the time of the last save shows that
@@ -79,7 +100,11 @@ public final class NodeSave {
     }
 
     private String info() throws IOException {
-        RespReply reply = node.call(REPLY, List.of("INFO", "persistence"));
+        return info("persistence");
+    }
+
+    private String info(String section) throws IOException {
+        RespReply reply = node.call(REPLY, List.of("INFO", section));
         if (!(reply instanceof RespReply.Bulk(String info))) {
             throw new IOException("INFO: expected a bulk string, got " + reply);
         }

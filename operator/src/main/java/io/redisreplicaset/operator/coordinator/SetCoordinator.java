@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.ObservedSet;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.StopFacts;
 import io.redisreplicaset.operator.topology.plan.ObservedChanges;
 import io.redisreplicaset.operator.topology.plan.ObservedChanges.LastSeen;
 import java.time.Duration;
@@ -113,7 +114,10 @@ public final class SetCoordinator implements AutoCloseable {
                     .map(node -> node.withStatus(links.status(node.name())))
                     .toList();
             ObservedSet observed = new ObservedSet(
-                    nodes, view.observed().endpoint(), view.observed().hosts());
+                    nodes,
+                    view.observed().endpoint(),
+                    view.observed().hosts(),
+                    view.observed().stopFacts());
             return new ClusterView(view.record(), observed, view.intent(), clock.instant());
         });
     }
@@ -249,7 +253,10 @@ public final class SetCoordinator implements AutoCloseable {
                     record.attempt().isEmpty() && !reportedFailures.containsAll(actions.failuresOf(step.actions()));
             if (now.isAfter(deadline) || isReportDue || !(isBusy || isSoon || wakeup.isPending())) {
                 reportedFailures = actions.failuresOf(step.actions());
-                runtime.actionsFailed(reportedFailures);
+                runtime.actionsFailed(Stream.concat(
+                                reportedFailures.stream(),
+                                step.haltedStops().stream().map(why -> new Obstacle(Obstacle.Cause.DATA_AT_RISK, why)))
+                        .toList());
                 ClusterView finalView = view.with(record);
                 if (advanceChanges(finalView)) {
                     runtime.report(finalView, step);
@@ -284,7 +291,8 @@ public final class SetCoordinator implements AutoCloseable {
         links.sync(nodes);
         Instant now = clock.instant();
         ObservedSet observed = setView.build(nodes, runtime.masterEndpoint(), record, now);
-        ClusterView view = new ClusterView(record, observed.on(runtime.hosts()), intent, now);
+        StopFacts stopFacts = runtime.stopFacts().with(links.trialSaves());
+        ClusterView view = new ClusterView(record, observed.on(runtime.hosts()).with(stopFacts), intent, now);
         lastView = view;
         runtime.viewChanged();
         emitChanges(view, emit);
@@ -321,7 +329,7 @@ public final class SetCoordinator implements AutoCloseable {
         List<Action.Emit> candidateEvents = new ArrayList<>(ObservedChanges.statesOfNodes(view));
         for (Action action : step.actions()) {
             switch (action) {
-                case Action.SaveRecord _, Action.WaitUntil _ -> {}
+                case Action.SaveRecord _, Action.DeferStop _, Action.WaitUntil _ -> {}
                 case Action.Emit emit -> candidateEvents.add(emit);
                 case Action.NodeRequest _, Action.PlatformRequest _ -> actions.begin(action);
             }

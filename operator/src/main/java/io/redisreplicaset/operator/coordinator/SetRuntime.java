@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.topology.model.FailoverTimeline;
 import io.redisreplicaset.operator.topology.model.KubernetesNodes;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.StopFacts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -55,6 +56,11 @@ public interface SetRuntime {
     /// The Kubernetes nodes that host the data nodes. Never blocks.
     default KubernetesNodes hosts() {
         return KubernetesNodes.UNKNOWN;
+    }
+
+    /// The state of the pods and PVCs that matters for stopping data nodes. Never blocks.
+    default StopFacts stopFacts() {
+        return StopFacts.NONE;
     }
 
     /// Stores the failover state (epoch, master and voters), provided that the stored version is still

@@ -35,7 +35,7 @@ public enum Urgency {
     static FailoverStep urgentPart(ClusterView view, FailoverStep step) {
         List<Action> urgent = step.actions().stream()
                 .filter(action -> switch (action) {
-                    case Action.CreateNode _, Action.DeleteNode _ -> false;
+                    case Action.CreateNode _, Action.DeleteNode _, Action.TrySave _, Action.DeferStop _ -> false;
                     case Action.SaveRecord _ -> view.record().attempt().isPresent() || isFailover(action);
                     case Action.NodeRequest _,
                             Action.Label _,
@@ -47,10 +47,12 @@ public enum Urgency {
         return new FailoverStep(urgent, step.memory(), step.phase(), step.phaseReason());
     }
 
-    /// Whether the failover step has any action other than waiting or emitting an Event.
+    /// Whether the failover step has any action other than waiting or reporting.
     static boolean hasWork(FailoverStep step) {
         return step.actions().stream()
-                .anyMatch(action -> !(action instanceof Action.WaitUntil || action instanceof Action.Emit));
+                .anyMatch(action -> !(action instanceof Action.WaitUntil
+                        || action instanceof Action.Emit
+                        || action instanceof Action.DeferStop));
     }
 
     private static boolean isFailover(Action action) {

@@ -33,6 +33,7 @@
 /// | `PollSchedule` | when to poll a data node, and when its keep-alive pushes suffice |
 /// | `LatestStatus` | a data node's latest status, parsed on demand |
 /// | [NodeSave] | makes a data node save, and waits for completion |
+/// | `TrialSaver` | runs the trial save before a planned stop |
 /// | `NodeStatusReader` | parses a data node's status reply |
 /// | `UnreportedScripts` | detects a long script on a data node of a release that does not report one |
 /// | `FullMemoryHold` | keeps a master that hovers at `maxmemory` counted as full |

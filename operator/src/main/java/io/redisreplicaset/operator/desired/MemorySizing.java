@@ -38,7 +38,7 @@ public enum MemorySizing {
 
     /// Returns the largest `maxmemory` that a data node allows with this container memory limit. It is also the
     /// default.
-    long maxMemoryMibFor(long limitMib) {
+    public long maxMemoryMibFor(long limitMib) {
         return Math.max(0, Math.min((limitMib - fixedMib) * 5 / 6, (limitMib - SMALL_POD_FIXED_MIB) * 10 / 11));
     }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 public final class PodFields {
     private PodFields() {}
 
-    static Optional<Container> nodeContainer(Pod pod) {
+    public static Optional<Container> nodeContainer(Pod pod) {
         return pod.getSpec().getContainers().stream()
                 .filter(container -> NodeContainer.NAME.equals(container.getName()))
                 .findFirst();

@@ -37,7 +37,9 @@ public final class FailoverMachine {
                         ? Hibernation.step(view, memory)
                         : new IdleState(view, memory).step());
         return SafetyRules.checked(
-                view, step.with(view.busyNodes().nextCheck().stream().toList()));
+                view,
+                step.withPendingStop()
+                        .with(view.busyNodes().nextCheck().stream().toList()));
     }
 
     private static FailoverStep duringAttempt(ClusterView view, Attempt open, CoordinatorState memory) {

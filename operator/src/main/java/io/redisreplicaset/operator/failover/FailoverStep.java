@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// One decision of the failover state machine: the actions to execute, the state to remember for the next step, and the
 /// `status.phase` to report.
@@ -28,5 +29,21 @@ public record FailoverStep(List<Action> actions, CoordinatorState memory, Phase 
     /// Returns a copy with `what` appended to the status message, to explain why a pending change cannot start yet.
     FailoverStep butWaiting(String what) {
         return new FailoverStep(actions, memory, phase, phaseReason + "; " + what);
+    }
+
+    /// Returns a copy whose status message names a stop that only has to wait.
+    FailoverStep withPendingStop() {
+        return deferredStops(false).findFirst().map(this::butWaiting).orElse(this);
+    }
+
+    /// Returns why planned stops are halted until the user acts.
+    public List<String> haltedStops() {
+        return deferredStops(true).distinct().toList();
+    }
+
+    private Stream<String> deferredStops(boolean needsUser) {
+        return actions.stream()
+                .filter(action -> action instanceof Action.DeferStop stop && stop.needsUser() == needsUser)
+                .map(action -> ((Action.DeferStop) action).why());
     }
 }

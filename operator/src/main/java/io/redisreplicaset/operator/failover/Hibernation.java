@@ -6,6 +6,8 @@ import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.RolloutGates;
+import io.redisreplicaset.operator.topology.plan.StopCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +15,7 @@ import java.util.Optional;
 /// Shuts down all data nodes for `spec.hibernated`, in an order that loses no write.
 ///
 /// ```
-///   a majority is synced ─► clear the master's peers ─► stop the master ─► stop the replicas ─► Hibernated
+///   a majority can save ─► clear the master's peers ─► stop the master ─► stop the replicas ─► Hibernated
 /// ```
 ///
 /// Clearing the master's list of peers stops it from waiting for a successor. It just pauses writes, lets its replicas
@@ -34,6 +36,12 @@ final class Hibernation {
                         : obstacle(view, master);
         if (obstacle.isPresent()) {
             return new IdleState(view, memory).step().butWaiting("hibernation waits: " + obstacle.get());
+        }
+        StopCheck check = new StopCheck(view);
+        Optional<StopCheck.Objection> objection =
+                master.filter(node -> !node.deleting()).map(check::ofAll).orElseGet(check::ofRest);
+        if (objection.isPresent()) {
+            return new IdleState(view, memory).step().with(objection.get().defer("hibernation"));
         }
         if (view.observed().nodes().isEmpty()) {
             CoordinatorState blank = CoordinatorState.fresh(memory.coordinator(), view.now())
@@ -65,27 +73,15 @@ final class Hibernation {
         if (view.record().hasOpenPermit()) {
             return Optional.of("self-election must end first");
         }
+        if (!view.isUpToDate(master.get())
+                && view.intent().maintenance().rolloutGates().hold().orElse(null)
+                        instanceof RolloutGates.Hold.Undecided) {
+            return Optional.of("the changed pod has not had its dry run");
+        }
         boolean majorityHoldsAll = view.servingMaster().isPresent()
                 && view.record().unfinished().isEmpty()
                 && view.holders(view.record().config()) > view.record().config().size() / 2;
-        return majorityHoldsAll ? failingDisks(view) : Optional.of("it requires a master and a synced majority");
-    }
-
-    /// Returns an error if failing disks make a shutdown unsafe. The master and a majority of the nodes must be
-    /// able to save, because a node exits even if its save fails. Volumes of one replica set tend to fill up at the
-    /// same time.
-    private static Optional<String> failingDisks(ClusterView view) {
-        List<String> failing = view.record().config().voters().stream()
-                .filter(voter -> view.fresh(voter)
-                        .filter(status -> view.isSynced(status) || view.record().isMaster(voter.name()))
-                        .filter(status -> !status.hasHealthyDisk())
-                        .isPresent())
-                .map(voter -> voter.name())
-                .toList();
-        long saving = view.holders(view.record().config()) - failing.size();
-        boolean areEnough =
-                saving > view.record().config().size() / 2 && failing.stream().noneMatch(view.record()::isMaster);
-        return areEnough ? Optional.empty() : Optional.of("the disk is failing on " + String.join(", ", failing));
+        return majorityHoldsAll ? Optional.empty() : Optional.of("it requires a master and a synced majority");
     }
 
     private static List<Action> stopMaster(ClusterView view, ObservedNode master) {

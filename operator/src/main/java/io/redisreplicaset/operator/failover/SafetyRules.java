@@ -7,6 +7,7 @@ import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.plan.BrokenNodes;
+import io.redisreplicaset.operator.topology.plan.StopCheck;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,6 +50,8 @@ final class SafetyRules {
                         Action.Permit _,
                         Action.SuspendPermit _,
                         Action.PollStatus _,
+                        Action.TrySave _,
+                        Action.DeferStop _,
                         Action.Label _,
                         Action.RouteClients _,
                         Action.CreateNode _,
@@ -87,6 +90,15 @@ final class SafetyRules {
         require(
                 !view.record().isMaster(delete.node()) || isDown || isOnlyNode || isHibernating,
                 "the current master is not deleted",
+                step);
+        require(
+                !view.record().isMaster(delete.node())
+                        || view.servingMaster().isEmpty()
+                        || view.observed()
+                                .node(delete.node())
+                                .flatMap(new StopCheck(view)::ofAll)
+                                .isEmpty(),
+                "a serving master is deleted only if its data survives",
                 step);
         require(view.record().attempt().isEmpty(), "nothing is deleted while an attempt is open", step);
         boolean hasVote = view.record().groups().stream()

@@ -71,6 +71,7 @@ public record Obstacle(Cause cause, String failure) {
                 true,
                 " is invalid: |strict decoding error",
                 "Correct the field of the spec that this comes from"),
+        DATA_AT_RISK("DataAtRisk", true, null, "The change then continues by itself"),
         OTHER("ActionFailed", "The operator keeps retrying");
 
         private final String reason;

@@ -22,6 +22,7 @@ import io.redisreplicaset.operator.page.SetJournal;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.placement.SetHosts;
 import io.redisreplicaset.operator.reconcile.pod.PodNodes;
+import io.redisreplicaset.operator.reconcile.volume.MemberPvcs;
 import io.redisreplicaset.operator.resource.ConditionReport;
 import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.resource.StatusRecordCodec;
@@ -34,11 +35,15 @@ import io.redisreplicaset.operator.topology.model.KubernetesNodes;
 import io.redisreplicaset.operator.topology.model.RolloutGates;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.StopFacts;
 import io.redisreplicaset.operator.topology.model.Voter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -157,6 +162,24 @@ final class KubernetesSetRuntime implements SetRuntime {
     }
 
     @Override
+    public StopFacts stopFacts() {
+        RedisReplicaSet set = wanted;
+        List<Pod> pods = cluster.pods().of(set);
+        MemberPvcs pvcs = cluster.pvcs().of(set);
+        return new StopFacts(
+                Map.of(),
+                names(pods.stream()
+                        .filter(pod -> NodeVolumes.mountedBy(pod)
+                                .filter(pvcs::endsWithItsPod)
+                                .isPresent())),
+                names(pods.stream().filter(PodNodes::isPending)));
+    }
+
+    private static Set<String> names(Stream<Pod> pods) {
+        return pods.map(pod -> pod.getMetadata().getName()).collect(Collectors.toSet());
+    }
+
+    @Override
     public Optional<SetRecord> save(String expectedVersion, SetRecord record, FailoverStep step) {
         RedisReplicaSet before = parts.status.stored();
         if (!expectedVersion.equals(before.getMetadata().getResourceVersion())) {
@@ -228,7 +251,9 @@ final class KubernetesSetRuntime implements SetRuntime {
     public void delete(String node, String why) {
         RedisReplicaSet set = wanted;
         LOG.info("{} deleting pod {}: {}", reference, node, why);
-        cluster.pods().of(set, node).ifPresent(cluster.pods()::delete);
+        cluster.pods()
+                .of(set, node)
+                .ifPresent(pod -> cluster.pods().delete(pod, set.getSpec().terminationGracePeriodSeconds()));
         int ordinal = ordinal(set, node);
         if (ordinal >= set.getSpec().replicas()) {
             cluster.pvcs().delete(set, ordinal);

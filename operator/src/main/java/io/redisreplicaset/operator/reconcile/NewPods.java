@@ -4,16 +4,20 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.DefaultResources;
+import io.redisreplicaset.operator.desired.MemorySizing;
 import io.redisreplicaset.operator.desired.MeshProtocols;
 import io.redisreplicaset.operator.desired.NodeImage;
 import io.redisreplicaset.operator.desired.NodePods;
+import io.redisreplicaset.operator.desired.PodFields;
 import io.redisreplicaset.operator.desired.PodRevision;
 import io.redisreplicaset.operator.reconcile.placement.PodMembers;
 import io.redisreplicaset.operator.reconcile.pod.PodDryRun;
 import io.redisreplicaset.operator.reconcile.pod.PodDryRunGate;
 import io.redisreplicaset.operator.reconcile.pod.PodNodes;
 import io.redisreplicaset.operator.reconcile.secret.TlsReconciler;
+import io.redisreplicaset.operator.topology.model.RestartLimits;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -52,7 +56,19 @@ record NewPods(ReconcileContext cluster, SetStatusWriter status, TlsReconciler t
         dryRunGate.run(
                 new PodDryRunGate.Inputs(revision, uids),
                 () -> PodDryRun.refusal(cluster.env().client(), next, outdated)
-                        .map(why -> field + ": expected a pod that the API server accepts, got: " + why));
+                        .map(why -> PodDryRunGate.Result.refused(
+                                field + ": expected a pod that the API server accepts, got: " + why))
+                        .orElseGet(() -> new PodDryRunGate.Result(
+                                Optional.empty(),
+                                memory(PodDryRun.admitted(cluster.env().client(), next)))));
+    }
+
+    private static Optional<RestartLimits.Memory> memory(Pod pod) {
+        return PodFields.nodeContainer(pod)
+                .map(container -> container.getResources())
+                .map(resources -> resources.getLimits().get("memory"))
+                .map(limit -> limit.getNumericalAmount().longValue() >> 20)
+                .map(mib -> new RestartLimits.Memory(mib, MemorySizing.CURRENT.maxMemoryMibFor(mib)));
     }
 
     /// Chooses the default resource requests for a new replica set, and stores them in its status before the

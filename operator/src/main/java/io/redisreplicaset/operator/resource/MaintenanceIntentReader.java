@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.api.MasterUpdate;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.UpdateSpec;
 import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
+import io.redisreplicaset.operator.topology.model.RestartLimits;
 import io.redisreplicaset.operator.topology.model.RolloutGates;
 import java.time.Duration;
 import java.util.Objects;
@@ -32,7 +33,15 @@ public final class MaintenanceIntentReader {
         int fanOut =
                 Objects.requireNonNullElse(set.getSpec().topology().maxFanOut(), MaintenanceIntent.DEFAULT.maxFanOut());
         return new MaintenanceIntent(
-                fanOut, pace(set, revision), fenced, set.getSpec().hibernated(), ShardAnnotations.spreadRequest(set));
+                fanOut,
+                pace(set, revision),
+                fenced,
+                set.getSpec().hibernated(),
+                ShardAnnotations.spreadRequest(set),
+                new RestartLimits(
+                        Duration.ofSeconds(set.getSpec().terminationGracePeriodSeconds()),
+                        databases(set),
+                        Optional.empty()));
     }
 
     /// Splits a value of [#FENCED_NODES].
@@ -50,5 +59,13 @@ public final class MaintenanceIntentReader {
                 Duration.ofSeconds(update.stabilizationSeconds()),
                 lag == null ? Long.MAX_VALUE : lag.longValue(),
                 Optional.empty());
+    }
+
+    /// An invalid value counts as the default. The data node rejects it before it touches any file.
+    private static int databases(RedisReplicaSet set) {
+        String value = set.getSpec().config().get("databases");
+        return value != null && value.matches("[1-9][0-9]{0,8}")
+                ? Integer.parseInt(value)
+                : RestartLimits.DEFAULT.databases();
     }
 }

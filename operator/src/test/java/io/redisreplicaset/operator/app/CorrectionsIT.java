@@ -96,6 +96,37 @@ final class CorrectionsIT {
         }
     }
 
+    @Test
+    void the_only_pod_is_kept_while_its_data_would_not_fit_or_its_pvc_is_being_deleted() throws IOException {
+        try (OperatedNamespace here = OperatedNamespace.open(client, "data-at-risk", directory)) {
+            here.set()
+                    .create(
+                            "{replicas: 1, persistence: {enabled: true, size: 1Gi}, resources: {limits: {memory: 1Gi}}}");
+            here.set().awaitRunning();
+            for (int key = 0; key < 8; key++) {
+                assertThat(here.call("cache-0", "SETRANGE", "key" + key, "16000000", "x"))
+                        .isEqualTo("16000001");
+            }
+
+            assertHalts(here, "{resources: {limits: {memory: 256Mi}}}", "limit of 256Mi holds 112 MiB");
+
+            pvc(here).delete();
+            awaitStorage(here, ConditionStatus.FALSE);
+            assertHalts(here, "{resources: {limits: {memory: 512Mi}}}", "the PVC of cache-0 is being deleted");
+            assertThat(here.call("cache-0", "DBSIZE")).isEqualTo("8");
+        }
+    }
+
+    private static void assertHalts(OperatedNamespace here, String patch, String cause) {
+        List<String> pods = here.podUids();
+        here.set().patch(patch);
+        await().atMost(TIMEOUT)
+                .failFast("the pod was replaced", () -> !here.podUids().equals(pods))
+                .untilAsserted(() -> assertThat(here.set().status().problem(ConditionType.STALLED))
+                        .hasValueSatisfying(
+                                stalled -> assertThat(stalled.message()).contains(cause)));
+    }
+
     private void takeBackARefusedExpansion(OperatedNamespace here) {
         StatusPatches.bind(pvc(here));
         here.set().patch("{persistence: {size: 100Gi}}");

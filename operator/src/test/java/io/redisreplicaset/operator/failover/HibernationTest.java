@@ -55,7 +55,9 @@ final class HibernationTest {
         set.node(0).diskError = "No space left on device";
 
         assertThat(deleted()).isEmpty();
-        assertThat(step().phaseReason()).endsWith("hibernation waits: the disk is failing on cache-0");
+        assertThat(step().haltedStops())
+                .containsExactly("hibernation waits: the disk is failing on cache-0: No space left on device."
+                        + " Repair it, or raise spec.persistence.size if it is full");
     }
 
     @Test
@@ -66,7 +68,9 @@ final class HibernationTest {
 
         set.node(2).diskError = "No space left on device";
         assertThat(deleted()).isEmpty();
-        assertThat(step().phaseReason()).endsWith("hibernation waits: the disk is failing on cache-1, cache-2");
+        assertThat(step().haltedStops())
+                .containsExactly("hibernation waits: the disk is failing on cache-2: No space left on device."
+                        + " Repair it, or raise spec.persistence.size if it is full");
     }
 
     @Test

@@ -62,6 +62,8 @@ record StepUnderTest(FailoverStep step) {
                             Action.Permit _,
                             Action.SuspendPermit _,
                             Action.PollStatus _,
+                            Action.TrySave _,
+                            Action.DeferStop _,
                             Action.Label _,
                             Action.RouteClients _,
                             Action.CreateNode _,

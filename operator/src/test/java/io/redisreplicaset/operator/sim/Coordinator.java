@@ -12,6 +12,8 @@ import io.redisreplicaset.operator.topology.model.Observation;
 import io.redisreplicaset.operator.topology.model.ObservedSet;
 import io.redisreplicaset.operator.topology.model.RejectedCommand;
 import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.StopFacts;
+import io.redisreplicaset.operator.topology.model.TrialSave;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,6 +55,7 @@ final class Coordinator {
         /// When each data node signalled a change that no poll has fetched yet.
         final Map<String, Instant> announced = new HashMap<>();
 
+        final Map<String, TrialSave> trialSaves = new HashMap<>();
         final SimActionExecutor hands;
         CoordinatorState memory;
         Optional<SetRecord> record = Optional.empty();
@@ -188,6 +191,11 @@ final class Coordinator {
         fromApi.send(() -> runAs(mine, () -> learn(view)));
     }
 
+    void learn(String node, TrialSave trial) {
+        known().trialSaves.put(node, trial);
+        scheduleStep();
+    }
+
     void learn(SetRecord record) {
         Knowledge known = known();
         known.record = Optional.of(
@@ -283,7 +291,11 @@ final class Coordinator {
         }
         SetRecord record = known.record.get();
         ObservedSet observed = new ObservedSet(
-                known.seen.values().stream().map(seen -> seen.observed(record)).toList(), known.endpoint);
+                        known.seen.values().stream()
+                                .map(seen -> seen.observed(record))
+                                .toList(),
+                        known.endpoint)
+                .with(StopFacts.NONE.with(known.trialSaves));
         ClusterView seenNow = sim.mutation()
                 .seen(new ClusterView(record, observed, known.view.get().intent(), now()));
         FailoverStep step = sim.mutation().decided(FailoverMachine.step(seenNow, known.memory), seenNow);
@@ -298,7 +310,7 @@ final class Coordinator {
             Instant due = next;
             if (action instanceof Action.WaitUntil wait) {
                 due = wait.at();
-            } else {
+            } else if (!(action instanceof Action.DeferStop)) {
                 known.hands.take(sim.mutation().done(action, sim.intent()));
                 if (!(action instanceof Action.Emit)) {
                     due = seenNow.now().plus(Deadlines.COMMAND_RETRY);

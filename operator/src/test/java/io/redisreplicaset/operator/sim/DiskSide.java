@@ -131,6 +131,16 @@ final class DiskSide {
         disk().save(node.data().save());
     }
 
+    /// Returns the error that a snapshot would get now, or an empty string.
+    String trySave() {
+        try {
+            disk().requireFreeSpace(sim.time().now());
+            return "";
+        } catch (IOException refused) {
+            return String.valueOf(refused.getMessage());
+        }
+    }
+
     /// Executes an [Effect.SaveCopy].
     void saveCopy(long number) {
         Runnable saved = () -> node.membership().copy().saved(number);

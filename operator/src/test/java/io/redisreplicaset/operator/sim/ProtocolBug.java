@@ -143,6 +143,8 @@ enum ProtocolBug implements Mutation {
                         Action.Permit _,
                         Action.SuspendPermit _,
                         Action.PollStatus _,
+                        Action.TrySave _,
+                        Action.DeferStop _,
                         Action.Label _,
                         Action.RouteClients _,
                         Action.CreateNode _,

@@ -1,6 +1,8 @@
 package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.TrialSave;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -41,6 +43,7 @@ final class SimActionExecutor {
             case Action.Permit permit -> command(action, NodeCommand.permit(permit));
             case Action.SuspendPermit(String node) -> command(action, NodeCommand.suspendPermit(node));
             case Action.Peers peers -> command(action, NodeCommand.peers(peers));
+            case Action.TrySave trial -> trySave(trial);
             case Action.PollStatus(String node) -> {
                 inFlight.remove(action);
                 ask(node);
@@ -57,7 +60,8 @@ final class SimActionExecutor {
                 inFlight.remove(action);
                 sim.emitted(owner, reason, message);
             }
-            case Action.WaitUntil _, Action.Expect _ -> throw new IllegalStateException("nobody carries out " + action);
+            case Action.WaitUntil _, Action.DeferStop _, Action.Expect _ ->
+                throw new IllegalStateException("nobody carries out " + action);
         }
     }
 
@@ -103,6 +107,19 @@ final class SimActionExecutor {
     }
 
     // ------------------------------------------------------------------ nodes
+
+    private void trySave(Action.TrySave trial) {
+        scheduleTimeout(trial);
+        sim.cluster().processes().stream()
+                .filter(node -> node.runId().equals(trial.runId()))
+                .forEach(node -> node.runIteration(() -> {
+                    String error = node.disk().trySave();
+                    owner.runAs(
+                            incarnation,
+                            () -> owner.learn(
+                                    trial.node(), new TrialSave(trial.runId(), owner.now(), Duration.ZERO, 0, error)));
+                }));
+    }
 
     void ask(String node) {
         if (asking.add(node)) {

@@ -15,8 +15,10 @@ import io.redisreplicaset.operator.topology.model.RejectedCommand;
 import io.redisreplicaset.operator.topology.model.ReplicationReport;
 import io.redisreplicaset.operator.topology.model.RuntimeChanges;
 import io.redisreplicaset.operator.topology.model.SourceReport;
+import io.redisreplicaset.operator.topology.model.TrialSave;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,6 +69,7 @@ public final class NodeFixture {
     public boolean awaitsSave;
     public boolean awaitsCutover;
     public String diskError = "";
+    public Optional<TrialSave> trialSave;
     public List<PeerReport> peers = new ArrayList<>();
     public NodeStatus.Timing timing = NodeStatus.Timing.NONE;
     public NodeStatus.Memory memory = NodeStatus.Memory.UNKNOWN;
@@ -79,6 +82,7 @@ public final class NodeFixture {
         name = SetFixture.name(ordinal);
         disk = SetFixture.disk(ordinal);
         runId = "run-" + ordinal;
+        trialSave = Optional.of(new TrialSave(runId, SetFixture.NOW, Duration.ZERO, 0, ""));
         address = Optional.of(SetFixture.address(ordinal));
         readySince = Optional.of(SetFixture.NOW.minusSeconds(60));
         seenSince = SetFixture.NOW.minusSeconds(600);

@@ -12,17 +12,22 @@ import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
 import io.redisreplicaset.operator.topology.model.MasterEndpoint;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.ObservedSet;
+import io.redisreplicaset.operator.topology.model.RestartLimits;
 import io.redisreplicaset.operator.topology.model.RolloutGates;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.model.SpreadRequest;
+import io.redisreplicaset.operator.topology.model.StopFacts;
 import io.redisreplicaset.operator.topology.model.StorageKind;
+import io.redisreplicaset.operator.topology.model.TrialSave;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -62,6 +67,9 @@ public final class SetFixture {
     public RolloutGates rolloutGates = RolloutGates.DEFAULT;
     public Set<String> fenced = Set.of();
     public boolean hibernated;
+    public RestartLimits restartLimits = RestartLimits.DEFAULT;
+    public Set<String> losingVolume = Set.of();
+    public Set<String> unstarted = Set.of();
     public Optional<SpreadRequest> spread = Optional.empty();
     public KubernetesNodes hosts = KubernetesNodes.UNKNOWN;
     public SetRecord record = SetRecord.initial("v1");
@@ -230,7 +238,7 @@ public final class SetFixture {
                 allowDataLoss,
                 acceptDataLossAfter,
                 hasOwnConfig,
-                new MaintenanceIntent(maxFanOut, rolloutGates, fenced, hibernated, spread),
+                new MaintenanceIntent(maxFanOut, rolloutGates, fenced, hibernated, spread, restartLimits),
                 isRestored,
                 isShard,
                 followsSource,
@@ -244,8 +252,13 @@ public final class SetFixture {
     }
 
     public ClusterView view() {
-        ObservedSet observed =
-                new ObservedSet(nodes.stream().map(NodeFixture::observed).toList(), endpoint, hosts);
+        Map<String, TrialSave> trials = new HashMap<>();
+        nodes.forEach(node -> node.trialSave.ifPresent(trial -> trials.put(node.name, trial)));
+        ObservedSet observed = new ObservedSet(
+                nodes.stream().map(NodeFixture::observed).toList(),
+                endpoint,
+                hosts,
+                new StopFacts(trials, losingVolume, unstarted));
         return new ClusterView(record, observed, intent(), now);
     }
 }

@@ -3,6 +3,8 @@ package io.redisreplicaset.operator.reconcile.pod;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.reconcile.kube.Obstacles;
+import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
+import io.redisreplicaset.operator.topology.model.RestartLimits;
 import io.redisreplicaset.operator.topology.model.RolloutGates.Hold;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import java.time.Duration;
@@ -32,7 +34,18 @@ public final class PodDryRunGate {
     /// @param pods the UIDs of the existing pods, because replacing one pod may leave less quota for the next
     public record Inputs(String revision, Set<String> pods) {}
 
-    private record Answer(Inputs dryRunInputs, Optional<String> refusal, Instant at) {}
+    /// The result of a dry run.
+    ///
+    /// @param refusal the reason if the pod is rejected
+    /// @param memory the memory limit of the admitted pod
+    public record Result(Optional<String> refusal, Optional<RestartLimits.Memory> memory) {
+        public static Result refused(String why) {
+            return new Result(Optional.of(why), Optional.empty());
+        }
+    }
+
+    private record Answer(
+            Inputs dryRunInputs, Optional<String> refusal, Optional<RestartLimits.Memory> memory, Instant at) {}
 
     private final InstantSource clock;
     private final Executor executor;
@@ -60,8 +73,8 @@ public final class PodDryRunGate {
 
     /// Starts a dry run unless one is running or a recent result exists. Does not block.
     ///
-    /// @param dryRun returns the reason if the pod is rejected; may be slow
-    public void run(Inputs present, Supplier<Optional<String>> dryRun) {
+    /// @param dryRun may be slow
+    public void run(Inputs present, Supplier<Result> dryRun) {
         dryRunInputs = present;
         if (isRunning) {
             return;
@@ -77,24 +90,24 @@ public final class PodDryRunGate {
         }
     }
 
-    private void executeDryRun(Inputs asked, Supplier<Optional<String>> dryRun) {
+    private void executeDryRun(Inputs asked, Supplier<Result> dryRun) {
         try {
-            Optional<String> refusal = refusalBy(dryRun);
-            outcome.record(refusal.stream().map(Obstacle::of).toList());
-            answer = new Answer(asked, refusal, clock.instant());
+            Result result = resultOf(dryRun);
+            outcome.record(result.refusal().stream().map(Obstacle::of).toList());
+            answer = new Answer(asked, result.refusal(), result.memory(), clock.instant());
         } finally {
             isRunning = false;
         }
         wake.run();
     }
 
-    /// Runs the dry run and returns its error, if any. An exception is returned as an error too, so that the user
+    /// Runs the dry run. An exception is returned as a refusal, so that the user
     /// sees why the rolling update is blocked.
-    private static Optional<String> refusalBy(Supplier<Optional<String>> dryRun) {
+    private static Result resultOf(Supplier<Result> dryRun) {
         try {
             return dryRun.get();
         } catch (RuntimeException failed) {
-            return Optional.of("the pod dry run failed: " + PlainReason.of(failed));
+            return Result.refused("the pod dry run failed: " + PlainReason.of(failed));
         }
     }
 
@@ -110,12 +123,13 @@ public final class PodDryRunGate {
     /// Returns the desired state, with rolling updates put on hold unless the next pod has passed its dry run.
     /// Thread-safe.
     public SetIntent applyTo(SetIntent intent) {
-        Optional<Hold> hold = answered()
+        MaintenanceIntent maintenance = intent.maintenance();
+        return intent.with(answered()
                 .filter(known -> known.dryRunInputs().revision().equals(intent.revision()))
-                .map(known -> known.refusal().<Hold>map(Hold.Refused::new))
-                .orElse(Optional.of(new Hold.Undecided()));
-        return hold.map(why -> intent.with(intent.maintenance().withUpdateHeld(why)))
-                .orElse(intent);
+                .map(known -> known.refusal()
+                        .map(why -> maintenance.withUpdateHeld(new Hold.Refused(why)))
+                        .orElseGet(() -> maintenance.withNextPodMemory(known.memory())))
+                .orElseGet(() -> maintenance.withUpdateHeld(new Hold.Undecided())));
     }
 
     private Optional<Answer> answered() {

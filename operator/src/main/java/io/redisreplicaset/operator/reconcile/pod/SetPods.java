@@ -166,6 +166,12 @@ public final class SetPods {
         delete(pod, new DeleteOptionsBuilder());
     }
 
+    /// Deletes the pod with at least this grace period. The one in a pod's spec cannot be raised.
+    public void delete(Pod pod, long minGraceSeconds) {
+        long own = Objects.requireNonNullElse(pod.getSpec().getTerminationGracePeriodSeconds(), 0L);
+        delete(pod, new DeleteOptionsBuilder().withGracePeriodSeconds(Math.max(own, minGraceSeconds)));
+    }
+
     /// Force-deletes the pod, conditional on its UID. Its process may still be running.
     public void forceDelete(Pod pod) {
         delete(pod, new DeleteOptionsBuilder().withGracePeriodSeconds(0L));

@@ -52,6 +52,13 @@ public record MemberPvcs(String set, Collection<PersistentVolumeClaim> pvcs) {
                 .findFirst();
     }
 
+    /// Whether the next pod will not get this PVC.
+    public boolean endsWithItsPod(String name) {
+        return named(name)
+                .filter(pvc -> pvc.isMarkedForDeletion() || isReplaced(pvc))
+                .isPresent();
+    }
+
     public static boolean isReplaced(PersistentVolumeClaim pvc) {
         return pvc.getMetadata().getLabels().containsKey(Labels.REPLACED);
     }

@@ -85,6 +85,10 @@ public sealed interface Action {
     /// Polls the data node. Afterwards its status is newer than this action, or unknown.
     record PollStatus(String node) implements NodeRequest {}
 
+    /// Tests in the background whether the process `runId` could save its data at shutdown. The result is a
+    /// [TrialSave].
+    record TrySave(String node, String runId) implements NodeRequest {}
+
     /// Sets the data node's role label, by which clients are routed. A missing node is not an error.
     record Label(String node, NodeRole role) implements PlatformRequest {}
 
@@ -101,6 +105,11 @@ public sealed interface Action {
 
     /// Reports an event to the log, Events, conditions and metrics. Recent duplicates may be aggregated.
     record Emit(Reason reason, String message, Optional<String> node) implements Action {}
+
+    /// Reports in the status why a planned stop is put off.
+    ///
+    /// @param needsUser whether waiting alone does not help
+    record DeferStop(String why, boolean needsUser) implements Action {}
 
     /// Schedules the next step for `at`, unless something triggers it earlier. It is only a timer and guarantees
     /// nothing else.

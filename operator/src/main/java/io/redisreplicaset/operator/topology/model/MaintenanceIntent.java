@@ -13,7 +13,8 @@ public record MaintenanceIntent(
         RolloutGates rolloutGates,
         Set<String> fencedNodes,
         boolean hibernated,
-        Optional<SpreadRequest> spread) {
+        Optional<SpreadRequest> spread,
+        RestartLimits restartLimits) {
     public static final MaintenanceIntent DEFAULT = new MaintenanceIntent(2, RolloutGates.DEFAULT, Set.of(), false);
 
     public MaintenanceIntent {
@@ -24,7 +25,7 @@ public record MaintenanceIntent(
     }
 
     public MaintenanceIntent(int maxFanOut, RolloutGates rolloutGates, Set<String> fencedNodes, boolean hibernated) {
-        this(maxFanOut, rolloutGates, fencedNodes, hibernated, Optional.empty());
+        this(maxFanOut, rolloutGates, fencedNodes, hibernated, Optional.empty(), RestartLimits.DEFAULT);
     }
 
     public MaintenanceIntent withUpdateHeld(RolloutGates.Hold why) {
@@ -33,6 +34,11 @@ public record MaintenanceIntent(
                 rolloutGates.stabilization(),
                 rolloutGates.maxLagBytes(),
                 Optional.of(why));
-        return new MaintenanceIntent(maxFanOut, held, fencedNodes, hibernated, spread);
+        return new MaintenanceIntent(maxFanOut, held, fencedNodes, hibernated, spread, restartLimits);
+    }
+
+    public MaintenanceIntent withNextPodMemory(Optional<RestartLimits.Memory> memory) {
+        RestartLimits limits = new RestartLimits(restartLimits.gracePeriod(), restartLimits.databases(), memory);
+        return new MaintenanceIntent(maxFanOut, rolloutGates, fencedNodes, hibernated, spread, limits);
     }
 }

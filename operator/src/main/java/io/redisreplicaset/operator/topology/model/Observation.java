@@ -20,11 +20,17 @@ public sealed interface Observation<T> {
     /// @param at the time of the last attempt
     record Unknown<T>(String why, Instant at) implements Observation<T> {
         private static final String LOADING = "LOADING ";
+        private static final String LACKS_MEMORY = "the data needs ";
         private static final Pattern TIMEOUT = Pattern.compile("no .+ within \\d+ ms");
 
         /// Whether a step of the request timed out. `why` then names the step and its timeout.
         public boolean isTimeout() {
             return TIMEOUT.matcher(why).matches();
+        }
+
+        /// Whether the data node runs, but keeps retrying a load for which it lacks memory.
+        public boolean isLoadBlocked() {
+            return progress().contains(LACKS_MEMORY);
         }
 
         /// Returns the progress text of a `-LOADING` reply, or an empty string for any other failure.

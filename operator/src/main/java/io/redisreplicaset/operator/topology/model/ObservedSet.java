@@ -9,7 +9,8 @@ import java.util.Optional;
 /// All existing data nodes of a replica set, sorted by ordinal.
 ///
 /// @param endpoint the master Service's endpoint; empty in a runtime that routes clients by the role label
-public record ObservedSet(List<ObservedNode> nodes, Optional<MasterEndpoint> endpoint, KubernetesNodes hosts) {
+public record ObservedSet(
+        List<ObservedNode> nodes, Optional<MasterEndpoint> endpoint, KubernetesNodes hosts, StopFacts stopFacts) {
     public ObservedSet {
         List<ObservedNode> sorted = new ArrayList<>(nodes);
         sorted.sort(Comparator.comparingInt(node -> SetIntent.ordinalOf(node.name())));
@@ -18,16 +19,20 @@ public record ObservedSet(List<ObservedNode> nodes, Optional<MasterEndpoint> end
 
     /// Creates an observation without information about Kubernetes nodes.
     public ObservedSet(List<ObservedNode> nodes, Optional<MasterEndpoint> endpoint) {
-        this(nodes, endpoint, KubernetesNodes.UNKNOWN);
+        this(nodes, endpoint, KubernetesNodes.UNKNOWN, StopFacts.NONE);
     }
 
     public ObservedSet on(KubernetesNodes known) {
-        return new ObservedSet(nodes, endpoint, known);
+        return new ObservedSet(nodes, endpoint, known, stopFacts);
+    }
+
+    public ObservedSet with(StopFacts facts) {
+        return new ObservedSet(nodes, endpoint, hosts, facts);
     }
 
     /// Returns a copy in which the master Service has no endpoint.
     public ObservedSet unrouted(Instant now) {
-        return new ObservedSet(nodes, Optional.of(new MasterEndpoint("", now)), hosts);
+        return new ObservedSet(nodes, Optional.of(new MasterEndpoint("", now)), hosts, stopFacts);
     }
 
     public Optional<ObservedNode> node(String name) {

@@ -28,6 +28,9 @@ import java.util.Optional;
 /// With quorum writes and no persistent volumes, a node is removed from the voting nodes before it is deleted.
 /// Otherwise it would count as a failed voter, and use up the fault tolerance.
 final class RollingUpdate {
+    /// How the status names a rolling update.
+    static final String CHANGE = "the update";
+
     private RollingUpdate() {}
 
     static Plan plan(ClusterView view, ObservedNode master) {
@@ -49,7 +52,19 @@ final class RollingUpdate {
             String name = outdated.getFirst().name();
             return emitting(Reason.ROLLING_UPDATE_HALTED, name + " is not replaced while it is in fenced-nodes", name);
         }
-        return nextReplica(view).map(node -> replaceReplica(view, node)).orElseGet(() -> replaceMaster(view, master));
+        return new StopCheck(view)
+                .ofReplica()
+                .map(objection -> deferred(objection, master))
+                .or(() -> nextReplica(view).map(node -> replaceReplica(view, node)))
+                .orElseGet(() -> replaceMaster(view, master));
+    }
+
+    private static Plan deferred(StopCheck.Objection objection, ObservedNode master) {
+        List<Action> actions = new ArrayList<>(objection.defer(CHANGE));
+        if (objection.needsUser()) {
+            actions.add(Action.emit(Reason.ROLLING_UPDATE_HALTED, objection.why(), master.name()));
+        }
+        return new Plan(actions, Optional.empty());
     }
 
     private static Plan held(RolloutGates.Hold hold) {
@@ -164,16 +179,12 @@ final class RollingUpdate {
     }
 
     private static Plan replaceOnlyNode(ClusterView view, ObservedNode only) {
-        if (!view.intent().persistent()) {
-            return emitting(
-                    Reason.ROLLING_UPDATE_HALTED,
-                    only.name() + " is the only node and has no persistent disk: replacing it would lose its"
-                            + " data. Raise spec.replicas to 2 until the update has finished",
-                    only.name());
-        }
         return only.deleting()
                 ? new Plan(List.of(), Optional.empty())
-                : new Plan(List.of(delete(view, only)), Optional.empty());
+                : new StopCheck(view)
+                        .ofAll(only)
+                        .map(objection -> deferred(objection, only))
+                        .orElseGet(() -> new Plan(List.of(delete(view, only)), Optional.empty()));
     }
 
     /// Whether the data node is resyncing, for example after a crash. Replacing it now would restart the sync and
@@ -191,11 +202,15 @@ final class RollingUpdate {
         return isProgressing || node.seenSince().plus(Deadlines.RESYNC_START).isAfter(view.now());
     }
 
-    /// Whether the replica failed to apply a write and may be missing data. Deleting such a replica loses no usable
-    /// copy.
+    /// Whether the replica failed to apply a write or to load a full sync, and deleting it loses no usable copy: it may
+    /// be
+    /// missing data, or it does not replicate and is empty or keeps its volume.
     private static boolean holdsNothing(ClusterView view, ObservedNode node) {
         return view.fresh(node)
-                .filter(status -> status.hasFailedToApply() && !status.intact())
+                .filter(NodeStatus::hasFailedToApply)
+                .filter(status -> !status.intact()
+                        || (!view.isStreaming(status)
+                                && (status.history().empty() || view.intent().persistent())))
                 .isPresent();
     }
 

@@ -220,6 +220,13 @@ public final class TopologyPlanner {
 
     /// Deletes scaled-down data nodes once they are neither master nor voters, and the data is on another disk.
     private static List<Action> departures(ClusterView view) {
+        if (view.wantedNodes().size() == view.observed().nodes().size()) {
+            return List.of();
+        }
+        Optional<StopCheck.Objection> objection = new StopCheck(view).ofSurplus();
+        if (objection.isPresent()) {
+            return objection.get().defer("the scale-down");
+        }
         List<Action> actions = new ArrayList<>();
         for (ObservedNode node : view.observed().nodes()) {
             boolean mayGo = !view.intent().wants(node.name())
@@ -347,7 +354,9 @@ public final class TopologyPlanner {
 
     private static Optional<EpochChangeRequest> scaledAwayMaster(ClusterView view, ObservedNode master) {
         boolean isScaledAway = !view.intent().wants(master.name());
-        return isScaledAway && SwitchoverTargets.best(view).isPresent()
+        return isScaledAway
+                        && new StopCheck(view).ofSurplus().isEmpty()
+                        && SwitchoverTargets.best(view).isPresent()
                 ? Optional.of(new EpochChangeRequest.Switchover(Optional.empty(), "scale-down of the master's node"))
                 : Optional.empty();
     }

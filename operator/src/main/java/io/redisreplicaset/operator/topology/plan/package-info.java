@@ -8,7 +8,8 @@
 /// | `ReattachCheck` | when a replica may reattach to a relay that it bypassed |
 /// | `TreeLayout` | the zone-aware layout of a replication tree |
 /// | `CanaryStart`, `RollingUpdate` | a canary tests the user's configuration; nodes are replaced one by one |
-/// | [BrokenNodes] | replaces outdated data nodes that cannot run |
+/// | [StopCheck] | whether the data survives a planned stop |
+/// | [BrokenNodes] | replaces outdated data nodes that cannot run or load their data |
 /// | [SwitchoverTargets] | the candidates for a switchover |
 /// | [SpreadTargets] | the replicas to which a sharded set may move the master |
 /// | [PreferredMaster] | the switchover that honours `replica-priority` |

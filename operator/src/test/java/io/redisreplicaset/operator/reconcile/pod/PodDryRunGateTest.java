@@ -29,7 +29,9 @@ final class PodDryRunGateTest {
             () -> notifications.add("wake"));
 
     private void run(Optional<String> answer, String... pods) {
-        trial.run(new PodDryRunGate.Inputs(set.revision, Set.of(pods)), () -> answer);
+        trial.run(
+                new PodDryRunGate.Inputs(set.revision, Set.of(pods)),
+                () -> new PodDryRunGate.Result(answer, Optional.empty()));
     }
 
     private static String reported(String refusal) {
