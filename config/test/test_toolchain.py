@@ -1,36 +1,162 @@
-"""Tests of config/toolchain that download nothing."""
+"""Tests of config/toolchain on a simulated bare machine. Downloads come from a loopback server."""
 
+import functools
+import hashlib
+import re
 import shutil
 import subprocess
+import tarfile
 import tempfile
+import threading
 import unittest
+from http.server import HTTPServer, SimpleHTTPRequestHandler
 from pathlib import Path
 
 TOOLCHAIN = Path(__file__).resolve().parents[1] / "toolchain"
+BASE_PROGRAMS = "awk bash curl dirname grep gzip ln mkdir mktemp mv rm sed sha256sum shasum tar".split()
 
 
-def fetch_on_bare_machine(tool: str) -> subprocess.CompletedProcess[str]:
-    with tempfile.TemporaryDirectory() as home:
-        for program in ("bash", "dirname", "awk", "uname"):
-            Path(home, program).symlink_to(str(shutil.which(program)))
-        environment = {"HOME": home, "PATH": home}
-        return subprocess.run([TOOLCHAIN / "fetch", tool], env=environment, capture_output=True, text=True, check=False)
+def write_program(path: Path, body: str = "") -> None:
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(f"#!/bin/sh\n{body}\n")
+    path.chmod(0o755)
 
 
-class ToolchainTest(unittest.TestCase):
+def write_jdk(home: Path, java: str = "") -> None:
+    write_program(home / "bin/java", java)
+    write_program(home / "bin/javac")
+    (home / "release").write_text('JAVA_VERSION="25.0.1"\n')
+
+
+def rows(name: str) -> list[list[str]]:
+    return [line.split() for line in (TOOLCHAIN / name).read_text().splitlines() if not line.startswith("#")]
+
+
+class PinsTest(unittest.TestCase):
     def test_the_lock_files_pin_the_declared_versions_by_checksum(self) -> None:
-        lines = (TOOLCHAIN / "versions").read_text().splitlines()
-        for tool, package in (line.split() for line in lines if not line.startswith("#")):
+        for tool, package in rows("versions"):
             lock = (TOOLCHAIN / f"Linux-x86_64/{tool}.lock").read_text()
             self.assertIn(package.replace("=", "==") + "[", lock, "run config/toolchain/lock")
             self.assertRegex(lock, r"\A(\S+\[sha256=[0-9a-f]{64}]\n)+\Z")
 
-    def test_a_tool_that_cannot_be_fetched_is_named(self) -> None:
-        result = fetch_on_bare_machine("maven")
-        self.assertEqual(result.returncode, 1)
-        self.assertRegex(result.stderr, "maven is missing.* install micromamba")
+    def test_each_download_has_a_checksum_and_an_https_url(self) -> None:
+        for row in rows("downloads"):
+            self.assertRegex(" ".join(row), r"\A(jdk \w+-\w+|maven any) [0-9a-f]{64} https://\S+\.tar\.gz\Z")
+
+
+class OnBareMachine(unittest.TestCase):
+    """Runs a copy of the scripts that has no real URL, and sees neither this machine's JDKs nor its package manager."""
+
+    def setUp(self) -> None:
+        temporary = tempfile.TemporaryDirectory(prefix="bare machine ")
+        self.addCleanup(temporary.cleanup)
+        self.home = Path(temporary.name)
+        self.bin = self.home / "bin"
+        self.cache = self.home / ".cache/rrs-toolchain"
+        shutil.copytree(TOOLCHAIN, self.home / "toolchain")
+        (self.home / "toolchain/downloads").write_text("")
+        finder = Path(shutil.copy(TOOLCHAIN.parent / "jdk25", self.home))
+        finder.write_text(re.sub(r" /(usr|opt|Library)/", " /nonexistent/", finder.read_text()))
+        self.set_platform("Linux", "x86_64")
+        write_program(self.bin / "id", "echo 1000")
+        for program in BASE_PROGRAMS:
+            if path := shutil.which(program, path="/bin:/usr/bin") or shutil.which(program):
+                (self.bin / program).symlink_to(path)
+
+    def set_platform(self, system: str, machine: str) -> None:
+        write_program(self.bin / "uname", f'if [ "$1" = -s ]; then echo {system}; else echo {machine}; fi')
+
+    def expect(self, exit_code: int, command: str) -> str:
+        script, *arguments = command.split()
+        environment = {"HOME": str(self.home), "PATH": str(self.bin)}
+        result = subprocess.run(
+            [self.home / script, *arguments], env=environment, capture_output=True, text=True, check=False
+        )
+        self.assertEqual(result.returncode, exit_code, result.stderr)
+        return result.stdout + result.stderr
+
+
+@unittest.skipUnless(shutil.which("curl"), "no curl")
+class DownloadTest(OnBareMachine):
+    def setUp(self) -> None:
+        super().setUp()
+        self.server = HTTPServer(("127.0.0.1", 0), functools.partial(SimpleHTTPRequestHandler, directory=self.home))
+        threading.Thread(target=self.server.serve_forever, args=(0.01,)).start()
+        self.addCleanup(self.server.server_close)
+        self.addCleanup(self.server.shutdown)
+
+    def offer(self, tool: str, platform: str) -> Path:
+        """Packs the directory named after the tool, and pins the archive."""
+        archive = self.home / f"{tool}.tar.gz"
+        with tarfile.open(archive, "w:gz") as tar:
+            tar.add(self.home / tool, "top")
+        checksum = hashlib.sha256(archive.read_bytes()).hexdigest()
+        with (self.home / "toolchain/downloads").open("a") as pins:
+            print(tool, platform, checksum, f"http://127.0.0.1:{self.server.server_port}/{archive.name}", file=pins)
+        return archive
+
+    def test_the_jdk_and_maven_are_downloaded_once(self) -> None:
+        write_jdk(self.home / "jdk")
+        write_program(self.home / "maven/bin/mvn")
+        self.offer("jdk", "Linux-x86_64")
+        self.offer("maven", "any")
+        self.expect(1, "toolchain/fetch --check jdk maven")
+        self.expect(0, "toolchain/fetch jdk maven")
+        self.assertEqual(self.expect(0, "jdk25"), f"{self.cache}/jdk\n")
+        self.assertTrue((self.cache / "bin/mvn").exists())
+        self.assertEqual(self.expect(0, "toolchain/fetch jdk maven"), "")
+
+    def test_a_jdk_for_macos_is_found_in_its_bundle(self) -> None:
+        self.set_platform("Darwin", "arm64")
+        if (self.bin / "shasum").exists():
+            (self.bin / "sha256sum").unlink(missing_ok=True)
+        write_jdk(self.home / "jdk/Contents/Home")
+        self.offer("jdk", "Darwin-arm64")
+        self.expect(0, "toolchain/fetch jdk")
+        self.assertTrue((self.cache / "jdk/bin/javac").exists())
+
+    def test_a_wrong_checksum_or_a_failed_download_installs_nothing(self) -> None:
+        write_jdk(self.home / "jdk")
+        archive = self.offer("jdk", "Linux-x86_64")
+        archive.write_bytes(archive.read_bytes() + b"\0")
+        self.assertIn("expected the SHA-256", self.expect(1, "toolchain/fetch jdk"))
+        archive.unlink()
+        self.assertIn("could not download", self.expect(1, "toolchain/fetch jdk"))
+        self.assertEqual(list(self.cache.iterdir()), [])
+
+    def test_a_jdk_that_does_not_run_is_not_used(self) -> None:
+        write_jdk(self.home / "jdk", java="exit 127")
+        self.offer("jdk", "Linux-x86_64")
+        self.assertIn("does not run on this machine", self.expect(1, "toolchain/fetch jdk"))
+        self.expect(1, "jdk25")
+
+    def test_a_platform_without_a_download_is_named(self) -> None:
+        self.set_platform("FreeBSD", "amd64")
+        self.assertRegex(self.expect(1, "toolchain/fetch jdk"), "FreeBSD-amd64.*JAVA25_HOME")
+
+
+class ToolsTest(OnBareMachine):
+    def test_a_jdk_behind_a_shim_on_the_path_is_found(self) -> None:
+        write_jdk(self.home / "elsewhere")
+        write_program(self.bin / "java", 'echo "    java.home = $HOME/elsewhere" >&2')
+        self.assertEqual(self.expect(0, "jdk25"), f"{self.home}/elsewhere\n")
+
+    def test_a_user_without_root_gets_one_command_for_all_packages(self) -> None:
+        write_program(self.bin / "apt-get", ': >"$HOME/ran"')
+        output = self.expect(1, "toolchain/packages --for-tests")
+        self.assertRegex(output, "sudo apt-get install .* python3 python3-venv redis-server shellcheck procps")
+        self.assertFalse((self.home / "ran").exists())
+
+    def test_the_tests_start_if_only_python_is_present(self) -> None:
+        write_program(self.bin / "python3")
+        self.assertIn("redis shellcheck", self.expect(0, "toolchain/packages --for-tests"))
+
+    def test_root_gets_the_packages_installed(self) -> None:
+        write_program(self.bin / "id", "echo 0")
+        write_program(self.bin / "apt-get", 'case $* in install*python3) ln -s id "$HOME/bin/python3" ;; esac')
+        self.expect(0, "toolchain/fetch python")
+        self.assertIn("still missing or too old after apt-get: redis", self.expect(1, "toolchain/fetch redis"))
 
     def test_an_unknown_tool_is_refused(self) -> None:
-        result = fetch_on_bare_machine("gradle")
-        self.assertEqual(result.returncode, 1)
-        self.assertIn("got 'gradle'", result.stderr)
+        for script in ("fetch", "download", "packages"):
+            self.assertIn("got 'gradle'", self.expect(1, f"toolchain/{script} gradle"))

@@ -1,0 +1,32 @@
+# shellcheck shell=bash
+# Sourced by the scripts in this directory, which must work with the bash 3.2 of macOS.
+here=$(cd "$(dirname "$0")" && pwd)
+cache=${RRS_TOOLCHAIN_HOME:-$HOME/.cache/rrs-toolchain}
+PATH=$cache/bin:$PATH
+
+log() { echo "toolchain: $*" >&2; }
+
+fail() {
+  log "$@"
+  exit 1
+}
+
+# is_present TOOL: any other name than these is that of a program.
+is_present() {
+  hash -r
+  case $1 in
+    jdk) "$here/../jdk25" ;;
+    maven) type -P mvn ;;
+    python) python3 -c 'import sys; sys.exit(sys.version_info < (3, 10))' ;;
+    venv) python3 -c 'import ensurepip, venv' ;;
+    redis) type -P redis-server && type -P redis-cli ;;
+    *) type -P "$1" ;;
+  esac >/dev/null 2>&1
+}
+
+# absent TOOL...: prints the missing tools on one line.
+absent() {
+  local tool names=''
+  for tool; do is_present "$tool" || names="$names $tool"; done
+  echo "${names# }"
+}
