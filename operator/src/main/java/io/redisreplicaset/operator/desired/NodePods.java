@@ -26,7 +26,7 @@ public final class NodePods {
     static final long USER = 10_001;
 
     /// Without this annotation, the cluster autoscaler never removes a Kubernetes node with a custom controller's pod.
-    private static final String SAFE_TO_EVICT = "cluster-autoscaler.kubernetes.io/safe-to-evict";
+    static final String SAFE_TO_EVICT = "cluster-autoscaler.kubernetes.io/safe-to-evict";
 
     private NodePods() {}
 
