@@ -12,7 +12,8 @@ import java.nio.file.Path;
 enum ReleasedVersion {
     V0_1_0("3b9a05b0"),
     V0_2_0("22403a76"),
-    V0_3_0("ca130796");
+    V0_3_0("ca130796"),
+    V0_4_0("de48747e");
 
     private final String commit;
 

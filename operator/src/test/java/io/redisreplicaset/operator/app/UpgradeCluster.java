@@ -195,10 +195,14 @@ final class UpgradeCluster implements AutoCloseable {
 
     static String password(OperatedSet set) {
         String owner = set.set().require().getMetadata().getLabels().getOrDefault(Labels.SHARDED_SET, set.name());
+        return passwordIn(set, owner + "-auth");
+    }
+
+    static String passwordIn(OperatedSet set, String secretName) {
         Map<String, String> secret = set.client()
                 .secrets()
                 .inNamespace(set.namespace())
-                .withName(owner + "-auth")
+                .withName(secretName)
                 .require()
                 .getData();
         return new String(Base64.getDecoder().decode(secret.get("password")), UTF_8);

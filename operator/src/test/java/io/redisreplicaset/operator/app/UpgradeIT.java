@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -26,9 +27,14 @@ import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.api.VoterGroupStatus;
+import io.redisreplicaset.operator.archiver.TestArchive;
+import io.redisreplicaset.operator.desired.Labels;
+import io.redisreplicaset.operator.desired.Names;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -172,9 +178,87 @@ final class UpgradeIT {
         }
     }
 
+    /// The fake kubelet does not run the archiver's pod, so this test starts that program itself.
+    @Test
+    void an_archive_and_a_standby_set_continue_through_an_upgrade() throws Exception {
+        Release previous = ReleasedVersion.V0_4_0.build();
+        String common = "failover: {detectionTimeoutMillis: 30000}, " + PERSISTENCE + ", " + RESOURCES;
+        try (UpgradeCluster cluster = new UpgradeCluster(directory)) {
+            cluster.install(previous);
+            OperatedSet primary = cluster.create(
+                    "primary",
+                    "{replicas: 2, backup: {store: {claimName: backups}, archive: {}}, %s}".formatted(common));
+            writeData(primary);
+            try (PodRelay service = new PodRelay(primary, primary::master);
+                    PodRelay first = new PodRelay(primary, () -> "primary-0");
+                    PodRelay second = new PodRelay(primary, () -> "primary-1");
+                    TestArchive archive = TestArchive.onVolume(directory.resolve("store"), directory.resolve("work"))) {
+                OperatedSet standby = cluster.create(
+                        "standby",
+                        "{replicas: 1, source: {host: 127.0.0.1, port: %d, secretRef: {name: primary-auth}}, %s}"
+                                .formatted(service.port(), common));
+                String password = UpgradeCluster.passwordIn(primary, Names.internalSecret("primary"));
+                archive.of(Optional.empty(), List.of(first.port(), second.port()), password)
+                        .startWith(List.of(previous.operator().toString()), "--interval-seconds=1");
+                ArchivedPoint beforeUpgrade = awaitCopies(primary, standby, archive);
+                List<OperatedSet> sets = List.of(primary, standby);
+                sets.forEach(cluster::bindPods);
+                List<Unchanged> before = snapshot(sets);
+                String archiverRevision =
+                        recreateArchiverPod(primary).getLabels().get(Labels.REVISION);
+
+                cluster.install(Release.CURRENT.withImage(previous.image()));
+                ObjectMeta archiverPod = recreateArchiverPod(primary);
+                assertThat(archiverPod.getLabels()).containsEntry(Labels.REVISION, archiverRevision);
+                assertThat(archiverPod.getAnnotations())
+                        .containsEntry("cluster-autoscaler.kubernetes.io/safe-to-evict", "true");
+                sets.forEach(UpgradeIT::awaitReconcile);
+                assertThat(snapshot(sets)).isEqualTo(before);
+
+                try (CountingWriter writer = new CountingWriter(() -> call(primary, "INCR", "counter"))) {
+                    writer.assertNoneIsLost();
+                    cluster.install(Release.CURRENT);
+                    sets.forEach(UpgradeIT::awaitCurrentImage);
+                    writer.assertNoneIsLost();
+                }
+                ArchivedPoint byOldArchiver = awaitCopies(primary, standby, archive);
+                archive.stop();
+                archive.start("--interval-seconds=1");
+                assertThat(call(primary, "SET", "after", "upgrade")).isEqualTo("OK");
+                ArchivedPoint byNewArchiver = awaitCopies(primary, standby, archive);
+
+                for (ArchivedPoint point : List.of(beforeUpgrade, byOldArchiver, byNewArchiver)) {
+                    String restored = archive.restore(TestArchive.time(point.millis()))
+                            .inDataNode(node -> TestNodeClient.ask(node, "DEBUG", "DIGEST"));
+                    assertThat(restored).as("%s%n%s", point, archive).isEqualTo(point.digest());
+                }
+            }
+        }
+    }
+
+    private record ArchivedPoint(long millis, String digest) {}
+
+    /// Waits until the standby and the archive have the primary's data.
+    private static ArchivedPoint awaitCopies(OperatedSet primary, OperatedSet standby, TestArchive archive)
+            throws IOException {
+        String digest = call(primary, "DEBUG", "DIGEST");
+        awaitRunning(standby);
+        awaitDigest(standby, digest);
+        // A restore may omit the writes of the last 100 ms before its target, so the target is a later time.
+        long _ = archive.awaitNow();
+        return new ArchivedPoint(archive.awaitNow(), digest);
+    }
+
+    /// Returns the archiver's pod as the running operator creates it. A new revision would replace a running pod.
+    private static ObjectMeta recreateArchiverPod(OperatedSet set) {
+        Resource<Pod> pod = set.client().pods().inNamespace(set.namespace()).withName(Names.archiver(set.name()));
+        pod.withGracePeriod(0).delete();
+        return await().atMost(UPGRADE_TIMEOUT).until(pod::get, Objects::nonNull).getMetadata();
+    }
+
     @Test
     @Tag("long")
-    void self_election_restarts_no_pod_of_the_last_release_and_works_once_the_new_image_has_rolled_out()
+    void self_election_restarts_no_pod_of_a_release_without_it_and_works_once_the_new_image_has_rolled_out()
             throws Exception {
         Release previous = ReleasedVersion.V0_3_0.build();
         try (UpgradeCluster cluster = new UpgradeCluster(directory)) {

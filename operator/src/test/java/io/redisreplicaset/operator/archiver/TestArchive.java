@@ -57,7 +57,7 @@ public final class TestArchive implements AutoCloseable {
     }
 
     /// Opens a path in a directory store.
-    static TestArchive at(Path store, String path, Path directory) {
+    public static TestArchive at(Path store, String path, Path directory) {
         return new TestArchive(directory, List.of("--path=" + path, "--folder=" + store));
     }
 
@@ -86,14 +86,20 @@ public final class TestArchive implements AutoCloseable {
 
     /// Starts an archiver with the heap of its pod, and an empty spool as on another Kubernetes node.
     public void start(String... options) throws IOException {
-        List<String> words = new ArrayList<>(List.of(
+        List<String> program = List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "@" + CommittedFile.repository().resolve("operator/src/main/dist/lib/jvm.options"),
                 "-Xmx96m",
                 "-Dlogback.configurationFile=logback.xml",
                 "-cp",
                 System.getProperty("java.class.path"),
-                RrsMain.class.getName()));
+                RrsMain.class.getName());
+        startWith(program, options);
+    }
+
+    /// Starts an archiver with this command in place of `rrs`, such as the launcher of an earlier release.
+    public void startWith(List<String> program, String... options) throws IOException {
+        List<String> words = new ArrayList<>(program);
         words.addAll(arguments("write", "--spool=" + newPath("spool"), "--listen=127.0.0.1:" + reportPort));
         words.addAll(sources);
         words.addAll(List.of(options));

@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.FreePorts;
 import io.redisreplicaset.operator.RealNode;
 import io.redisreplicaset.operator.api.DataNodeStatus;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.archiver.TestArchive;
 import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -83,17 +84,73 @@ final class StoredDataIT {
                 Files.readString(directory.resolve("east/cache.yaml")) + "  source: {host: 127.0.0.1, port: "
                         + west.port() + "}");
         try {
-            ImportSteps.awaitReply(
-                    east, Files.readString(directory.resolve("west/digest")).strip(), "DEBUG", "DIGEST");
+            awaitRecordedDigest(east, "west");
         } finally {
             east.stop();
             west.stop();
         }
     }
 
+    static Stream<String> releasesWithStandby() throws IOException {
+        return releasesWith("standby");
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasesWithStandby")
+    void a_standby_set_of_an_earlier_release_keeps_its_data_and_catches_up_without_an_approval(String release)
+            throws Exception {
+        copy(FIXTURES.resolve(release).resolve("standby"));
+        int primaryPort = FreePorts.findConsecutive(2 * LocalOptions.SHARD_OFFSET);
+        Path manifest = directory.resolve("standby/cache.yaml");
+        Files.writeString(manifest, Files.readString(manifest).replaceFirst("port: \\d+", "port: " + primaryPort));
+        RunningSet standby = RunningSet.startOn(directory.resolve("standby"), primaryPort + LocalOptions.SHARD_OFFSET);
+        try {
+            awaitRecordedDigest(standby, "standby");
+            assertThat(TestNodeClient.ask(standby.port(), "SET", "key", "value"))
+                    .startsWith("-READONLY");
+            RunningSet primary = RunningSet.startOn(directory.resolve("primary"), primaryPort);
+            try {
+                awaitRecordedDigest(standby, "primary");
+            } finally {
+                primary.stop();
+            }
+        } finally {
+            standby.stop();
+        }
+    }
+
+    private void awaitRecordedDigest(RunningSet set, String recordedSet) throws IOException {
+        String digest = Files.readString(directory.resolve(recordedSet).resolve("digest"));
+        ImportSteps.awaitReply(set, digest.strip(), "DEBUG", "DIGEST");
+    }
+
+    static Stream<String> releasesWithArchive() throws IOException {
+        return releasesWith("archive");
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasesWithArchive")
+    void an_archive_of_an_earlier_release_restores_each_recorded_time(String release, @TempDir Path work)
+            throws IOException {
+        copy(FIXTURES.resolve(release).resolve("archive"));
+        TestArchive archive = TestArchive.at(directory, "shop/cache", work);
+        List<String> points = Files.readAllLines(directory.resolve("shop/cache/points"));
+        assertThat(points).isNotEmpty();
+        for (String point : points) {
+            String[] nameTimeDigest = point.split(" ", -1);
+            String restored = archive.restore("--time=" + nameTimeDigest[1])
+                    .inDataNode(node -> TestNodeClient.ask(node, "DEBUG", "DIGEST"));
+            assertThat(restored).as(point).isEqualTo(nameTimeDigest[2]);
+        }
+    }
+
     static Stream<String> releasesWithShards() throws IOException {
+        return releasesWith("sharded");
+    }
+
+    private static Stream<String> releasesWith(String scenario) throws IOException {
         return releases().stream()
-                .filter(release -> Files.exists(FIXTURES.resolve(release).resolve("sharded")));
+                .filter(release -> Files.exists(FIXTURES.resolve(release).resolve(scenario)));
     }
 
     @ParameterizedTest
