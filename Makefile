@@ -11,6 +11,7 @@ MVN := JAVA_HOME="$$(config/jdk25)" MAVEN_OPTS="$(MAVEN_JVM) $$MAVEN_OPTS" mvn -
 # Error Prone takes most of the build's time, so it is off until tests have been compiled in this checkout.
 SKIP_TESTS := -Dmaven.test.skip $(if $(wildcard */target/test-classes),,-Drrs.unchecked)
 TEST_OPTIONS = $(if $(MODULE),--module '$(MODULE)') $(if $(TEST),--test '$(TEST)') $(ARGS)
+TOOLS := jdk maven python
 BUILT := operator/target/dist/built
 SOURCES := $(shell find pom.xml .mvn */pom.xml */src/main config/launcher config/image -type f)
 
@@ -21,33 +22,42 @@ help: ## Print the targets.
 	@awk -F ':.*## ' '/^##@/ {print "\n" substr($$0, 5)} /^[a-z0-9-]+:.*## / {printf "  make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 .PHONY: run
-run: $(BUILT) ## Run a set of three nodes on this machine, without a cluster: the master is at port 7000 (ARGS=--help: options).
-	@trap : INT; operator/target/dist/bin/rrs local config/samples/cache.yaml $(ARGS) || [ $$? -eq 130 ] # 130: Ctrl-C, the normal way to stop
+run: TOOLS := jdk maven
+run: $(BUILT) ## Run a set of three nodes on this machine, without a cluster: the master is at port 7000 if that is free (ARGS=--help: options).
+	@trap : INT; JAVA25_HOME="$$(config/jdk25)" operator/target/dist/bin/rrs local config/samples/cache.yaml \
+	  $(if $(filter --port% --replica-port% --node-port% --find-ports,$(ARGS)),,--find-ports) $(ARGS) || [ $$? -eq 130 ] # 130: Ctrl-C, the normal way to stop
 
 .PHONY: sentinel-demo
 sentinel-demo: $(BUILT) ## Start a master, two replicas and three Sentinels, kill the master, and print the Sentinel events.
-	@config/samples/compose-style/demo $(ARGS)
+	@JAVA25_HOME="$$(config/jdk25)" config/samples/compose-style/demo $(ARGS)
 
 .PHONY: toolchain
-toolchain: ## Fetch the JDK, Maven and Python into ~/.cache/rrs-toolchain if they are missing; the other targets do this too.
-	@config/toolchain/fetch jdk maven python
+toolchain: ## Fetch the JDK, Maven and Python if they are missing; the other targets do this too.
+	@config/toolchain/fetch $(TOOLS)
 
 .PHONY: build
 build: toolchain ## Build both modules and the two launchers, without tests.
 	@$(MVN) -q package $(SKIP_TESTS)
-	@config/image/aot "$$(config/jdk25)" "$(CURDIR)/datanode/target/dist/lib" rrs-node config/image/training/rrs-node
-	@config/image/aot "$$(config/jdk25)" "$(CURDIR)/operator/target/dist/lib" rrs config/image/training/rrs
+	@if config/toolchain/fetch --check python; then \
+	  config/image/aot "$$(config/jdk25)" "$(CURDIR)/datanode/target/dist/lib" rrs-node config/image/training/rrs-node && \
+	  config/image/aot "$$(config/jdk25)" "$(CURDIR)/operator/target/dist/lib" rrs config/image/training/rrs; \
+	else echo 'Without Python 3.10 the programs get no AOT cache, and start more slowly.'; fi
 	@touch $(BUILT)
 
 # The build output for `make run`, rebuilt when a source file is newer.
 $(BUILT): $(SOURCES)
 	@echo 'Building; the first time fetches the libraries and takes a minute or two.'
-	@$(MAKE) -s build
+	@$(MAKE) -s build TOOLS='$(TOOLS)'
 
 ##@ Test
 
+# Runs before `toolchain`, so that one message names every missing package.
+.PHONY: test-packages
+test-packages:
+	@config/toolchain/packages --for-tests
+
 .PHONY: test
-test: toolchain ## Lint, then run the unit, simulation and smoke tests; needs no root (MODULE=operator, TEST=Class#method, TIER=unit).
+test: test-packages toolchain ## Lint, then run the unit, simulation and smoke tests; needs no root (MODULE=operator, TEST=Class#method, TIER=unit).
 	@config/test/run $(or $(TIER),$(if $(TEST),all,everyday)) $(TEST_OPTIONS)
 
 .PHONY: test-quick
@@ -55,7 +65,7 @@ test-quick: toolchain ## Run the unit and simulation tests, which start no other
 	@config/test/run quick $(TEST_OPTIONS)
 
 .PHONY: test-all
-test-all: toolchain ## Run all of CI's tiers, including integration, Redis's suite and a real Kubernetes; needs root (ARGS=--help: options).
+test-all: test-packages toolchain ## Run all of CI's tiers, including integration, Redis's suite and a real Kubernetes; needs root (ARGS=--help: options).
 	@config/test/run $(or $(TIER),all) $(TEST_OPTIONS)
 
 .PHONY: test-long
@@ -83,7 +93,7 @@ push: ## Build both images, push them to REGISTRY=host/path, and print the Helm 
 	@config/image/push
 
 .PHONY: dist
-dist: $(BUILT) ## Pack the programs into target/redisreplicaset-VERSION.tar.gz, which runs from any directory.
+dist: toolchain $(BUILT) ## Pack the programs into target/redisreplicaset-VERSION.tar.gz, which runs from any directory.
 	@config/dist/build
 
 .PHONY: release
@@ -190,7 +200,7 @@ bench-sentinel: build ## Measure our Sentinel against those of Valkey 9.1 and Re
 	@config/bench/sentinel $(ARGS)
 
 .PHONY: bench-sets
-bench-sets: $(BUILT) ## Measure one operator with 200 sets of three, about five minutes (ARGS=--help: options).
+bench-sets: toolchain $(BUILT) ## Measure one operator with 200 sets of three, about five minutes (ARGS=--help: options).
 	@config/bench/sets $(ARGS)
 
 .PHONY: bench-shards
@@ -212,7 +222,7 @@ bench-node-loss: image ## Measure the loss of a Kubernetes node and of the API s
 .PHONY: torture
 torture: build ## Inject faults into sets under load for 15 minutes, and check every acknowledged write (ARGS=--help: options).
 	@$(MVN) -q test-compile
-	@config/torture/run $(ARGS)
+	@config/torture/run $(if $(RRS_TEST_SEED),--seed $(RRS_TEST_SEED)) $(ARGS)
 
 .PHONY: torture-nodes
 torture-nodes: build ## Fail the Kubernetes nodes of `make cluster` under load, and check every acknowledged write (ARGS=--help: options).
@@ -225,7 +235,7 @@ torture-shards: build ## Kill masters and the operator at each step of a slot mi
 	@config/shards/torture $(ARGS)
 
 .PHONY: latency
-latency: $(BUILT) ## Start, switch over, fail over and reshard with every packet delayed; needs root (ARGS=--help: options).
+latency: toolchain $(BUILT) ## Start, switch over, fail over and reshard with every packet delayed; needs root (ARGS=--help: options).
 	@config/latency/run $(ARGS)
 
 .PHONY: tree-kills

@@ -62,6 +62,11 @@ public final class LocalCommand implements Callable<Integer> {
     private @Nullable Integer pagePort;
 
     @Option(
+            names = "--find-ports",
+            description = "If a port is in use, move all ports up in steps of 200. Shards' ports are not checked.")
+    private boolean findsPorts;
+
+    @Option(
             names = "--node-program",
             paramLabel = "PATH",
             description = "Path of rrs-node. Default: $RRS_NODE, or else the one built with this program.")
@@ -89,7 +94,8 @@ public final class LocalCommand implements Callable<Integer> {
         int replicas = replicaPort == null ? port + 1 : replicaPort;
         int firstNode = nodePort == null ? port + LocalOptions.NODE_OFFSET : nodePort;
         OptionalInt page = pagePort == null ? OptionalInt.empty() : OptionalInt.of(pagePort);
-        return new LocalOptions(file, directory, port, replicas, firstNode, page, program());
+        LocalOptions options = new LocalOptions(file, directory, port, replicas, firstNode, page, program());
+        return findsPorts ? new LocalPorts(options).firstFree(LocalPorts::hasListener) : options;
     }
 
     private Path program() throws LocalRunException {

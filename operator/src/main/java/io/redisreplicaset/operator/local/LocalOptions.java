@@ -38,7 +38,11 @@ public record LocalOptions(
 
     /// Returns the options of one shard. They depend only on its index, so its announced port survives restarts.
     LocalOptions ofShard(int index) {
-        int shift = SHARD_OFFSET * (index + 1);
+        return shiftedBy(SHARD_OFFSET * (index + 1));
+    }
+
+    /// Moves all ports up, except an explicit port of the dashboard.
+    LocalOptions shiftedBy(int shift) {
         return new LocalOptions(
                 file, directory, masterPort + shift, replicaPort + shift, firstNodePort + shift, pagePort, nodeProgram);
     }

@@ -9,12 +9,16 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /// Checks all ports before startup, so that a conflict is reported in one line and not in each node's log.
 final class LocalPorts {
@@ -87,6 +91,33 @@ final class LocalPorts {
         }
     }
 
+    /// Returns the options, moved up if necessary to the first range in which a set of any size has all its ports.
+    ///
+    /// @throws LocalRunException if the options are invalid, or no range is free
+    LocalOptions firstFree(IntPredicate isInUse) throws LocalRunException {
+        check();
+        List<Integer> ports = new ArrayList<>(nodePorts(Bounds.MAX_REPLICAS));
+        ports.addAll(List.of(options.masterPort(), options.replicaPort()));
+        int shift = IntStream.iterate(0, each -> each + LocalOptions.SHARD_OFFSET)
+                .takeWhile(each -> Collections.max(ports) + each <= LAST_PORT)
+                .filter(each -> ports.stream().noneMatch(port -> isInUse.test(port + each)))
+                .findFirst()
+                .orElseThrow(() -> new LocalRunException(
+                        "--find-ports: no range from " + options.masterPort() + " up is free; choose a lower --port"));
+        return options.shiftedBy(shift);
+    }
+
+    /// Also tries the wildcard address, because macOS allows a bind to loopback beside a listener on all addresses.
+    static boolean hasListener(int port) {
+        try (Socket probe = new Socket()) {
+            probe.setReuseAddress(true);
+            probe.bind(new InetSocketAddress(port));
+        } catch (IOException taken) {
+            return true;
+        }
+        return isTaken(port);
+    }
+
     /// Ensures that the nodes' ports are free, waiting for the nodes of a killed earlier run to exit.
     ///
     /// @param stopping cancels the wait
@@ -125,19 +156,19 @@ final class LocalPorts {
     }
 
     private List<Integer> taken(int replicas) {
-        List<Integer> taken = new ArrayList<>();
+        return nodePorts(replicas).stream().filter(LocalPorts::isTaken).toList();
+    }
+
+    private List<Integer> nodePorts(int replicas) {
+        List<Integer> ports = new ArrayList<>();
         for (int ordinal = 0; ordinal < replicas; ordinal++) {
-            for (int port : List.of(
+            ports.addAll(List.of(
                     options.nodePort(ordinal),
                     options.nodeMasterPort(ordinal),
                     options.sentinelPort(ordinal),
-                    options.adminPort(ordinal))) {
-                if (isTaken(port)) {
-                    taken.add(port);
-                }
-            }
+                    options.adminPort(ordinal)));
         }
-        return taken;
+        return ports;
     }
 
     private static boolean isTaken(int port) {

@@ -37,6 +37,22 @@ final class LocalPortsTest {
                 .hasMessage(message);
     }
 
+    @ParameterizedTest
+    @CsvSource({"7002, 7000", "7000, 7200", "7001, 7200", "7035, 7200", "7118, 7200"})
+    void all_ports_move_up_if_one_that_the_set_needs_is_in_use(int used, int master) throws LocalRunException {
+        LocalOptions found = ports(7000, 7001, 7010).firstFree(port -> port == used);
+
+        assertThat(found.masterPort()).isEqualTo(master);
+        assertThat(found.replicaPort()).isEqualTo(master + 1);
+        assertThat(found.firstNodePort()).isEqualTo(master + 10);
+    }
+
+    @Test
+    void the_search_for_free_ports_ends_at_the_last_port() {
+        assertThatCode(() -> ports(7000, 7001, 7010).firstFree(port -> port <= 65_535))
+                .hasMessageContaining("no range from 7000 up is free");
+    }
+
     private static LocalPorts ports(int master, int replica, int node) {
         return new LocalPorts(new LocalOptions(
                 Path.of("f"), Path.of("d"), master, replica, node, OptionalInt.empty(), Path.of("rrs-node")));
