@@ -72,7 +72,8 @@ final class BadDiskSimTest {
 
     @Test
     void a_set_with_one_failing_disk_has_a_master_while_a_majority_is_up() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        long first = Long.getLong("sim.first", 1);
+        for (long seed = first; seed < first + SEEDS; seed++) {
             run(seed);
         }
     }

@@ -87,7 +87,8 @@ final class MaintenanceSimTest {
 
     @Test
     void random_faults_violate_no_invariant_in_a_tree_topology() {
-        assertThat(LongStream.rangeClosed(1, SEEDS)
+        long first = Long.getLong("sim.first", 1);
+        assertThat(LongStream.range(first, first + SEEDS)
                         .mapToObj(seed -> new SimRun(seed, Mutation.NONE, SimSettings::asTree).run()))
                 .contains(SimRun.End.WHOLE);
     }
