@@ -1,7 +1,7 @@
 # Both images, for people with Docker or Podman. `make image` and `make push` build smaller ones without either.
 #
-#   docker build --target node --tag registry.example.com/team/redisreplicaset-node:0.4.0-SNAPSHOT .
-#   docker build --target operator --tag registry.example.com/team/redisreplicaset-operator:0.4.0-SNAPSHOT .
+#   docker build --target node --tag registry.example.com/team/redisreplicaset-node:0.5.0-SNAPSHOT .
+#   docker build --target operator --tag registry.example.com/team/redisreplicaset-operator:0.5.0-SNAPSHOT .
 ARG MAVEN_IMAGE=docker.io/library/maven:3.9-eclipse-temurin-25
 ARG JRE_IMAGE=docker.io/library/eclipse-temurin:25-jre
 

@@ -5,7 +5,7 @@
 
   <groupId>io.redisreplicaset</groupId>
   <artifactId>redisreplicaset</artifactId>
-  <version>0.4.0-SNAPSHOT</version>
+  <version>0.5.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>RedisReplicaSet</name>
   <description>Replicated Redis-protocol data on Kubernetes: an operator, and the data node that it drives.</description>

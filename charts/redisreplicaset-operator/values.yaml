@@ -14,7 +14,7 @@ imagePullSecrets: []
 
 dataNode:
   # Image for sets without spec.image. Changing it causes a rolling update of all of them.
-  image: docker.io/redisreplicaset/node:0.4.0-SNAPSHOT
+  image: docker.io/redisreplicaset/node:0.5.0-SNAPSHOT
 
 crds:
   # Install and upgrade the CRDs with the chart.

@@ -5,4 +5,4 @@ resources:
   - disruption-budget.yaml
 images:
   - name: docker.io/redisreplicaset/operator
-    newTag: 0.4.0-SNAPSHOT
+    newTag: 0.5.0-SNAPSHOT

@@ -41,10 +41,10 @@ spec:
           imagePullPolicy: IfNotPresent
           args:
             - operator
-            - --data-node-image=docker.io/redisreplicaset/node:0.4.0-SNAPSHOT
+            - --data-node-image=docker.io/redisreplicaset/node:0.5.0-SNAPSHOT
             - --leader-election-lease=redisreplicaset-operator
             # Backups run in it. Change it together with the image above: kustomize looks into no argument.
-            - --operator-image=docker.io/redisreplicaset/operator:0.4.0-SNAPSHOT
+            - --operator-image=docker.io/redisreplicaset/operator:0.5.0-SNAPSHOT
           env:
             - name: JDK_JAVA_OPTIONS
               value: -XX:MinRAMPercentage=42 -XX:MaxRAMPercentage=50

@@ -5,12 +5,12 @@ metadata:
   annotations:
     capabilities: Seamless Upgrades
     categories: Database
-    containerImage: docker.io/redisreplicaset/operator:0.4.0-SNAPSHOT
-    olm.skipRange: <0.4.0-snapshot
+    containerImage: docker.io/redisreplicaset/operator:0.5.0-SNAPSHOT
+    olm.skipRange: <0.5.0-snapshot
     alm-examples: "[{\"apiVersion\":\"redisreplicaset.io/v1alpha1\",\"kind\":\"RedisReplicaSet\"\
       ,\"metadata\":{\"name\":\"cache\"},\"spec\":{\"replicas\":3,\"durability\":\"\
       Async\"}}]"
-  name: redisreplicaset-operator.v0.4.0-snapshot
+  name: redisreplicaset-operator.v0.5.0-snapshot
 spec:
   displayName: RedisReplicaSet
   provider:
@@ -25,7 +25,7 @@ spec:
     supported: false
   - type: MultiNamespace
     supported: false
-  version: 0.4.0-snapshot
+  version: 0.5.0-snapshot
   description: "Keeps replicated Redis-protocol data alive - master, replicas, failover\
     \ - on Kubernetes."
   minKubeVersion: 1.29.0
@@ -36,9 +36,9 @@ spec:
   - failover
   relatedImages:
   - name: operator
-    image: docker.io/redisreplicaset/operator:0.4.0-SNAPSHOT
+    image: docker.io/redisreplicaset/operator:0.5.0-SNAPSHOT
   - name: node
-    image: docker.io/redisreplicaset/node:0.4.0-SNAPSHOT
+    image: docker.io/redisreplicaset/node:0.5.0-SNAPSHOT
   customresourcedefinitions:
     owned:
     - name: redisreplicasets.redisreplicaset.io
@@ -282,13 +282,13 @@ spec:
                   type: RuntimeDefault
               containers:
               - name: operator
-                image: docker.io/redisreplicaset/operator:0.4.0-SNAPSHOT
+                image: docker.io/redisreplicaset/operator:0.5.0-SNAPSHOT
                 imagePullPolicy: IfNotPresent
                 args:
                 - operator
-                - --data-node-image=docker.io/redisreplicaset/node:0.4.0-SNAPSHOT
+                - --data-node-image=docker.io/redisreplicaset/node:0.5.0-SNAPSHOT
                 - --leader-election-lease=redisreplicaset-operator
-                - --operator-image=docker.io/redisreplicaset/operator:0.4.0-SNAPSHOT
+                - --operator-image=docker.io/redisreplicaset/operator:0.5.0-SNAPSHOT
                 env:
                 - name: JDK_JAVA_OPTIONS
                   value: -XX:MinRAMPercentage=42 -XX:MaxRAMPercentage=50

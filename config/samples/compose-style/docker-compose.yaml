@@ -4,7 +4,7 @@
 # IMAGE=redis:7.0 runs Redis on the same files. Host networking is needed: Sentinels return addresses that clients
 # could not reach behind a port mapping.
 x-process: &process
-  image: ${IMAGE:-redisreplicaset/node:0.4.0-SNAPSHOT}
+  image: ${IMAGE:-redisreplicaset/node:0.5.0-SNAPSHOT}
   user: ${OWNER:?the id of the user who owns this folder}
   network_mode: host
   working_dir: /recipe

@@ -75,9 +75,9 @@ final class ChartTest {
         assertThat(arguments(manifests))
                 .containsExactly(
                         "operator",
-                        "--data-node-image=docker.io/redisreplicaset/node:0.4.0-SNAPSHOT",
+                        "--data-node-image=docker.io/redisreplicaset/node:0.5.0-SNAPSHOT",
                         "--leader-election-lease=" + NAME,
-                        "--operator-image=docker.io/redisreplicaset/operator:0.4.0-SNAPSHOT");
+                        "--operator-image=docker.io/redisreplicaset/operator:0.5.0-SNAPSHOT");
     }
 
     @Test
