@@ -105,7 +105,7 @@ final class MainThread {
     Optional<String> refusalOf(String subcommand) {
         boolean isRefused = switch (work) {
             case NONE, KILLABLE_SCRIPT -> false;
-            case WRITING_SCRIPT, UNREPORTED_SCRIPT -> REFUSED_IN_A_SCRIPT.contains(subcommand);
+            case WRITING_SCRIPT, ROLLBACK, UNREPORTED_SCRIPT -> REFUSED_IN_A_SCRIPT.contains(subcommand);
             case COMMAND -> true;
         };
         return isRefused ? Optional.of("BUSY") : Optional.empty();

@@ -197,7 +197,8 @@ public final class Dispatcher {
             }
             EffectiveFlags flags = command.flagsFor(node, request, client.transaction());
             spec = flags.spec();
-            if (flags.executed() instanceof Transaction executed) {
+            Transaction executed = flags.executed();
+            if (executed != null) {
                 requestMemory.reserve(executed);
             }
             boolean isAdmitted = admission.admit(client, flags, request, scriptYield.isActive(), burst.lastNanos);
