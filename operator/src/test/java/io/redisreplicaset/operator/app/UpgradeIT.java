@@ -33,6 +33,7 @@ import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -190,17 +191,15 @@ final class UpgradeIT {
                     "{replicas: 2, backup: {store: {claimName: backups}, archive: {}}, %s}".formatted(common));
             writeData(primary);
             try (PodRelay service = new PodRelay(primary, primary::master);
-                    PodRelay first = new PodRelay(primary, () -> "primary-0");
-                    PodRelay second = new PodRelay(primary, () -> "primary-1");
                     TestArchive archive = TestArchive.onVolume(directory.resolve("store"), directory.resolve("work"))) {
                 OperatedSet standby = cluster.create(
                         "standby",
                         "{replicas: 1, source: {host: 127.0.0.1, port: %d, secretRef: {name: primary-auth}}, %s}"
                                 .formatted(service.port(), common));
-                String password = UpgradeCluster.passwordIn(primary, Names.internalSecret("primary"));
-                archive.of(Optional.empty(), List.of(first.port(), second.port()), password)
-                        .startWith(List.of(previous.operator().toString()), "--interval-seconds=1");
+                List<String> oldArchiver = List.of(previous.operator().toString());
+                readFrom(primary, archive).startWith(oldArchiver, "--interval-seconds=1");
                 ArchivedPoint beforeUpgrade = awaitCopies(primary, standby, archive);
+                archive.stop();
                 List<OperatedSet> sets = List.of(primary, standby);
                 sets.forEach(cluster::bindPods);
                 List<Unchanged> before = snapshot(sets);
@@ -221,6 +220,7 @@ final class UpgradeIT {
                     sets.forEach(UpgradeIT::awaitCurrentImage);
                     writer.assertNoneIsLost();
                 }
+                readFrom(primary, archive).startWith(oldArchiver, "--interval-seconds=1");
                 ArchivedPoint byOldArchiver = awaitCopies(primary, standby, archive);
                 archive.stop();
                 archive.start("--interval-seconds=1");
@@ -234,6 +234,16 @@ final class UpgradeIT {
                 }
             }
         }
+    }
+
+    /// An archiver's login fails through a relay, so it needs the pods' present addresses.
+    private static TestArchive readFrom(OperatedSet set, TestArchive archive) throws IOException {
+        List<String> nodes = new ArrayList<>();
+        for (Pod pod : pods(set)) {
+            nodes.add(pod.getStatus().getPodIP() + ":6379");
+        }
+        String password = UpgradeCluster.passwordIn(set, Names.internalSecret(set.name()));
+        return archive.ofNone().ofAddresses(nodes, password);
     }
 
     private record ArchivedPoint(long millis, String digest) {}

@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -70,10 +69,15 @@ public final class TestArchive implements AutoCloseable {
 
     /// Adds a replica set or a shard to those that the next archiver reads.
     public TestArchive of(Optional<Integer> shard, List<Integer> nodePorts, String setPassword) throws IOException {
-        Path password = Files.writeString(newPath("password"), SetUser.BACKUP.password(setPassword));
         shard.ifPresent(index -> sources.add("--shard=" + index));
-        sources.add(
-                nodePorts.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(",", "--nodes=", "")));
+        Stream<String> nodes = nodePorts.stream().map(port -> "127.0.0.1:" + port);
+        return ofAddresses(nodes.toList(), setPassword);
+    }
+
+    /// Adds a replica set whose data nodes are given as `host:port`.
+    public TestArchive ofAddresses(List<String> nodes, String setPassword) throws IOException {
+        Path password = Files.writeString(newPath("password"), SetUser.BACKUP.password(setPassword));
+        sources.add("--nodes=" + String.join(",", nodes));
         sources.add("--password-file=" + password);
         return this;
     }
