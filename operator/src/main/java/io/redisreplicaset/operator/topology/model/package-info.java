@@ -14,6 +14,7 @@
 /// | [HistoryPosition], [Address], [NodeFailure] | epoch and offset; host and port; why a node is not running |
 /// | [SetIntent], [StorageKind] | the desired state; the kind of storage |
 /// | [MaintenanceIntent], [RolloutGates] | fan-out, fenced nodes and hibernation; rolling update gates |
+/// | [StopFacts], [TrialSave], [RestartLimits] | the inputs of the check before a planned stop |
 /// | [SetRecord] | the failover record, updated only by compare-and-swap |
 /// | [MasterRecord], [MasterEndpoint] | the master and its epoch; the master Service's endpoint |
 /// | [VoterGroup], [Voter] | the voters and the write quorum; one voter |
