@@ -56,7 +56,13 @@ final class BusyNodeIT {
             String first = set.master();
             assertThat(here.call(first, "SET", "jobs", "kept")).isEqualTo("OK");
 
-            here.callInBackground(first, "EVAL", "redis.call('DEL', 'jobs') return string.rep('x', 5e8)", "0");
+            // The reply of MGET is above 2 GiB, which fits on no machine.
+here.callInBackground(first, "EVAL", """
+ redis.call('DEL', 'jobs')
+ redis.call('SETRANGE', 'large', 4000000, 'x')
+ local keys = {}
+ for i = 1, 600 do keys[i] = 'large' end
+ return redis.call('MGET', unpack(keys))""", "0");
 
             await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(here.eventMessages("FailoverStarted"))
