@@ -110,6 +110,7 @@ final class CorrectionsIT {
 
             assertHalts(here, "{resources: {limits: {memory: 256Mi}}}", "limit of 256Mi holds 112 MiB");
 
+            StatusPatches.bind(pvc(here));
             pvc(here).delete();
             awaitStorage(here, ConditionStatus.FALSE);
             assertHalts(here, "{resources: {limits: {memory: 512Mi}}}", "the PVC of cache-0 is being deleted");
