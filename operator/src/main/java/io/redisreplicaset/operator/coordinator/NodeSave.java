@@ -94,7 +94,7 @@ public final class NodeSave {
             info = info();
         }
         if (!info.contains("rdb_last_bgsave_status:ok")) {
-            throw new IOException("BGSAVE failed; see the data node's log");
+            throw new IOException(TrialSave.WRITE_FAILED);
         }
         return info;
     }

@@ -52,7 +52,7 @@ final class LocalPlannedStopIT {
                 assertThat(TestNodeClient.ask(set.port(), "MSET", "large", large, "kept", "yes"))
                         .isEqualTo("OK");
 
-                assertHalts(set, spec(8, false), "No space left on device");
+                assertHalts(set, spec(8, false), "cache-0 cannot save");
 
                 assertThat(TestNodeClient.ask(set.port(), "DEL", "large")).isEqualTo("1");
                 set.awaitPrinted("RollingUpdateCompleted");
@@ -75,7 +75,7 @@ final class LocalPlannedStopIT {
                         .isEqualTo("OK");
                 disk.fill();
 
-                assertHalts(set, spec(16, true), "No space left on device");
+                assertHalts(set, spec(16, true), "cache-0 cannot save");
 
                 assertThat(TestNodeClient.ask(set.port(), "GET", "kept")).isEqualTo("yes");
             } finally {

@@ -10,6 +10,9 @@ import java.time.Instant;
 /// @param error why the trial failed; empty if it succeeded
 
 public record TrialSave(String runId, Instant endedAt, Duration took, int highestDatabase, String error) {
+    /// The error if the snapshot could not be written. A data node without save points reports no disk error then.
+    public static final String WRITE_FAILED = "BGSAVE failed; see the data node's log";
+
     public static TrialSave failed(String runId, Instant endedAt, String error) {
         return new TrialSave(runId, endedAt, Duration.ZERO, 0, error);
     }

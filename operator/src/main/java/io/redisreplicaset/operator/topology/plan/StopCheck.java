@@ -151,7 +151,7 @@ public final class StopCheck {
         String runId = view.fresh(node).orElseThrow().runId();
         Optional<TrialSave> trial = Optional.ofNullable(facts.trialSaves().get(node.name()))
                 .filter(last -> last.runId().equals(runId));
-        Optional<String> fault = volumeFault(node).or(() -> trial.flatMap(last -> exceededLimit(node, last)));
+        Optional<String> fault = volumeFault(node).or(() -> trial.flatMap(last -> trialFault(node, last)));
         Optional<String> error = trial.map(TrialSave::error).filter(text -> !text.isEmpty());
         boolean isSound = fault.isEmpty() && error.isEmpty();
         Optional<Instant> nextTrial = trial.map(last -> last.endedAt()
@@ -176,7 +176,10 @@ public final class StopCheck {
                 .orElse(Duration.ZERO);
     }
 
-    private Optional<String> exceededLimit(ObservedNode node, TrialSave trial) {
+    private Optional<String> trialFault(ObservedNode node, TrialSave trial) {
+        if (trial.error().equals(TrialSave.WRITE_FAILED)) {
+            return Optional.of(node.name() + " cannot save: see its log. If its disk is full, grow the volume");
+        }
         if (trial.highestDatabase() >= limits.databases()) {
             return Optional.of(node.name() + " has keys in database " + trial.highestDatabase() + ", which its next pod"
                     + " could not load. Raise databases in spec.config to " + (trial.highestDatabase() + 1)
