@@ -52,6 +52,8 @@ def become_data_node(parent: str, limit: int, java_options: str) -> NoReturn:
     if "--replicaset-id" in arguments:
         arguments += ["--maxmemory", "0"]  # Replaces the share of the machine that `rrs local` passes.
     # With a pod's JDK_JAVA_OPTIONS, the JVM would print a note, which Redis's suite takes for an error of the server.
-    os.environ["RRS_NODE_JAVA_OPTS"] = f"{java_options} {os.environ.get('RRS_NODE_JAVA_OPTS', '')}"
+    # In a pod, jvm.options overrides -Xmx. In this variable it would be a hard cap.
+    effective = " ".join(option for option in java_options.split() if not option.startswith("-Xmx"))
+    os.environ["RRS_NODE_JAVA_OPTS"] = f"{effective} {os.environ.get('RRS_NODE_JAVA_OPTS', '')}"
     command = cgroup.wrap([str(NODE), *arguments])
     os.execvp(command[0], command)

@@ -127,8 +127,8 @@ public final class EngineWiring {
                 env, stats, diagnostics.busy(), scriptYield, ports.process(), member, this::yieldFromScript);
         dispatcher
                 .failures()
-                .rollsBackBy(
-                        client -> watch.awaitRollback(client, writePath.stream().offset()));
+                .rollsBackBy((client, onFenced) ->
+                        watch.awaitRollback(client, writePath.stream().offset(), onFenced));
         scripts = new Scripts(
                 env,
                 diagnostics,

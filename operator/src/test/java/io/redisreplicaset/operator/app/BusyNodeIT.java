@@ -57,7 +57,7 @@ final class BusyNodeIT {
             assertThat(here.call(first, "SET", "jobs", "kept")).isEqualTo("OK");
 
             // The reply of MGET is above 2 GiB, which fits on no machine.
-here.callInBackground(first, "EVAL", """
+            here.callInBackground(first, "EVAL", """
  redis.call('DEL', 'jobs')
  redis.call('SETRANGE', 'large', 4000000, 'x')
  local keys = {}

@@ -71,6 +71,13 @@ public interface Connection {
         }
     }
 
+    /// Sends an error at once, ahead of any replies that the engine still holds.
+    default void sendError(String text) {
+        RespWriter error = new RespWriter(256);
+        error.error(text);
+        send(error);
+    }
+
     /// Copies output without sending it yet. The caller sends or discards it later through the returned object.
     default Outgoing prepare(byte[] bytes, int offset, int length) {
         byte[] copy = Arrays.copyOfRange(bytes, offset, offset + length);

@@ -14,7 +14,6 @@ import io.redisreplicaset.datanode.engine.limits.MemoryReport;
 import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Handles rejected and failed commands: the error reply, the statistics, the open transaction and replication.
@@ -25,13 +24,14 @@ public final class CommandFailures {
 
     static final String EXEC_ABORT = "EXECABORT Transaction discarded because of: ";
 
-    private static final String ROLLED_BACK = "OOM the script or transaction ran out of memory, and a failover discards"
-            + " all its writes. Do less at once, or raise " + ErrorReply.MEMORY_LIMIT;
+    private static final String ROLLED_BACK =
+            "OOM the script or transaction ran out of memory, and the set is failing over"
+                    + " to discard all its writes. Do less at once, or raise " + ErrorReply.MEMORY_LIMIT;
 
     private final ServerContext node;
     private final AtomicWork work;
     private final MemoryReport report;
-    private Predicate<Client> rollback = _ -> false;
+    private Rollback rollback = (_, _) -> false;
 
     /// The most severe failure of a replicated command since [#takeUnapplied]; the first one on a tie.
     private @Nullable UnappliedCommand unapplied;
@@ -42,23 +42,26 @@ public final class CommandFailures {
         this.report = limits.report();
     }
 
-    /// @param discardsWrites makes the set discard the writes of the client's running request, if it can
-    public void rollsBackBy(Predicate<Client> discardsWrites) {
-        rollback = discardsWrites;
+    /// See [ScriptWatch#awaitRollback].
+    public interface Rollback {
+        boolean run(Client client, Runnable onFenced);
+    }
+
+    public void rollsBackBy(Rollback wanted) {
+        rollback = wanted;
     }
 
     /// Ends a script or transaction that ran out of memory after it had written. Its writes are not yet propagated.
     ///
     /// @param isNextReply whether all earlier replies of the client have left the engine
     void endBroken(Client client, boolean isNextReply) {
-        boolean isRolledBack = rollback.test(client);
+        // If the client were only closed, its library might repeat the request on the new master.
+        boolean isRolledBack = rollback.run(client, () -> {
+            if (isNextReply && client.heldBytes() == 0) {
+                client.connection().sendError(ROLLED_BACK);
+            }
+        });
         report.broken(client, isRolledBack, isRolledBack ? ROLLED_BACK : PARTIAL);
-        // The client is closed next. Without an error, its library might repeat the request on the new master.
-        if (isRolledBack && isNextReply && client.heldBytes() == 0) {
-            RespWriter error = new RespWriter(256);
-            error.error(ROLLED_BACK);
-            client.connection().send(error);
-        }
     }
 
     /// Returns and clears the recorded failure of a replicated command; null if none failed.

@@ -179,8 +179,9 @@ public final class ScriptWatch {
     /// It does not step down by itself, because the set may be unable to fail over.
     ///
     /// @param offset the end of the replication stream, which the successor must have
+    /// @param onFenced runs when the failover has begun, before it closes the client's connection
     /// @return false if no other data node took over, so that the writes stay
-    public boolean awaitRollback(Client client, long offset) {
+    public boolean awaitRollback(Client client, long offset, Runnable onFenced) {
         if (member == null || !scriptYield.isPossible()) {
             return false;
         }
@@ -194,8 +195,13 @@ public final class ScriptWatch {
         if (hasSuccessor) {
             busy.countFrom(env.clock().nanos() - MILLISECONDS.toNanos(limits.busyMillis()));
         }
-        boolean isReplaced = hasSuccessor
-                && serveUntil(nowNanos -> master.memberState(nowNanos).isReplaced());
+        boolean isFenced = hasSuccessor
+                && serveUntil(nowNanos -> master.memberState(nowNanos).isFenced());
+        if (isFenced) {
+            onFenced.run();
+        }
+        boolean isReplaced =
+                isFenced && serveUntil(nowNanos -> master.memberState(nowNanos).isReplaced());
         phase = Phase.UNDISTURBED;
         busy.work(BusyClock.Work.COMMAND);
         busy.countFrom(env.clock().nanos());

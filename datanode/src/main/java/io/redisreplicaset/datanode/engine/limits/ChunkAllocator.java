@@ -26,6 +26,9 @@ public final class ChunkAllocator {
     /// Below this total, chunks may use the reserve for reads, so that ordinary replies never wait for the disk.
     private static final long USUAL_BYTES = 2 << 20;
 
+    /// Chunks of a write leave this many times their size spare, because the data grows with them.
+    private static final int KEPT_FOR_WRITES = 4;
+
     private final MemoryUse use;
     private final MemoryPressure pressure;
     private final Keyspace keyspace;
@@ -43,7 +46,7 @@ public final class ChunkAllocator {
 
     @Nullable
     SharedBytes store(byte[] bytes, int offset, int length, Priority priority) {
-        SharedBytes chunk = prefersMemory(length) ? inMemory(bytes, offset, length) : null;
+        SharedBytes chunk = prefersMemory(length, priority) ? inMemory(bytes, offset, length) : null;
         if (chunk == null && length <= diskAllowanceBytes(priority)) {
             chunk = use.spill().store(bytes, offset, length);
         }
@@ -55,9 +58,9 @@ public final class ChunkAllocator {
         return chunk;
     }
 
-    private boolean prefersMemory(int length) {
+    private boolean prefersMemory(int length, Priority priority) {
         long total = memoryBytes.get() + length;
-        return pressure.hasSpare(total)
+        return pressure.hasSpare(priority == Priority.CLIENT ? total : KEPT_FOR_WRITES * total)
                 || (total <= USUAL_BYTES
                         && use.freeBytes() >= length + use.budget().marginBytes());
     }

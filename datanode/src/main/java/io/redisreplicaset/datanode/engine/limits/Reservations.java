@@ -91,7 +91,10 @@ public final class Reservations implements BufferMemory, Memory.Guard {
     /// closing slow readers.
     private boolean obtainForData(long bytes) {
         if (priority() == Priority.ATOMIC || isLoading.getAsBoolean()) {
-            return pressure.obtain(bytes, false, Priority.ATOMIC);
+            // Nothing restores the margin during a long script or transaction, so that must leave it.
+            boolean hasGrownMuch =
+                    work.hasWritten() && memory.compactedBytes() + bytes - work.initialDataBytes() > smallGrowthBytes();
+            return pressure.obtain(bytes, hasGrownMuch, Priority.ATOMIC);
         }
         return pressure.obtain(
                 bytes,

@@ -22,6 +22,10 @@ public final class JvmMemory implements ProcessMemory, EventLoopTask {
     private static final long TIGHT_BYTES = 48L << 20;
 
     private static final int RELAXED_TICKS = 10;
+
+    /// No tick runs during a script, which can fill the memory while the JIT compiler takes some too.
+    private static final long MAX_STATS_AGE_NANOS = 120_000_000;
+
     private static final long MIN_GROWTH_BYTES = 4L << 20;
     private static final long SHRINK_PAUSE_NANOS = 1_000_000_000;
 
@@ -50,6 +54,7 @@ public final class JvmMemory implements ProcessMemory, EventLoopTask {
     private Cgroup.KernelCharges charges = Cgroup.KernelCharges.NONE;
     private long nextCgroupNanos;
     private long ticks;
+    private long kernelStatsNanos;
     private boolean isTight;
     private long otherBytes;
     private long settledOtherBytes;
@@ -68,6 +73,9 @@ public final class JvmMemory implements ProcessMemory, EventLoopTask {
 
     @Override
     public long usedBytes() {
+        if (isTight && clock.nanos() - kernelStatsNanos > MAX_STATS_AGE_NANOS) {
+            readKernelStats();
+        }
         if (chargesSockets && clock.nanos() - nextCgroupNanos >= 0) {
             charges = Cgroup.OF_PROCESS.kernelCharges();
             nextCgroupNanos = clock.nanos() + CGROUP_NANOS;
@@ -156,6 +164,7 @@ public final class JvmMemory implements ProcessMemory, EventLoopTask {
     }
 
     private void readKernelStats() {
+        kernelStatsNanos = clock.nanos();
         long known = store.residentBytes() + store.residentBytes() / 100 + heap.committedBytes() + bufferBytes;
         otherBytes = Math.max(0, KernelMemory.anonymousBytes() - known - EXPECTED_NATIVE_BYTES);
     }

@@ -187,9 +187,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         if (client != null && !isClosing) {
             sessions.memoryReport().closed(client, pending.length() + size);
             if (client.heldBytes() == 0 && !waits(client)) {
-                RespWriter error = new RespWriter(256);
-                error.error(ErrorReply.noMemory("the rest of this request").text());
-                send(error);
+                sendError(ErrorReply.noMemory("the rest of this request").text());
                 context().flush();
             }
         }

@@ -203,8 +203,7 @@ final class RollingUpdate {
     }
 
     /// Whether the replica failed to apply a write or to load a full sync, and deleting it loses no usable copy: it may
-    /// be
-    /// missing data, or it does not replicate and is empty or keeps its volume.
+    /// be missing data, or it does not replicate and is empty or keeps its volume.
     private static boolean holdsNothing(ClusterView view, ObservedNode node) {
         return view.fresh(node)
                 .filter(NodeStatus::hasFailedToApply)
