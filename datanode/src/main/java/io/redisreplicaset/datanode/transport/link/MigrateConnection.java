@@ -226,11 +226,11 @@ final class MigrateConnection extends OutgoingConnection {
             transfer = null;
             close("the transfer has ended");
         } else if (still >= TimeUnit.MILLISECONDS.toNanos(present.target().timeoutMillis())) {
-            fail(failureStage(present));
+            fail(failureStage());
         }
     }
 
-    private Failure failureStage(KeyMigration present) {
+    private Failure failureStage() {
         if (!wasOpened()) {
             return Failure.CONNECTING;
         }
@@ -251,7 +251,7 @@ final class MigrateConnection extends OutgoingConnection {
         KeyMigration unfinished = transfer;
         transfer = null;
         if (unfinished != null && !isUntried) {
-            unfinished.failed(failureStage(unfinished));
+            unfinished.failed(failureStage());
         }
         listener.closed(this, isUntried ? unfinished : null);
     }

@@ -54,7 +54,7 @@ final class SnapshotOfCommandsIT {
     @ValueSource(longs = {Memory.DEFAULT_CAPACITY, Memory.MAX_CAPACITY})
     void snapshots_are_correct_for_data_in_the_upper_half_of_the_address_space(long capacity) {
         try (Memory memory = Memory.reserve(capacity)) {
-            memory.allocate(capacity / 2 - memory.takenBytes());
+            memory.allocateString(capacity / 2 - memory.takenBytes());
             assertThat(memory.allocate(16)).isNegative();
 
             compare(memory, 150);
