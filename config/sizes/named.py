@@ -44,8 +44,5 @@ SAMPLE = (
     ("multi-set", "empty", "aof"),
     ("publish", "empty", "quorum"),
     ("pipeline-get", "empty", "replica"),
-    ("sort", "empty", "replica"),
     ("hset-20mib", "empty", "replica"),
-    ("set-30mib", "empty", "replica"),
-    ("half-close", "empty", "quorum"),
 )

@@ -63,6 +63,8 @@ def prepare_environment(java_home: str) -> None:
     options += " -Daether.connector.resumeDownloads=false"
     options += " -Djansi.noreset=true"  # or Debian's Maven prints escape codes at its exit
     os.environ["MAVEN_OPTS"] = f"{options} {os.environ.get('MAVEN_OPTS', '')}"
+    # API servers and etcd then spend less CPU time on garbage collection.
+    os.environ.setdefault("GOGC", "300")
     # A test that calls make must not inherit the variables of the make that started this run.
     for name in ("MAKEFLAGS", "MAKELEVEL", "MFLAGS", "ARGS", "MODULE", "TEST", "TIER"):
         os.environ.pop(name, None)

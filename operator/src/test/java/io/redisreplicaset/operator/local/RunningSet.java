@@ -85,6 +85,7 @@ final class RunningSet {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "@" + CommittedFile.repository().resolve("operator/src/main/dist/lib/jvm.options"),
                 "-XX:TieredStopAtLevel=1",
+                "-XX:-BytecodeVerificationRemote",
                 "-cp",
                 System.getProperty("java.class.path"),
                 RrsMain.class.getName(),
