@@ -56,6 +56,7 @@
 
     <!-- Filled in by JaCoCo; empty where its agent is switched off. -->
     <jacoco.agent/>
+    <test.jit.options/>
     <test.reports>${project.build.directory}/test-reports</test.reports>
     <!-- Tests name their own servers. This keeps the defaults of the AWS SDK on loopback too. -->
     <test.aws.endpoint>http://127.0.0.1:1</test.aws.endpoint>
@@ -235,7 +236,7 @@
           <version>3.6.1</version>
           <configuration>
             <!-- The collector that both programs use. G1's threads would compete with the other test JVM. -->
-            <argLine>${jacoco.agent} -XX:+UseSerialGC ${test.jvm.options} -Drrs.test.fork=${surefire.forkNumber}</argLine>
+            <argLine>${jacoco.agent} ${test.jit.options} -XX:+UseSerialGC ${test.jvm.options} -Drrs.test.fork=${surefire.forkNumber}</argLine>
             <reportsDirectory>${test.reports}</reportsDirectory>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>

@@ -160,6 +160,8 @@ def _maven_test(batch: Sequence[TestClass], forks: int, reports: Path) -> list[s
     patterns = ",".join(each.surefire_pattern for each in batch)
     if batch[0].tier in IN_PROCESS:
         goals = ["surefire:test", f"-Dtest={patterns}", "-Dsurefire.failIfNoSpecifiedTests=false"]
+        if batch[0].tier == "unit":  # C2 costs these short tests more CPU time than it saves
+            goals.append("-Dtest.jit.options=-XX:TieredStopAtLevel=1")
     else:
         goals = ["failsafe:integration-test", "failsafe:verify", f"-Dit.test={patterns}"]
         goals += ["-Dfailsafe.failIfNoSpecifiedTests=false"]
