@@ -11,6 +11,9 @@ MVN := JAVA_HOME="$$(config/jdk25)" MAVEN_OPTS="$(MAVEN_JVM) $$MAVEN_OPTS" mvn -
 # Error Prone takes most of the build's time, so it is off until tests have been compiled in this checkout.
 SKIP_TESTS := -Dmaven.test.skip $(if $(wildcard */target/test-classes),,-Drrs.unchecked)
 TEST_OPTIONS = $(if $(MODULE),--module '$(MODULE)') $(if $(TEST),--test '$(TEST)') $(ARGS)
+# config/test/run exports its --seed as RRS_TEST_SEED.
+SEED_OPTION = $(if $(RRS_TEST_SEED),--seed $(RRS_TEST_SEED))
+SEED_PROPERTY = $(if $(RRS_TEST_SEED),-Dtest.seed=$(RRS_TEST_SEED))
 TOOLS := jdk maven python
 BUILT := operator/target/dist/built
 SOURCES := $(shell find pom.xml .mvn */pom.xml */src/main config/launcher config/image -type f)
@@ -222,7 +225,7 @@ bench-node-loss: image ## Measure the loss of a Kubernetes node and of the API s
 .PHONY: torture
 torture: build ## Inject faults into sets under load for 15 minutes, and check every acknowledged write (ARGS=--help: options).
 	@$(MVN) -q test-compile
-	@config/torture/run $(if $(RRS_TEST_SEED),--seed $(RRS_TEST_SEED)) $(ARGS)
+	@config/torture/run $(SEED_OPTION) $(ARGS)
 
 .PHONY: torture-nodes
 torture-nodes: build ## Fail the Kubernetes nodes of `make cluster` under load, and check every acknowledged write (ARGS=--help: options).
@@ -232,7 +235,7 @@ torture-nodes: build ## Fail the Kubernetes nodes of `make cluster` under load, 
 .PHONY: torture-shards
 torture-shards: build ## Kill masters and the operator at each step of a slot migration, and check every write (ARGS=--help: options).
 	@python3 -B -m unittest discover -qbs config/shards
-	@config/shards/torture $(ARGS)
+	@config/shards/torture $(SEED_OPTION) $(ARGS)
 
 .PHONY: latency
 latency: toolchain $(BUILT) ## Start, switch over, fail over and reshard with every packet delayed; needs root (ARGS=--help: options).
@@ -240,17 +243,17 @@ latency: toolchain $(BUILT) ## Start, switch over, fail over and reshard with ev
 
 .PHONY: tree-kills
 tree-kills: toolchain ## Kill the middle node of a tree of seven 30 times under a writer, and check that no full sync occurs.
-	@$(MVN) -q verify -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false \
+	@$(MVN) -q verify $(SEED_PROPERTY) -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Dit.test=LocalTreeIT -Dfailsafe.failIfNoSpecifiedTests=false -Dtree.rounds=30
 
 .PHONY: power-cuts
 power-cuts: toolchain ## Kill all nodes of a set at once under writers, 50 times with QuorumFsync and 50 with everysec, and check what is lost.
-	@$(MVN) -q verify -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false \
+	@$(MVN) -q verify $(SEED_PROPERTY) -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Dit.test=LocalPowerCutIT -Dfailsafe.failIfNoSpecifiedTests=false -Dpowercut.rounds=50
 
 .PHONY: nftables
 nftables: image ## Run switchovers, a rolling update and failovers behind kube-proxy in nftables mode, as root.
-	@RRS_PROXY_MODE=nftables config/test/run cluster --no-build --strict \
+	@RRS_PROXY_MODE=nftables config/test/run cluster --no-build --strict $(SEED_OPTION) \
 	  --test 'ChangeE2E#the_switchover_annotation*,ChangeE2E#*rolling_update,FailoverE2E#*ing_the_master*'
 
 .PHONY: guest
@@ -262,7 +265,7 @@ guest: build ## Test memory limits, true power cuts and disk errors on a guest k
 recovery-matrix: image ## Check each cell of the recovery table in docs/durability.md on the local cluster, as root (CELLS='async/kill/*').
 	@rm -f */target/failsafe-reports/failsafe-summary.xml # Failsafe would count the failures of earlier runs
 	@set -o pipefail; eval "$$(config/cluster/env 2>/dev/null)"; $(MVN) -q test-compile failsafe:integration-test failsafe:verify \
-	  -Dit.test=RecoveryMatrixE2E -Dfailsafe.failIfNoSpecifiedTests=false '-Drrs.recovery.cells=$(or $(CELLS),*)' | \
+	  $(SEED_PROPERTY) -Dit.test=RecoveryMatrixE2E -Dfailsafe.failIfNoSpecifiedTests=false '-Drrs.recovery.cells=$(or $(CELLS),*)' | \
 	  { ran=false; while IFS= read -r line; do echo "$$line"; [[ $$line != *'cell  '* ]] || ran=true; done; $$ran; } # a skip is a failure
 
 ##@ Source code

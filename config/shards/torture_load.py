@@ -22,9 +22,10 @@ REJECTIONS = {"MOVED", "TRYAGAIN", "CLUSTERDOWN", "READONLY", "LOADING", "NOREPL
 
 
 class Load:
-    def __init__(self, servers: ShardedSet, static_keys: int, rate: int) -> None:
+    def __init__(self, servers: ShardedSet, static_keys: int, rate: int, seed: int) -> None:
         self.servers = servers
         self.rate = rate
+        self.seed = seed
         # Long names make a cleanup too large to finish while it cannot commit.
         self.static_keys = [f"static:{number:057}" for number in range(static_keys)]
         self.keys = spread_keys(LISTS)
@@ -101,6 +102,7 @@ class Writer:
         self.load = load
         self.shard = shard
         self.is_direct = is_direct
+        self.random = random.Random(f"{load.seed}/{shard}/{is_direct}")
         self.master: DataNode | None = None
         self.link: Connection | None = None
         self.accepted: set[str] = set()
@@ -118,9 +120,9 @@ class Writer:
             self.link = master.connect(None if self.is_direct else master.announced_address())
 
     def _send_pipeline(self, link: Connection) -> None:
-        keys = random.choices(list(self.accepted), k=PIPELINE) if self.accepted else []
-        keys += random.choices(self.load.keys, k=PROBES)
-        random.shuffle(keys)
+        keys = self.random.choices(sorted(self.accepted), k=PIPELINE) if self.accepted else []
+        keys += self.random.choices(self.load.keys, k=PROBES)
+        self.random.shuffle(keys)
         writes = [(key, next(self.load.values)) for key in keys]
         for key, value in writes:
             self.load.histories[key].unknown.add(value)

@@ -13,8 +13,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// The short form of [NodeTorture]: the scenarios that `NodeLossE2E` lacks. It asserts safety and recovery, not timing.
 @Tag("long")
 final class NodeTortureE2E {
+    /// A multiple of ten, because the last digit of a seed selects the scenario.
+    private static final long BASE_SEED = Long.getLong("sim.first", 1) / 10 * 10;
+
     /// A node cut off from its peers, the loss of a zone, and a power-off during an API server outage.
-    private static final List<Long> SEEDS = List.of(4L, 6L, 8L);
+    private static final List<Long> SEEDS = List.of(BASE_SEED + 4, BASE_SEED + 6, BASE_SEED + 8);
 
     private static final Path LOGS = Path.of("target/torture-nodes");
 
