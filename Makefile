@@ -72,8 +72,12 @@ test-all: test-packages toolchain ## Run all of CI's tiers, including integratio
 	@config/test/run $(or $(TIER),all) $(TEST_OPTIONS)
 
 .PHONY: test-long
-test-long: toolchain ## Run what CI leaves out, with a random seed; takes hours and needs root (TIER=compat: one part; ARGS=--help: all parts).
-	@config/test/run $(or $(TIER),long) --seed random $(TEST_OPTIONS)
+test-long: toolchain ## Run what CI leaves out, with a random seed; takes hours, resumes, and needs root (TIER=compat: one part; ARGS=--help: all parts).
+	@config/test/run $(or $(TIER),long --resume) --record --seed random $(TEST_OPTIONS)
+
+.PHONY: test-long-status
+test-long-status: toolchain ## Print each long part's result, seed, time and commit for this source; fail unless all have passed.
+	@config/test/long-status
 
 .PHONY: test-k3s
 test-k3s: toolchain ## Run the cluster tier on k3s in a container; needs a Docker engine.
@@ -100,7 +104,7 @@ dist: toolchain $(BUILT) ## Pack the programs into target/redisreplicaset-VERSIO
 	@config/dist/build
 
 .PHONY: release
-release: build ## Build the release artifacts under target/release, signed with KEY=<GPG key>; publish nothing.
+release: test-long-status build ## Build the release artifacts under target/release, signed with KEY=<GPG key>, if all long tests have passed; publish nothing.
 	@config/release/build "$(KEY)" $(PREVIOUS)
 
 ##@ Development cluster
