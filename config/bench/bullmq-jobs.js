@@ -17,7 +17,7 @@ async function main() {
   });
   const began = now();
   const latencies = [];
-  while ((amount.endsWith("s") ? now() - began : latencies.length) < parseInt(amount)) {
+  while ((amount.endsWith("s") ? now() - began : latencies.length) < parseInt(amount, 10)) {
     const sent = now();
     await queue.add("job", { number: latencies.length }, { removeOnComplete: 100 });
     latencies.push(now() - sent);

@@ -94,5 +94,6 @@ def start() -> tuple[Machine, Machine]:
 def route_to(machine: Machine) -> None:
     run(
         "nft",
-        f"flush chain ip service output; add rule ip service output ip daddr {SERVICE_ADDRESS} dnat to {machine.address}",
+        "flush chain ip service output;"
+        f" add rule ip service output ip daddr {SERVICE_ADDRESS} dnat to {machine.address}",
     )

@@ -1,4 +1,7 @@
-"""Delays every TCP packet to 127.0.0.1, in a private network namespace. It uses TUN, because not all kernels have netem."""
+"""Delays every TCP packet to 127.0.0.1, in a private network namespace.
+
+It uses TUN, because not all kernels have netem.
+"""
 
 import ctypes
 import fcntl

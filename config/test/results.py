@@ -59,7 +59,9 @@ def read_tier(directory: Path) -> TierResult:
 def _add_suite(tier: TierResult, suite: xml.Element) -> None:
     suite_name = _short_name(suite.get("name", ""))
     cases = list(suite.iter("testcase"))
-    failures = [_case(case, detail) for case in cases for detail in (case.findall("failure") + case.findall("error"))[:1]]
+    failures = [
+        _case(case, detail) for case in cases for detail in (case.findall("failure") + case.findall("error"))[:1]
+    ]
     skips = [_case(case, detail) for case in cases for detail in case.findall("skipped")]
     # The reports of config/compat count tests that they do not list.
     unlisted = Case(suite_name, "not listed in the report")

@@ -78,7 +78,7 @@ keepPlainTests(mocha);
 for (const name of ["client", "commands"]) {
   const directory = path.join(packages, "client/lib", name);
   const specs = fs.readdirSync(directory).filter((file) => file.endsWith(".spec.ts"));
-  specs.sort().forEach((file) => mocha.addFile(path.join(directory, file)));
+  for (const file of specs.sort()) mocha.addFile(path.join(directory, file));
 }
 
 const results = { passed: [], failed: {} };
