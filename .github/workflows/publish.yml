@@ -7,39 +7,49 @@ permissions:
 defaults:
   run:
     shell: bash
+env:
+  CHART: charts/redisreplicaset-operator
+  REGISTRY: ${{ vars.REGISTRY }}
 jobs:
-  test:
-    uses: ./.github/workflows/test.yml
-  publish:
-    needs: test
+  check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    permissions:
-      contents: read
-      packages: write
-    env:
-      CHART: charts/redisreplicaset-operator
+    timeout-minutes: 5
     steps:
       - uses: actions/checkout@v5
-      - name: Check the tag
+      - name: Check the tag and the registry
         run: |
           version=$(yq .version "$CHART/Chart.yaml")
           if [ "$GITHUB_REF_NAME" != "v$version" ]; then
             echo "::error::expected the tag v$version, got $GITHUB_REF_NAME"
             exit 1
           fi
-          printf '%s\n' "VERSION=$version" "REGISTRY=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}" >>"$GITHUB_ENV"
+          config/image/push --check
+      - run: config/test/long-status
+  test:
+    needs: check
+    uses: ./.github/workflows/test.yml
+  publish:
+    needs: test
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/download-artifact@v5
+        with:
+          name: tested-images
+          path: target
+      - run: echo "VERSION=${GITHUB_REF_NAME#v}" >>"$GITHUB_ENV"
       - name: Log in
         env:
-          TOKEN: ${{ github.token }}
+          USERNAME: ${{ secrets.REGISTRY_USERNAME }}
+          PASSWORD: ${{ secrets.REGISTRY_PASSWORD }}
         run: |
-          docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
-          helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
-      - name: Push the images
+          skopeo login "${REGISTRY%%/*}" --username "$USERNAME" --password-stdin <<<"$PASSWORD"
+          helm registry login "${REGISTRY%%/*}" --username "$USERNAME" --password-stdin <<<"$PASSWORD"
+      - name: Push the images that passed the cluster tests
         run: |
-          for image in node operator; do
-            docker build --target "$image" --tag "$REGISTRY/redisreplicaset-$image:$VERSION" .
-            docker push "$REGISTRY/redisreplicaset-$image:$VERSION"
+          for image in redisreplicaset-node redisreplicaset-operator; do
+            skopeo copy "docker-archive:target/$image.tar" "docker://$REGISTRY/$image:$VERSION"
           done
       - name: Push the chart, with these images as its defaults
         run: |

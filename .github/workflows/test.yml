@@ -19,3 +19,24 @@ jobs:
         with:
           name: test-results
           path: target/test-results
+  remaining:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: datanode
+            tiers: integration
+            module: datanode
+          - name: operator
+            tiers: integration
+            module: operator
+          - name: suites
+            tiers: redis-suite fuzz sizes frameworks guest
+          - name: cluster
+            tiers: cluster
+    uses: ./.github/workflows/tiers.yml
+    with:
+      name: ${{ matrix.name }}
+      target: test-all
+      tiers: ${{ matrix.tiers }}
+      module: ${{ matrix.module || '' }}
