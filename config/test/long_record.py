@@ -24,6 +24,7 @@ NOT_SOURCE = (
     FILE,
     "*.md",
     "docs/*",
+    "config/docs/*",
     ".ci/*",
     ".github/*",
     "*/__pycache__/*",
