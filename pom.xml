@@ -272,7 +272,12 @@
             <java>
               <includes>
                 <include>src/*/java/**/*.java</include>
+                <include>config/**/*.java</include>
               </includes>
+              <excludes>
+                <!-- Older than the linters, like the scripts in config/test/lint-exempt. -->
+                <exclude>config/bench/Writers.java</exclude>
+              </excludes>
               <palantirJavaFormat>
                 <version>2.103.0</version>
               </palantirJavaFormat>
