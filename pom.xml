@@ -253,7 +253,7 @@
           <version>3.6.1</version>
           <configuration>
             <!-- These JVMs mostly wait for other processes, and C2 would take half of their CPU time. -->
-            <argLine>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UseSerialGC ${test.jvm.options} -Drrs.test.fork=${surefire.forkNumber}</argLine>
+            <argLine>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 -XX:ReservedCodeCacheSize=240m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UseSerialGC ${test.jvm.options} -Drrs.test.fork=${surefire.forkNumber}</argLine>
             <reportsDirectory>${test.reports}</reportsDirectory>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>

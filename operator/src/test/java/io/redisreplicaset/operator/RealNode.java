@@ -21,11 +21,6 @@ public final class RealNode {
     /// The password with which the coordinator authenticates to the node.
     public static final String SET_PASSWORD = "between-nodes";
 
-    /// The tests' data nodes run for seconds. C2, and compiling at once all that the AOT training ran, would cost more
-    /// CPU time than they save.
-    public static final String JAVA_OPTIONS =
-            "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining";
-
     private final Process process;
     private final int port;
 
@@ -63,7 +58,7 @@ public final class RealNode {
         command.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         directory.resolve("node.log").toFile()));
-        command.environment().put("RRS_NODE_JAVA_OPTS", JAVA_OPTIONS + " -Xmx256m");
+        command.environment().put("RRS_NODE_JAVA_OPTS", ShortLivedJvm.OPTIONS + " -Xmx256m");
         return new RealNode(command.start(), port);
     }
 

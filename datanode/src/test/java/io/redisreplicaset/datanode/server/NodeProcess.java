@@ -97,7 +97,7 @@ public final class NodeProcess implements Server {
             command.addAll(List.of("/bin/bash", "-c", "ulimit -f " + launch.maxFileKilobytes + "; exec \"$0\" \"$@\""));
         }
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("@target/dist/lib/jvm.options", "-XX:TieredStopAtLevel=1", "-XX:-AOTReplayTraining"));
+        command.addAll(List.of("@target/dist/lib/jvm.options", "@../config/test/short-lived.options"));
         command.addAll(launch.jvmOptions);
         command.addAll(BuiltNode.arguments());
         launch.configFile.ifPresent(file -> command.add(file.toString()));

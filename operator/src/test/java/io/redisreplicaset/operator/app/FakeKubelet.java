@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import io.redisreplicaset.operator.RealNode;
+import io.redisreplicaset.operator.ShortLivedJvm;
 import io.redisreplicaset.operator.UnixSignal;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.NodeVolumes;
@@ -47,6 +47,8 @@ final class FakeKubelet implements AutoCloseable {
     private static final int PROBE_MILLIS = 1000;
 
     private static final int PROBE_FAILURES = 2;
+    /// The added time between probes while a process is ready. A real kubelet probes once a second.
+    private static final Duration READY_PROBE_DELAY = Duration.ofMillis(700);
 
     private final KubernetesClient client;
     private final String namespace;
@@ -295,7 +297,7 @@ final class FakeKubelet implements AutoCloseable {
                     .redirectErrorStream(true)
                     .redirectOutput(
                             ProcessBuilder.Redirect.appendTo(disk.resolve("log").toFile()));
-            builder.environment().put("RRS_NODE_JAVA_OPTS", RealNode.JAVA_OPTIONS);
+            builder.environment().put("RRS_NODE_JAVA_OPTS", ShortLivedJvm.OPTIONS);
             builder.environment()
                     .put(
                             "RRS_NODE_PASSWORD_FILE",
@@ -392,6 +394,9 @@ final class FakeKubelet implements AutoCloseable {
                         ready = probed;
                     } else if (failures >= PROBE_FAILURES) {
                         ready = null;
+                    }
+                    if (failures == 0) {
+                        probed.waitFor(READY_PROBE_DELAY);
                     }
                     Thread.sleep(period);
                 }

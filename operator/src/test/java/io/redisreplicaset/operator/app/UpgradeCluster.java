@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redisreplicaset.operator.LoneApiServer;
+import io.redisreplicaset.operator.ShortLivedJvm;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.node.NodeConnection;
@@ -85,6 +86,7 @@ final class UpgradeCluster implements AutoCloseable {
         Path kubeconfig =
                 Kubectl.of(client.getConfiguration(), NAMESPACE, directory).kubeconfig();
         command.environment().put("KUBECONFIG", kubeconfig.toString());
+        command.environment().put("RRS_JAVA_OPTS", ShortLivedJvm.OPTIONS);
         operator = command.start();
     }
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.redisreplicaset.operator.CommittedFile;
+import io.redisreplicaset.operator.BuiltRrs;
 import io.redisreplicaset.operator.FreePorts;
 import io.redisreplicaset.operator.Minio;
 import io.redisreplicaset.operator.app.RrsMain;
@@ -90,15 +90,7 @@ public final class TestArchive implements AutoCloseable {
 
     /// Starts an archiver with the heap of its pod, and an empty spool as on another Kubernetes node.
     public void start(String... options) throws IOException {
-        List<String> program = List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "@" + CommittedFile.repository().resolve("operator/src/main/dist/lib/jvm.options"),
-                "-Xmx96m",
-                "-Dlogback.configurationFile=logback.xml",
-                "-cp",
-                System.getProperty("java.class.path"),
-                RrsMain.class.getName());
-        startWith(program, options);
+        startWith(BuiltRrs.command("-Xmx96m"), options);
     }
 
     /// Starts an archiver with this command in place of `rrs`, such as the launcher of an earlier release.

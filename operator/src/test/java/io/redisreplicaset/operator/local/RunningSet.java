@@ -5,14 +5,14 @@ import static java.time.Duration.ofSeconds;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import io.redisreplicaset.operator.CommittedFile;
+import io.redisreplicaset.operator.BuiltRrs;
 import io.redisreplicaset.operator.FreePorts;
 import io.redisreplicaset.operator.RealNode;
+import io.redisreplicaset.operator.ShortLivedJvm;
 import io.redisreplicaset.operator.UnixSignal;
 import io.redisreplicaset.operator.api.DataNodeStatus;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
-import io.redisreplicaset.operator.app.RrsMain;
 import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -38,6 +38,10 @@ final class RunningSet {
     /// A generous timeout for busy machines. A passing test never waits this long.
     static final Duration TIMEOUT = ofSeconds(90);
 
+    /// Each poll waits a step longer, so that a long wait leaves the CPU to the processes that it waits for.
+    private static final Duration POLL_STEP = ofMillis(10);
+
+    private static final int MAX_POLL_STEPS = 15;
     private static final int PORTS = 130;
     private static final String SET = "cache";
     private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
@@ -68,8 +72,7 @@ final class RunningSet {
     static RunningSet startOnIpv6(Path directory, String spec) throws IOException {
         save(directory, spec);
         int port = FreePorts.findConsecutive(PORTS);
-        ProcessBuilder command = command(directory, port);
-        command.command().add(command.command().indexOf("-cp"), "-Djava.net.preferIPv6Addresses=true");
+        ProcessBuilder command = command(directory, port, "-Djava.net.preferIPv6Addresses=true");
         return new RunningSet(directory, port, command.start());
     }
 
@@ -78,17 +81,11 @@ final class RunningSet {
         return new RunningSet(directory, port, command(directory, port).start());
     }
 
-    static ProcessBuilder command(Path directory, int port, String... more) {
-        List<String> words = new ArrayList<>(List.of(
-                // A separate process group, as in a terminal, where Ctrl-C signals the whole group.
-                "setsid",
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "@" + CommittedFile.repository().resolve("operator/src/main/dist/lib/jvm.options"),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:-BytecodeVerificationRemote",
-                "-cp",
-                System.getProperty("java.class.path"),
-                RrsMain.class.getName(),
+    static ProcessBuilder command(Path directory, int port, String... jvmOptions) {
+        // A separate process group, as in a terminal, where Ctrl-C signals the whole group.
+        List<String> words = new ArrayList<>(List.of("setsid"));
+        words.addAll(BuiltRrs.command(jvmOptions));
+        words.addAll(List.of(
                 "local",
                 directory.resolve("cache.yaml").toString(),
                 "--dir",
@@ -97,9 +94,8 @@ final class RunningSet {
                 String.valueOf(port),
                 "--node-program",
                 NODE_PROGRAM.toString()));
-        words.addAll(List.of(more));
         ProcessBuilder command = new ProcessBuilder(words);
-        command.environment().put("RRS_NODE_JAVA_OPTS", RealNode.JAVA_OPTIONS + " -Xmx256m");
+        command.environment().put("RRS_NODE_JAVA_OPTS", ShortLivedJvm.OPTIONS + " -Xmx256m");
         return command;
     }
 
@@ -285,7 +281,7 @@ final class RunningSet {
         try {
             await(what)
                     .atMost(TIMEOUT)
-                    .pollInterval(ofMillis(25))
+                    .pollInterval((count, _) -> POLL_STEP.multipliedBy(Math.min(count, MAX_POLL_STEPS)))
                     .pollDelay(Duration.ZERO)
                     .until(() -> condition.getAsBoolean() || !process.isAlive());
         } catch (ConditionTimeoutException late) {
