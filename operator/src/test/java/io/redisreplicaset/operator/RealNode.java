@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -20,6 +21,9 @@ public final class RealNode {
 
     /// The password with which the coordinator authenticates to the node.
     public static final String SET_PASSWORD = "between-nodes";
+
+    /// The production default. With less, a stall of a loaded machine causes failovers that no test has asked for.
+    public static final Duration DETECTION_TIMEOUT = ofSeconds(2);
 
     private final Process process;
     private final int port;
@@ -48,7 +52,7 @@ public final class RealNode {
                 "--replicaset-password-file",
                 password.toString(),
                 "--replicaset-detection-timeout",
-                "1000",
+                String.valueOf(DETECTION_TIMEOUT.toMillis()),
                 "--exit-when-stdin-closes",
                 "yes",
                 "--shutdown-timeout",

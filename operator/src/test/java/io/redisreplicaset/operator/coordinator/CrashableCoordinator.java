@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.coordinator;
 
+import io.redisreplicaset.operator.RealNode;
 import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.failover.FailoverStep;
@@ -19,6 +20,9 @@ import java.util.function.Consumer;
 
 /// One coordinator of a [RealSet], with its own thread and clock. A test can make it crash at a chosen point.
 final class CrashableCoordinator extends FakeRuntime {
+    private static final SetIntent DURING_FOREIGN_ATTEMPT = intentWith(Duration.ofMillis(600));
+
+    private final String id;
     private final RealSet set;
     private final MonotonicClock clock = new MonotonicClock();
     private final Semaphore wakes = new Semaphore(0);
@@ -33,13 +37,24 @@ final class CrashableCoordinator extends FakeRuntime {
     volatile Consumer<SetRecord> afterSave = _ -> {};
 
     CrashableCoordinator(String id, RealSet set) {
+        this.id = id;
         this.set = set;
-        this.intent = shortDetectionIntent();
+        this.intent = intentWith(RealNode.DETECTION_TIMEOUT);
         this.coordinator = new SetCoordinator(id, this, clock, wakes::release);
         this.thread = Thread.ofPlatform().daemon().name(id).unstarted(this::run);
     }
 
-    private static SetIntent shortDetectionIntent() {
+    /// A coordinator waits one detection timeout for another coordinator's election. A short timeout saves the tests
+    /// that wait, and cannot cause a failover, because one is already running.
+    @Override
+    public SetIntent intent() {
+        boolean isForeign = record().attempt()
+                .filter(open -> !open.coordinator().equals(id))
+                .isPresent();
+        return isForeign ? DURING_FOREIGN_ATTEMPT : super.intent();
+    }
+
+    private static SetIntent intentWith(Duration detectionTimeout) {
         SetIntent usual = ViewFixture.intent(3);
         return new SetIntent(
                 usual.setName(),
@@ -47,7 +62,7 @@ final class CrashableCoordinator extends FakeRuntime {
                 Durability.ASYNC,
                 usual.writeQuorum(),
                 usual.topology(),
-                Duration.ofMillis(600),
+                detectionTimeout,
                 usual.busyTimeout(),
                 usual.disks(),
                 true,
