@@ -92,6 +92,9 @@ public final class NumberedWriter implements AutoCloseable {
 
     /// Checks that a prefix has no write from after a time, and lacks none from more than a second before it.
     ///
+    /// A stall only adds to the margins, because the master stamps a write between its request and its reply.
+    /// `SegmentWriterTest` checks the precision in virtual time.
+    ///
     /// @return how long before that time the first missing write was acknowledged; 0 if it was not
     public long verify(int length, long millis) {
         if (length > 0) {

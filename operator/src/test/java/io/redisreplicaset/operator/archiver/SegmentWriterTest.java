@@ -86,6 +86,35 @@ final class SegmentWriterTest {
     }
 
     @Test
+    void a_restore_has_no_later_write_and_lacks_at_most_a_second_even_if_the_master_stalls(@TempDir Path directory)
+            throws IOException {
+        List<Long> writeMillis = List.of(1_010L, 1_150L, 1_999L, 2_000L, 7_050L, 7_400L, 60_020L);
+        String writes = writeMillis.stream()
+                .map(millis -> record(millis, SET_ID) + WRITE)
+                .collect(Collectors.joining());
+        read(notice(1_000), writes, notice(90_000));
+
+        for (int i = 0; i < writeMillis.size(); i++) {
+            assertThat(restoredWrites(directory, writeMillis.get(i) - 1)).isLessThanOrEqualTo(i);
+            assertThat(restoredWrites(directory, writeMillis.get(i) + 1_000)).isGreaterThan(i);
+        }
+    }
+
+    private long restoredWrites(Path directory, long targetMillis) throws IOException {
+        Path aof = directory.resolve(targetMillis + ".aof");
+        Segment segment = finished.getFirst().segment();
+        try (AofAssembler assembler = new AofAssembler(aof, new StreamPosition(A, 0), 0)) {
+            assembler.append(
+                    segment,
+                    new ByteArrayInputStream(content().getBytes(US_ASCII)),
+                    segment.lastOffset(),
+                    Optional.of(targetMillis));
+            assembler.finish();
+        }
+        return Files.readAllLines(aof).stream().filter("SET"::equals).count();
+    }
+
+    @Test
     void writes_of_an_unknown_time_lie_outside_the_windows() throws IOException {
         read(notice(1_000), record(5_000, "source"), WRITE, notice(9_000), notice(9_100));
 

@@ -2,26 +2,25 @@ package io.redisreplicaset.operator.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// With durability QuorumFsync, a set whose data nodes are all killed at once recovers by itself with every
-/// acknowledged write. With `appendfsync everysec` it loses at most the last second. `make power-cuts` runs the long
-/// version.
+/// acknowledged write. With `appendfsync everysec` it keeps the writes before its last periodic fsync, and
+/// `AofCrashTest` checks in virtual time that this loses at most one second. `make power-cuts` runs the long version.
 ///
 /// SIGKILL leaves the page cache intact. `PowerCutSimTest` and the data node's `AofCrashTest` cover the loss of data
 /// that was not fsynced.
 final class LocalPowerCutIT {
     private static final int ROUNDS = Integer.getInteger("powercut.rounds", 2);
     private static final int EVERYSEC_ROUNDS = Integer.getInteger("powercut.rounds", 1);
-    private static final Duration SECOND = Duration.ofSeconds(1);
     private static final int WRITERS = 4;
     private static final int SOME_WRITES = 100;
 
@@ -73,7 +72,7 @@ final class LocalPowerCutIT {
     }
 
     @Test
-    void a_set_with_everysec_loses_at_most_the_last_second_when_all_are_killed(@TempDir Path directory)
+    void a_set_with_everysec_keeps_the_writes_before_its_last_fsync_when_all_are_killed(@TempDir Path directory)
             throws IOException, InterruptedException {
         RunningSet set = RunningSet.start(
                 directory,
@@ -85,35 +84,35 @@ final class LocalPowerCutIT {
         try {
             set.awaitHealthy(3);
             for (int round = 0; round < EVERYSEC_ROUNDS; round++) {
-                Writer writer = killAllUnderWrites(set, "round" + round);
-                set.awaitHealthy(3);
-
-                List<String> lost = writer.lost();
-                assertThat(writer.spanOf(lost)).isLessThanOrEqualTo(SECOND);
-                System.out.println(lost.size() + " of " + writer.accepted() + " writes lost: " + writer.spanOf(lost));
+                killAllAfterFsync(set, "round" + round);
             }
         } finally {
             set.stop();
         }
     }
 
-    /// @return the stopped writer, which wrote for well over a second before the kill
-    private static Writer killAllUnderWrites(RunningSet set, String prefix) throws InterruptedException {
+    private static void killAllAfterFsync(RunningSet set, String prefix) throws IOException, InterruptedException {
         Writer writer = new Writer(set.port(), prefix);
-        try {
-            set.awaitThat("two seconds of writes", () -> writer.span().toSeconds() >= 2);
-            // The one-second bound assumes that the disk keeps up, but on a busy machine it may stall for longer.
-            set.awaitThat("a disk that is not behind", () -> diskIsIdle(set));
+        List<String> fsynced;
+        try (NodeConnection master = TestNodeClient.open(set.port())) {
+            awaitWrites(set, List.of(writer));
+            fsynced = writer.acceptedKeys();
+            // WAITAOF covers the replication stream up to the last write of its own connection.
+            assertThat(TestNodeClient.ask(master, "SET", prefix, "barrier")).isEqualTo("OK");
+            set.awaitThat("an fsync on every data node", () -> haveAllFsynced(master));
             killAll(set);
-            return writer;
         } finally {
             writer.stop();
         }
+        set.awaitHealthy(3);
+        List<String> lost = writer.lost();
+        assertThat(lost).doesNotContainAnyElementsOf(fsynced);
+        System.out.println(lost.size() + " of " + writer.accepted() + " writes lost");
     }
 
-    private static boolean diskIsIdle(RunningSet set) {
+    private static boolean haveAllFsynced(NodeConnection master) {
         try {
-            return TestNodeClient.ask(set.port(), "INFO", "persistence").contains("aof_pending_bio_fsync:0");
+            return TestNodeClient.ask(master, "WAITAOF", "1", "2", "1000").equals("1 2");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

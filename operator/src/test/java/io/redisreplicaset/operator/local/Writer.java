@@ -3,11 +3,7 @@ package io.redisreplicaset.operator.local;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
-import java.util.LongSummaryStatistics;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 
@@ -19,7 +15,6 @@ final class Writer {
     private final int port;
     private final String prefix;
     private final List<String> accepted = new CopyOnWriteArrayList<>();
-    private final Map<String, Long> acceptedNanos = new ConcurrentHashMap<>();
     private final Thread thread;
     private volatile boolean ends;
 
@@ -39,7 +34,6 @@ final class Writer {
                     if (!reply.equals("OK")) {
                         throw new IOException(reply);
                     }
-                    acceptedNanos.put(key, System.nanoTime());
                     accepted.add(key);
                 }
             } catch (IOException unknown) {
@@ -52,16 +46,8 @@ final class Writer {
         return accepted.size();
     }
 
-    /// The time from the first acknowledged write to the last.
-    Duration span() {
-        return spanOf(accepted);
-    }
-
-    /// The time from the first acknowledged write of these keys to the last.
-    Duration spanOf(List<String> keys) {
-        LongSummaryStatistics nanos =
-                keys.stream().mapToLong(acceptedNanos::get).summaryStatistics();
-        return nanos.getCount() == 0 ? Duration.ZERO : Duration.ofNanos(nanos.getMax() - nanos.getMin());
+    List<String> acceptedKeys() {
+        return List.copyOf(accepted);
     }
 
     /// Stops the writer and reads its keys back.
