@@ -26,10 +26,14 @@ final class RecoveryPhase {
     }
 
     void run() {
+        endMigrations();
+        scaleTo(1 + world.random.nextInt(World.MAX_SHARDS));
+    }
+
+    void endMigrations() {
         world.freeBytes = Long.MAX_VALUE;
         world.nowNanos += world.isolationTimeoutNanos;
         runUntil(() -> isRoundDue() || isAtRest(), () -> "the masters do not end their migrations");
-        scaleTo(1 + world.random.nextInt(World.MAX_SHARDS));
     }
 
     /// Starts an operator, runs until it reports balance, checks that report, and writes to every key.

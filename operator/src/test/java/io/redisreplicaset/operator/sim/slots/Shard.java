@@ -18,11 +18,11 @@ final class Shard {
 
     final int index;
     final String uid;
+    final StreamEntry start;
     /// By epoch. Empty until the shard's pods are scheduled.
     final List<Master> masters = new ArrayList<>();
 
     private final World world;
-    private final StreamEntry start;
     private StreamEntry committed;
     private StreamEntry saved;
 
@@ -41,13 +41,13 @@ final class Shard {
 
     void schedule() {
         if (!isScheduled()) {
-            promote(start, false);
+            promote(start, false, false);
         }
     }
 
     /// Starts as an unsharded set that a rolling update has put into cluster mode.
     void adopt() {
-        promote(start, true);
+        promote(start, true, false);
     }
 
     Master master() {
@@ -56,6 +56,10 @@ final class Shard {
 
     List<Master> recentMasters() {
         return masters.subList(Math.max(0, masters.size() - RECENT_MASTERS), masters.size());
+    }
+
+    StreamEntry committed() {
+        return committed;
     }
 
     boolean hasUncommittedRecord() {
@@ -101,7 +105,11 @@ final class Shard {
                 .map(master -> master.head.backTo(committed))
                 .filter(entries -> !entries.isEmpty())
                 .toList());
-        promote(world.pick(List.of(path.getFirst(), path.getLast(), world.pick(path))), true);
+        failOverTo(world.pick(List.of(path.getFirst(), path.getLast(), world.pick(path))), world.chance(0.5));
+    }
+
+    void failOverTo(StreamEntry base, boolean keepsOldLease) {
+        promote(base, true, keepsOldLease);
     }
 
     void loseData() {
@@ -111,14 +119,17 @@ final class Shard {
                 .filter(entries -> !entries.isEmpty())
                 .toList());
         List<StreamEntry> recent = path.subList(0, Math.min(RECENT_ENTRIES, path.size()));
-        StreamEntry base = world.pick(List.of(world.pick(path), world.pick(recent), saved));
-        world.invariants.onDataLoss(index, base.backTo(start));
-        promote(base, false);
+        loseDataAfter(world.pick(List.of(world.pick(path), world.pick(recent), saved)), world.chance(0.5));
     }
 
-    private void promote(StreamEntry base, boolean isProven) {
+    void loseDataAfter(StreamEntry base, boolean keepsOldLease) {
+        world.invariants.onDataLoss(index, base.backTo(start));
+        promote(base, false, keepsOldLease);
+    }
+
+    private void promote(StreamEntry base, boolean isProven, boolean keepsOldLease) {
         if (isScheduled()) {
-            master().leaseEndNanos = world.nowNanos + (world.chance(0.5) ? world.isolationTimeoutNanos : 0);
+            master().leaseEndNanos = world.nowNanos + (keepsOldLease ? world.isolationTimeoutNanos : 0);
         }
         SlotRecord inherited = SlotRecord.parse(base.record.toString());
         StreamEntry marker = base.then(inherited.atPromotion(isProven || world.bug.trusts(inherited)));

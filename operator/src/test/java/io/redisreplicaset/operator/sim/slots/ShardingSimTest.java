@@ -1,11 +1,11 @@
 package io.redisreplicaset.operator.sim.slots;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -15,11 +15,26 @@ final class ShardingSimTest {
     private static final long FIRST = Long.getLong("sim.first", 1);
     private static final long SEEDS = Long.getLong("sim.seeds", 1_000);
 
-    /// How many seeds are tried if a change of the code has made a bug's own seed miss it.
-    private static final long MAX_SEARCH = 20_000;
+    /// About half of the usual counts. Fewer events mean that the runs no longer exercise the protocol.
+    private static final Map<String, Long> MIN_EVENTS_PER_1000_SEEDS = Map.of(
+            "changes of owner",
+            450L,
+            "committed writes",
+            7_000L,
+            "deleted shards",
+            150L,
+            "failovers",
+            2_700L,
+            "lost statuses",
+            250L,
+            "unproven elections",
+            650L);
+
+    /// The counts of fewer seeds vary too much, as when one seed is replayed.
+    private static final long MIN_COUNTED_SEEDS = 200;
 
     /// Returns the counts of the events up to the end of the faults.
-    private static Map<String, Long> run(long seed, Tampering bug, boolean hasVolumes) {
+    static Map<String, Long> run(long seed, Tampering bug, boolean hasVolumes) {
         World world = new World(seed, bug, hasVolumes);
         world.create(0);
         if (world.chance(0.1)) {
@@ -56,6 +71,11 @@ final class ShardingSimTest {
             }
         }
         System.out.println(SEEDS + " seeds from " + FIRST + ": " + totals);
+        if (SEEDS >= MIN_COUNTED_SEEDS) {
+            MIN_EVENTS_PER_1000_SEEDS.forEach((event, minimum) -> assertThat(totals.getOrDefault(event, 0L))
+                    .as(event)
+                    .isGreaterThanOrEqualTo(minimum * SEEDS / 1_000));
+        }
     }
 
     @Test
@@ -65,22 +85,15 @@ final class ShardingSimTest {
 
     @ParameterizedTest
     @EnumSource
-    void an_injected_bug_violates_an_invariant_in_a_run_that_passes_without_it(SlotBug bug) {
-        long seed = LongStream.range(bug.seed, bug.seed + MAX_SEARCH)
-                .filter(candidate -> exposes(candidate, bug))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("no seed exposes " + bug));
-        System.out.println(bug + " is exposed by seed " + seed);
-
-        assertThat(run(seed, Tampering.NONE, bug.needsVolumes())).isNotNull();
+    void an_injected_bug_violates_its_invariant_in_a_script_that_passes_without_it(SlotBug bug) {
+        play(bug, Tampering.NONE);
+        assertThatThrownBy(() -> play(bug, bug))
+                .isInstanceOf(Invariants.Violation.class)
+                .hasMessageStartingWith(bug.invariant);
     }
 
-    private static boolean exposes(long seed, SlotBug bug) {
-        try {
-            run(seed, bug, bug.needsVolumes());
-            return false;
-        } catch (Invariants.Violation violation) {
-            return bug.onlyStalls() || !String.valueOf(violation.getMessage()).startsWith("PROGRESS");
-        }
+    private static void play(SlotBug scriptOf, Tampering injected) {
+        BugScripts.play(scriptOf, new Script(new World(1, injected, scriptOf.needsVolumes())))
+                .recover();
     }
 }

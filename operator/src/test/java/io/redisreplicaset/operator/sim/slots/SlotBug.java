@@ -17,16 +17,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Deliberate bugs that the simulation must find. Each removes one rule of the protocol, and names a seed that exposes
-/// it.
+/// Deliberate bugs that the simulation must find. Each removes one rule of the protocol, and names the invariant that
+/// its script in [BugScripts] then violates.
 enum SlotBug implements Tampering {
-    WRITES_ARE_NOT_HELD(3) {
+    WRITES_ARE_NOT_HELD("NO_LOSS") {
         @Override
         public boolean holdsWrites() {
             return false;
         }
     },
-    READY_COUNTS_AFTER_THE_HOLD(98) {
+    READY_COUNTS_AFTER_THE_HOLD("NO_LOSS") {
         @Override
         public void beforeMessage(Master master, Kind kind, Migration migration) {
             if (kind == Kind.READY && migration.id().epoch() == master.epoch) {
@@ -34,7 +34,7 @@ enum SlotBug implements Tampering {
             }
         }
     },
-    A_NEW_MASTER_FINISHES_THE_MIGRATION(70) {
+    A_NEW_MASTER_FINISHES_THE_MIGRATION("NO_LOSS") {
         @Override
         public void beforeMessage(Master master, Kind kind, Migration migration) {
             if (kind == Kind.READY && migration.id().epoch() < master.epoch) {
@@ -42,20 +42,20 @@ enum SlotBug implements Tampering {
             }
         }
     },
-    THE_SOURCE_TAKES_THE_SLOTS_BACK(54) {
+    THE_SOURCE_TAKES_THE_SLOTS_BACK("ONE_WRITER") {
         @Override
         public void onBrokenLink(Master master) {
             active(master, Stage.GIVEN)
                     .ifPresent(given -> master.forge(returned(master, given, given.version()), Optional.empty()));
         }
     },
-    READY_IS_SENT_BEFORE_ITS_COMMIT(11) {
+    READY_IS_SENT_BEFORE_ITS_COMMIT("PROGRESS") {
         @Override
         public void beforeTick(Master master) {
             active(master, Stage.READY).ifPresent(ready -> master.send(Kind.READY, ready));
         }
     },
-    GIVEN_IS_SENT_BEFORE_ITS_COMMIT(18) {
+    GIVEN_IS_SENT_BEFORE_ITS_COMMIT("ONE_WRITER") {
         @Override
         public void beforeTick(Master master) {
             active(master, Stage.GIVEN)
@@ -63,7 +63,7 @@ enum SlotBug implements Tampering {
                     .ifPresent(given -> master.send(Kind.GIVEN, given));
         }
     },
-    OWNED_IS_SENT_BEFORE_ITS_COMMIT(74) {
+    OWNED_IS_SENT_BEFORE_ITS_COMMIT("NO_LOSS") {
         @Override
         public void beforeMessage(Master master, Kind kind, Migration migration) {
             if (kind == Kind.GIVEN && active(master, Stage.READY).equals(Optional.of(migration))) {
@@ -71,13 +71,13 @@ enum SlotBug implements Tampering {
             }
         }
     },
-    THE_TARGET_DROPS_A_COMPLETE_COPY(4) {
+    THE_TARGET_DROPS_A_COMPLETE_COPY("PROGRESS") {
         @Override
         public void onBrokenLink(Master master) {
             active(master, Stage.READY).ifPresent(ready -> master.receive(SlotMessage.of(Kind.ABORT, ready)));
         }
     },
-    ABORT_IS_SENT_BEFORE_THE_MARKERS_COMMIT(86) {
+    ABORT_IS_SENT_BEFORE_THE_MARKERS_COMMIT("PROGRESS") {
         @Override
         public void beforeMessage(Master master, Kind kind, Migration migration) {
             if (kind == Kind.READY
@@ -87,7 +87,7 @@ enum SlotBug implements Tampering {
             }
         }
     },
-    ABORT_IS_SENT_FOR_A_LATER_EPOCH(158) {
+    ABORT_IS_SENT_FOR_A_LATER_EPOCH("PROGRESS") {
         @Override
         public void beforeMessage(Master master, Kind kind, Migration migration) {
             if (kind == Kind.READY && isIdle(master, migration) && master.committed.isPresent()) {
@@ -95,7 +95,7 @@ enum SlotBug implements Tampering {
             }
         }
     },
-    THE_TARGET_ACCEPTS_AN_OLD_VERSION(161) {
+    THE_TARGET_ACCEPTS_AN_OLD_VERSION("ONE_WRITER") {
         @Override
         public void beforeMessage(Master master, Kind kind, Migration migration) {
             if (kind == Kind.BEGIN
@@ -107,19 +107,19 @@ enum SlotBug implements Tampering {
             }
         }
     },
-    THE_TARGET_IMPORTS_OVER_OLD_KEYS(5) {
+    THE_TARGET_IMPORTS_OVER_OLD_KEYS("NO_LOSS") {
         @Override
         public boolean counts(SlotRecord record, int slot) {
             return record.owners().slotsOf(record.shard()).contains(slot);
         }
     },
-    A_NEW_MASTER_IGNORES_OLD_LEASES(54) {
+    A_NEW_MASTER_IGNORES_OLD_LEASES("ONE_WRITER") {
         @Override
         public boolean waitsForLeases() {
             return false;
         }
     },
-    AN_INHERITED_GIVEN_IGNORES_OLD_LEASES(1806) {
+    AN_INHERITED_GIVEN_IGNORES_OLD_LEASES("ONE_WRITER") {
         @Override
         public void beforeTick(Master master) {
             active(master, Stage.GIVEN)
@@ -127,20 +127,20 @@ enum SlotBug implements Tampering {
                     .ifPresent(given -> master.send(Kind.GIVEN, given));
         }
     },
-    THE_SOURCE_CLEANS_UP_BEFORE_OWNED(7) {
+    THE_SOURCE_CLEANS_UP_BEFORE_OWNED("NO_LOSS") {
         @Override
         public SlotSet garbage(SlotRecord record) {
             return record.garbage()
                     .union(record.at(Stage.GIVEN).map(Migration::slots).orElse(SlotSet.EMPTY));
         }
     },
-    AN_UNPROVEN_RECORD_IS_TRUSTED(26) {
+    AN_UNPROVEN_RECORD_IS_TRUSTED("ONE_WRITER") {
         @Override
         public boolean trusts(SlotRecord record) {
             return !record.isAbsent();
         }
     },
-    A_FROZEN_TARGET_ACTS_ON_GIVEN(705) {
+    A_FROZEN_TARGET_ACTS_ON_GIVEN("ONE_WRITER") {
         @Override
         public void beforeMessage(Master master, Kind kind, Migration migration) {
             SlotRecord record = master.record();
@@ -151,7 +151,7 @@ enum SlotBug implements Tampering {
             }
         }
     },
-    A_ROUND_NAMES_NO_EPOCHS(774) {
+    A_ROUND_NAMES_NO_EPOCHS("ONE_WRITER") {
         @Override
         public SlotCommand received(Master master, SlotCommand command) {
             return switch (command) {
@@ -161,7 +161,7 @@ enum SlotBug implements Tampering {
             };
         }
     },
-    A_SHARD_THAT_LOOKS_EMPTY_IS_DELETED(33) {
+    A_SHARD_THAT_LOOKS_EMPTY_IS_DELETED("NO_LOSS") {
         @Override
         public List<ShardingAction> actions(ShardingView view, List<ShardingAction> decided) {
             List<ShardingAction> actions = new ArrayList<>(decided);
@@ -178,29 +178,29 @@ enum SlotBug implements Tampering {
             return actions;
         }
     },
-    NOTHING_WAITS_FOR_A_SAVE(58) {
+    NOTHING_WAITS_FOR_A_SAVE("ON_DISK") {
         @Override
         public boolean waitsForSaves(SlotRecord record) {
             return false;
         }
     },
-    THE_OPERATOR_WAITS_FOR_NO_SAVE(2741) {
+    THE_OPERATOR_WAITS_FOR_NO_SAVE("ON_DISK") {
         @Override
         public void beforeReport(Map<String, String> fields) {
             fields.remove("unsaved");
         }
     },
-    READY_IS_SENT_ONLY_ONCE(5) {
+    READY_IS_SENT_ONLY_ONCE("PROGRESS") {
         @Override
         public boolean repeats(Kind kind) {
             return kind != Kind.READY;
         }
     };
 
-    final long seed;
+    final String invariant;
 
-    SlotBug(long seed) {
-        this.seed = seed;
+    SlotBug(String invariant) {
+        this.invariant = invariant;
     }
 
     boolean needsVolumes() {
@@ -209,11 +209,7 @@ enum SlotBug implements Tampering {
 
     /// Whether this bug can only stall the protocol. Every other bug must break a safety rule.
     boolean onlyStalls() {
-        return this == READY_IS_SENT_ONLY_ONCE
-                || this == READY_IS_SENT_BEFORE_ITS_COMMIT
-                || this == THE_TARGET_DROPS_A_COMPLETE_COPY
-                || this == ABORT_IS_SENT_BEFORE_THE_MARKERS_COMMIT
-                || this == ABORT_IS_SENT_FOR_A_LATER_EPOCH;
+        return invariant.equals("PROGRESS");
     }
 
     private static boolean isActive(SlotRecord record) {

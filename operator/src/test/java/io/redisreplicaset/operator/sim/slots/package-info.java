@@ -11,6 +11,7 @@
 /// | [FaultPhase], [RecoveryPhase] | random faults; the progress that must follow them |
 /// | [Invariants] | one writer per slot, and no lost write |
 /// | [Tampering], [SlotBug] | where a bug can be injected; the bugs |
+/// | [Script], [BugScripts] | the steps of a scripted run; the script that exposes each bug |
 @NullMarked
 package io.redisreplicaset.operator.sim.slots;
 
