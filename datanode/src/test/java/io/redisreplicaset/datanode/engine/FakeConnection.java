@@ -26,7 +26,6 @@ public final class FakeConnection implements Connection {
     /// Whether the output buffer stays allocated after `close()`, as it does for a while on an I/O thread.
     public boolean freesLater;
 
-    public boolean isSlowReader;
     public boolean hasInputEnded;
     public int inputBytes;
     public long sharedOutputBytes;
@@ -122,11 +121,6 @@ public final class FakeConnection implements Connection {
     public void close() {
         pendingBytes = freesLater ? pendingBytes : 0;
         isClosed = true;
-    }
-
-    @Override
-    public boolean isSlowReader() {
-        return isSlowReader;
     }
 
     @Override

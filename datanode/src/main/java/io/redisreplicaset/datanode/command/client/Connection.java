@@ -72,10 +72,13 @@ public interface Connection {
     }
 
     /// Sends an error at once, ahead of any replies that the engine still holds.
-    default void sendError(String text) {
+    ///
+    /// @return the size of the reply in bytes
+    default int sendError(String text) {
         RespWriter error = new RespWriter(256);
         error.error(text);
         send(error);
+        return error.length();
     }
 
     /// Copies output without sending it yet. The caller sends or discards it later through the returned object.
@@ -111,11 +114,6 @@ public interface Connection {
 
     /// Bytes queued and not yet taken by the kernel.
     long pendingBytes();
-
-    /// Whether output waits in the kernel because the client is not reading it. Makes a system call.
-    default boolean isSlowReader() {
-        return false;
-    }
 
     /// Lifts the limits on kernel memory, for replication or a slot migration. Large queues keep those streams flowing
     /// while the main thread is busy, and a replica should receive all that was sent before a close.

@@ -137,10 +137,9 @@ public final class ClientHandoff {
         } catch (ErrorReply refused) {
             log.verbose("Client id=" + client.id() + " can't be restored after handoff: " + refused.text());
             client.closeAfterReply();
-            RespWriter finalReply = new RespWriter(256);
-            finalReply.error(
-                    "READONLY The set has another master, which can't take this connection over: " + refused.text());
-            client.connection().send(finalReply.buffer(), 0, finalReply.length());
+            client.connection()
+                    .sendError("READONLY The set has another master, which can't take this connection over: "
+                            + refused.text());
             client.connection().closeAfterFlush();
         }
     }

@@ -178,11 +178,8 @@ public final class ParkedClients {
             replyGate.drop(client);
             return;
         }
-        // Use a separate writer: the engine's shared one may hold another client's replies.
-        RespWriter finalReply = new RespWriter(128);
-        finalReply.error(error);
-        stats.netOutputBytes += finalReply.length();
-        client.connection().send(finalReply.buffer(), 0, finalReply.length());
+        int sentBytes = client.connection().sendError(error);
+        stats.netOutputBytes += sentBytes;
         client.connection().closeAfterFlush();
     }
 }

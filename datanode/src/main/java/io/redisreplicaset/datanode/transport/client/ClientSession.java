@@ -257,10 +257,19 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
 
     @Override
     public void send(byte[] bytes, int offset, int length) {
-        if (length > PreparedOutput.BUFFER_BYTES || !reserveBuffer(length)) {
+        if (length > PreparedOutput.BUFFER_BYTES) {
             prepare(bytes, offset, length).send();
-        } else if (length > 0 && !isClosing) {
+            return;
+        }
+        if (length == 0 || isClosing) {
+            return;
+        }
+        if (reserveBuffer(length)) {
             write(copyToBuffer(bytes, offset, length));
+        } else {
+            PreparedOutput output = new PreparedOutput(this);
+            output.appendUnreserved(bytes, offset, length);
+            output.send();
         }
     }
 
@@ -476,14 +485,6 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     @Override
     public void liftSocketLimits() {
         ClientSocket.of(channel()).ifPresent(ClientSocket::uninstall);
-    }
-
-    @Override
-    public boolean isSlowReader() {
-        return context != null
-                && ClientSocket.of(context.channel())
-                        .filter(ClientSocket::isSlowReader)
-                        .isPresent();
     }
 
     @Override

@@ -32,12 +32,23 @@ final class PreparedOutput implements ByteSink, Connection.Outgoing {
     }
 
     private void appendPiece(byte[] bytes, int offset, int length) {
-        boolean hasBuffer = session.reserveBuffer(length);
-        SharedBytes chunk = hasBuffer ? null : session.storeOutput(bytes, offset, length);
+        if (session.reserveBuffer(length)) {
+            buffers.add(session.copyToBuffer(bytes, offset, length));
+        } else {
+            appendUnreserved(bytes, offset, length);
+        }
+    }
+
+    /// Appends at most [#BUFFER_BYTES] for which [ClientSession#reserveBuffer] has failed.
+    void appendUnreserved(byte[] bytes, int offset, int length) {
+        if (session.isClosing()) {
+            return;
+        }
+        SharedBytes chunk = session.storeOutput(bytes, offset, length);
         if (chunk != null) {
             append(chunk);
             chunk.release();
-        } else if (hasBuffer || session.reserveOrClose(length)) {
+        } else if (session.reserveOrClose(length)) {
             buffers.add(session.copyToBuffer(bytes, offset, length));
         }
     }
