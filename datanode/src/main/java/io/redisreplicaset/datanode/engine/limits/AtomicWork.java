@@ -1,11 +1,11 @@
 package io.redisreplicaset.datanode.engine.limits;
 
-/// What the running request has done so far, which decides what a lack of memory means for it.
+/// The write progress of the running request. It decides how a lack of memory affects that request.
 ///
 /// ```
-///   nothing written   it has a client's priority, and can be refused
-///   written           it is a script or transaction, and has Priority.ATOMIC
-///   broken            it has lacked memory nevertheless, and runs no further command
+///   nothing written   the request has a client's priority, and can be refused
+///   written           the request is a script or transaction, and has Priority.ATOMIC
+///   broken            the request has lacked memory nevertheless, and runs no further command
 /// ```
 public final class AtomicWork {
     private boolean hasWritten;

@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.engine.limits;
 
-/// What a reservation may take memory from, lowest first. [MemoryPressure] lists the steps.
+/// The priority of a memory reservation, lowest first. It decides which memory [MemoryPressure] may reclaim.
 enum Priority {
     /// A request that can still be refused. It gets only garbage and deleted values.
     CLIENT,

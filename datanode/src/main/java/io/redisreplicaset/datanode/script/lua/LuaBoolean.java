@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.script.lua;
 
+/// A Lua boolean.
 public final class LuaBoolean extends LuaValue {
     public static final LuaBoolean FALSE = new LuaBoolean();
     public static final LuaBoolean TRUE = new LuaBoolean();
