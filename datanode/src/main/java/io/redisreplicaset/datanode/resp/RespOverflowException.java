@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.resp;
 
-/// Thrown if a reply is too large to send. The caller must discard the partial reply with [RespWriter#truncate].
+/// Thrown if a reply is too large to send. The caller must discard the partial reply with [RespBuffer#truncate].
 public final class RespOverflowException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
