@@ -1,10 +1,9 @@
 package io.redisreplicaset.operator.archiver;
 
 import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.topology.model.Deadlines;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Locale;
 
 /// Repeats one step of an archiver on a thread of its own, until that is interrupted. A failed step is reported and
@@ -36,9 +35,7 @@ record Worker(Problems problems, Problems.Part part, String subject, Duration ma
 
     /// Runs a step until it succeeds.
     void retry(Step step) throws InterruptedException {
-        for (Duration backoff = FIRST_BACKOFF;
-                ;
-                backoff = Collections.min(List.of(backoff.multipliedBy(2), maxBackoff))) {
+        for (Duration backoff = FIRST_BACKOFF; ; backoff = Deadlines.doubled(backoff, 1, maxBackoff)) {
             try {
                 step.run();
                 problems.succeeded(part, subject);

@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.coordinator;
 
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.RespReply;
+import io.redisreplicaset.operator.topology.model.Deadlines;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,7 +72,7 @@ final class NodeWatch implements AutoCloseable {
             disconnect();
             link.pollStatus();
             backOff(retry);
-            retry = retry.multipliedBy(2).compareTo(LONGEST_RETRY) < 0 ? retry.multipliedBy(2) : LONGEST_RETRY;
+            retry = Deadlines.doubled(retry, 1, LONGEST_RETRY);
         }
         disconnect();
     }

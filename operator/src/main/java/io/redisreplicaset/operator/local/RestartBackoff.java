@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.local;
 
+import io.redisreplicaset.operator.topology.model.Deadlines;
 import java.time.Duration;
 
 /// The capped exponential backoff before a crashed node is restarted.
@@ -17,7 +18,6 @@ record RestartBackoff(Duration length) {
     /// @param ran how long the exited process had been running
     RestartBackoff after(Duration ran) {
         boolean isFirst = length.isZero() || ran.compareTo(HEALTHY) > 0;
-        Duration next = isFirst ? FIRST : length.multipliedBy(2);
-        return new RestartBackoff(next.compareTo(LONGEST) < 0 ? next : LONGEST);
+        return new RestartBackoff(isFirst ? FIRST : Deadlines.doubled(length, 1, LONGEST));
     }
 }

@@ -1,8 +1,8 @@
 package io.redisreplicaset.operator.placement;
 
+import io.redisreplicaset.operator.topology.model.Deadlines;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +58,7 @@ public final class SpreadPacer {
         Backoff last = backoffs.get(shard);
         Duration length = last == null || now.isAfter(last.until.plus(MAX_BACKOFF))
                 ? MIN_BACKOFF
-                : Collections.min(List.of(last.length.multipliedBy(2), MAX_BACKOFF));
+                : Deadlines.doubled(last.length, 1, MAX_BACKOFF);
         backoffs.put(shard, new Backoff(length, now.plus(length)));
     }
 
