@@ -6,12 +6,7 @@
 ///                            '--> AOF
 /// ```
 ///
-/// | file | responsibility |
-/// |---|---|
-/// | [SharedBytes] | reference-counted bytes outside the heap |
-/// | [BufferMemory] | where large requests, replies and changes get such bytes |
-/// | [ByteSink], [Chunks] | a consumer of both kinds of bytes; one that keeps them |
-/// | [Spill] | disk space for chunks |
+/// Start with [SharedBytes] and [Chunks].
 @NullMarked
 package io.redisreplicaset.datanode.buffer;
 

@@ -18,28 +18,7 @@
 /// | `cluster` | Cluster mode: the slots that this data node serves, redirects and the topology |
 /// | `family.shared` | Argument parsing and logic that several command families share |
 ///
-/// | file | responsibility |
-/// |---|---|
-/// | [Command] | an entry of the command table |
-/// | [CommandHandler] | a command's implementation |
-/// | [CommandBuilder] | declares a command |
-/// | [CommandTable] | looks up commands by name |
-/// | [Invocation] | one execution: its request, reply and database |
-/// | [Rewrite] | a command that is propagated instead of the request |
-/// | [Changes] | the change count, and the commands to propagate |
-/// | [KeyLookup], `ValueWriter` | key lookup with expiry checks; stores new values |
-/// | `BlockingArguments` | the timeout and keys of a blocking command |
-/// | [HeapBudget] | limits the heap usage of one command |
-/// | [SidePort] | an extra port with its own commands and channels |
-/// | [ServerContext] | gives commands access to the interfaces below |
-/// | [AccessControl] | ACL users and permission checks |
-/// | [ConfigControl], [NodeControl] | CONFIG SET and CONFIG REWRITE; the server process |
-/// | [ReplicationControl], [MembershipControl] | replication; REPLICASET |
-/// | [SnapshotControl], [AppendOnlyControl] | RDB files; the AOF |
-/// | [MigrationControl] | MIGRATE connections |
-/// | [ScriptControl], [FunctionControl] | runs scripts and functions; stores function libraries |
-/// | [RuntimeStateControl] | `notify-keyspace-events` and scripts, which replicas copy from the master |
-/// | [CommandLogs], [CommandLog], [LatencyMonitor] | the logs of slow and large commands; one of them; LATENCY events |
+/// Start with [CommandTable] and [Invocation].
 ///
 /// # To add a command
 ///

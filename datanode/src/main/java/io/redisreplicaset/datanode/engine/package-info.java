@@ -10,7 +10,7 @@
 /// server supplies. One event-loop iteration runs the requests of all ready connections, then
 /// [Scheduler#endOfIteration].
 ///
-/// This package wires the subpackages of the first table, each of which may use those above it. Larger features are
+/// This package wires the subpackages of the table, each of which may use those above it. Larger features are
 /// built on it, and each may depend only on those listed below it:
 ///
 /// ```
@@ -36,16 +36,7 @@
 /// | `dispatch` | Looks up, admits and executes requests and scripts |
 /// | `clients` | Clients that wait, time out, or are handed off to the next master |
 ///
-/// | file | responsibility |
-/// |---|---|
-/// | [Engine] | runs clients' requests |
-/// | [Sessions] | the entry point for client connections |
-/// | [StreamApplier] | the entry point for replicated commands |
-/// | [Scheduler] | the entry point for the event loop: the work between requests |
-/// | `Cron`, `Iteration` | periodic work; the state of the current iteration |
-/// | `EngineControl` | engine operations for commands: CLIENT PAUSE, INFO, DEBUG, SHUTDOWN |
-/// | [EngineCore], [EngineWiring] | create the shared state; create and connect the components |
-/// | [ConfigChanges] | applies settings at startup and on CONFIG SET; CONFIG REWRITE |
+/// Start with [Engine], [Sessions], [StreamApplier] and [Scheduler].
 @NullMarked
 package io.redisreplicaset.datanode.engine;
 

@@ -25,10 +25,7 @@
 /// The login does not encrypt later traffic or protect it from an on-path attacker: the network must do that.
 /// `docs/development/node-protocol.md` is the specification.
 ///
-/// | file | duty |
-/// |---|---|
-/// | [InternalPassword] | the secret that the coordinator and data nodes share, and clients lack |
-/// | [LoginCall], [LoginChallenge] | the client side and the server side of a login |
+/// Start with [LoginCall] and [LoginChallenge].
 @NullMarked
 package io.redisreplicaset.datanode.login;
 

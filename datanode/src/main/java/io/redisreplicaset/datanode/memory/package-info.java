@@ -3,24 +3,6 @@
 /// The garbage collector never scans this memory, so pauses do not grow with the data. Only the main thread writes.
 /// Other threads read a point-in-time [SnapshotView] while the main thread keeps running.
 ///
-/// | file | duty |
-/// |---|---|
-/// | [Memory] | the main thread's API: reads, writes, allocations, snapshots, defragmentation |
-/// | [SnapshotView] | the data of a snapshot, for another thread |
-/// | [DataReader] | the read interface shared by live data and snapshots |
-/// | `Allocator`, `SizeClasses` | allocations by size class in spans of 64 KiB, larger ones as runs of spans |
-/// | `Region` | the main thread's bounds-checked reads and writes |
-/// | `Spans`, `SpanTable` | which spans are free, which are resident; per-span metadata |
-/// | `SharedRuns` | large values that sockets, the replication stream or the AOF still read |
-/// | `PagePrefaulter` | chooses the pages that a background thread prefaults |
-/// | `CopyOnWriteBlocks` | copy-on-write copies of 4 KiB blocks |
-/// | `AddressSpace` | the address space: data, span table and block directory; committed in steps |
-/// | `Reservation` | a reserved range of virtual memory |
-/// | `MappedReservation`, `LinuxMemory` | a reservation on Linux, and its system calls |
-/// | `ArenaReservation` | a reservation on other systems |
-/// | [LittleEndian] | integers in byte arrays, in the off-heap byte order |
-/// | [MemoryRefusedException], [SnapshotEndedException] | out of memory; a read after the snapshot ended |
-///
 /// # Addresses, references, allocations
 ///
 /// ```

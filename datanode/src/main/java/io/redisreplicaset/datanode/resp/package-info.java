@@ -5,17 +5,7 @@
 ///
 /// @see <a href="https://redis.io/docs/latest/develop/reference/protocol-spec/">Redis serialization protocol</a>
 ///
-/// | file | duty |
-/// |---|---|
-/// | [RequestParser], [Request] | parses requests; one request |
-/// | `OffHeapReceiver`, `OffHeapArgument` | receives large arguments off-heap; one such argument |
-/// | [RequestBatch], [PrefetchHook] | parses pipelined requests ahead; the hook that prefetches for them |
-/// | [LookAheadParser] | parses a replication stream or an AOF in such batches |
-/// | [RespWriter], [RespOverflowException] | encodes replies; a reply that is too large |
-/// | [MapWriter] | writes a map and counts its fields |
-/// | [ReplyParser], [RespValue] | parses replies; one parsed reply |
-/// | [RespLimits], [RespProtocolException] | input limits; a protocol violation |
-/// | [ServerVersion] | the versions that the server reports to clients and scripts |
+/// Start with [RequestParser] and [RespWriter].
 @NullMarked
 package io.redisreplicaset.datanode.resp;
 

@@ -13,17 +13,7 @@
 /// | `admin` | The admin port: probes and Prometheus metrics |
 /// | `sentinel` | Sentinel mode, and the Sentinel port of a replica set member |
 ///
-/// | file | responsibility |
-/// |---|---|
-/// | [DataNodeMain], `CommandLine` | entry point; argument parsing |
-/// | `DataNode` | creates and connects all components |
-/// | `DataServices` | creates the snapshot and replication components |
-/// | `HashSeed` | chooses the secret of the hash tables |
-/// | `ScratchNode` | creates the throwaway master of the JIT warm-up |
-/// | `NodeServerState` | server state for the checks before a command |
-/// | `NodeHistory` | connects the AOF to replication and membership |
-/// | `TlsService` | configures TLS at startup, on CONFIG SET, and when its files change |
-/// | `ServerInfoSection` | process fields of INFO |
+/// Start with [DataNodeMain].
 @NullMarked
 package io.redisreplicaset.datanode.server;
 

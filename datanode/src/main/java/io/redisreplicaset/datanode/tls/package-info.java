@@ -7,15 +7,7 @@
 ///                                        '--- TlsReloader ----'
 /// ```
 ///
-/// | file | responsibility |
-/// |---|---|
-/// | [TlsOptions], [TlsFiles] | the TLS settings; the contents of their files at one moment |
-/// | [TlsContext] | validated settings and files, ready for connections |
-/// | [TlsReloader] | holds the active context and reloads it when the files change |
-/// | [SourceTls] | TLS to an external replication source, configured by the coordinator |
-/// | `Identity` | a certificate chain with its private key |
-/// | `Pem`, `PrivateKeys` | PEM parsing; private key formats |
-/// | `CipherList` | OpenSSL cipher list syntax |
+/// Start with [TlsContext].
 @NullMarked
 package io.redisreplicaset.datanode.tls;
 

@@ -13,21 +13,6 @@
 /// | `standby` | Answers heartbeats and the operator while the main thread is busy |
 /// | `listener` | The listening sockets |
 /// | `link` | Connections between servers: replication, heartbeats, Sentinel and MIGRATE |
-///
-/// | file | responsibility |
-/// |---|---|
-/// | [MainEventLoop] | the main event loop |
-/// | `IdlePolling` | polls before the loop sleeps |
-/// | [ReadCoalescing] | when the loop may pause so that requests accumulate |
-/// | [IoThreads], [MainThreadQueue] | `io-threads`; their queue |
-/// | [QueryBufferPool] | reuses the arrays of query buffers |
-/// | [ReplyBatch] | flushes the small replies of an event-loop iteration together |
-/// | [SharedReadBuffer] | one read buffer for all connections of a loop |
-/// | [OutgoingConnection] | resolves, connects and closes every connection that this process opens |
-/// | [MemberConnection], `ReplyDeadline` | adds the login and the timeouts for another data node; measures silence |
-/// | [PrewarmedConnections] | TLS connections to the next master, opened ahead of a switchover |
-/// | [TransportKind], `EpollHandler` | epoll, io_uring or NIO; keeps half-closed sockets in epoll |
-/// | `StandbyThread` | the thread that answers while the main thread is busy |
 @NullMarked
 package io.redisreplicaset.datanode.transport;
 

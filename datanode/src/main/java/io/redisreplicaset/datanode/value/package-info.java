@@ -1,28 +1,7 @@
 /// The collection types: lists, sets, hashes, sorted sets and streams. Each class modifies, copies, defragments and
 /// frees its type. (Strings are stored in their key's record: see `keyspace`.)
 ///
-/// | file | responsibility |
-/// |---|---|
-/// | [ListValue], [SetValue], [HashValue], [SortedSetValue], [StreamValue] | the types |
-/// | [CollectionValue] | their base class: encoding changes, copying, incremental freeing and defragmentation |
-/// | [ElementIterator] | iterates over live or snapshot elements, for RDB, copies and digests |
-/// | [StoredBytes] | a zero-copy view of an element or string |
-/// | [Encoding] | internal encodings and their names in OBJECT ENCODING |
-/// | [EncodingLimits] | size limits of the compact encodings |
-/// | [RangeBound] | a range bound in a sorted set |
-/// | [ValueParts] | dependencies shared by all values |
-/// | `ElementTable`, `ElementRecord` | the hash table of a large collection; one element in it |
-/// | [StreamId], [StreamEntries], [StreamTrim] | an entry id; entry iteration; trimming rules |
-/// | [ConsumerGroup] | a consumer group and its pending entries list (PEL) |
-/// | [StreamReader], [GroupReader], [ConsumerReader], [PendingEntry], [StreamNode] | read-only views of streams |
-/// | [IdempotencyTable], [IdempotencyReader] | a stream's idempotent IDs; their read-only view |
-/// | [IdempotentId], [IdempotencyHeader] | one such ID; the limits and counters |
-/// | [StreamRestorer] | restores a stream from an RDB |
-/// | `StreamNodeTree`, `GroupCompaction` | stream nodes; group defragmentation |
-/// | `OptionalTree`, `RecordIterator`, `NamedRecordLayout` | lazily allocated trees; their iterator; named records |
-/// | `ExpiringFields`, `RandomFieldSampler` | hashes with field TTLs; random sampling of unexpired fields |
-/// | `Intset`, `PackedScore` | the intset encoding; a score in a listpack |
-/// | [ListNodeIterator] | reads a large list one listpack at a time |
+/// Start with [ListValue], [SetValue], [HashValue], [SortedSetValue] and [StreamValue].
 ///
 /// These objects are lightweight views of off-heap bytes, built on those of `structure`. A caller that empties a value
 /// must delete its key; only streams may be empty.

@@ -9,14 +9,7 @@
 ///
 /// The stored profile is the only state, so a coordinator may crash after any step.
 ///
-/// | file | duty |
-/// |---|---|
-/// | [RuntimeConfig], [AclUser] | the configuration that is stored and sent; one ACL user in it |
-/// | [ProfileText] | the text format that data nodes read |
-/// | [DesiredRuntimeConfig], [ProfileNode] | the desired configuration; the observed state of one data node |
-/// | [ProfilePlanner], [ProfileStep] | decides the next step; that step |
-/// | [ConfigChange] | a change that a data node may reject |
-/// | `Rotation` | password rotation |
+/// Start with [ProfilePlanner].
 @NullMarked
 package io.redisreplicaset.operator.profile;
 

@@ -35,21 +35,7 @@
 /// | `recovery` | Adopts the pods, PVCs and Secrets of an earlier set |
 /// | `sharded` | Sharded sets: their shards, entry Service and status |
 ///
-/// | file | responsibility |
-/// |---|---|
-/// | [SetReconciler], `ReconcileContext` | the controller; dependencies shared by all sets |
-/// | `ReconcileSteps`, `StatusSteps` | the steps of a reconcile; those that need a view of the data nodes |
-/// | `SetComponents` | wires the components of one set |
-/// | `NewPods` | the pod that a data node would get now |
-/// | `WatchedSets`, `WatchedSet` | the sets that this process manages; per-set state between reconciles |
-/// | `KubernetesSetRuntime` | the coordinator's runtime on Kubernetes |
-/// | `CreationQueue` | limits how many new sets are reconciled at once |
-/// | `FailoverGuard` | fails over while a reconcile is stuck |
-/// | `StandbyWatch`, [Takeover] | a standby's assessment of one set; when it takes the lease |
-/// | `SetStatusWriter` | completes and writes the status |
-/// | `SpecRejection` | reports an invalid spec in the status |
-/// | `AttemptEnd` | detects the end and outcome of a failover attempt |
-/// | `ResourceRequests` | default requests of a new set, and the warning for pods without any |
+/// Start with [SetReconciler].
 @NullMarked
 package io.redisreplicaset.operator.reconcile;
 

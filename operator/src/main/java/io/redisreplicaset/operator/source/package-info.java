@@ -5,14 +5,7 @@
 /// therefore stateless: each decision depends only on the resource and the master's current report, so an operator may
 /// crash at any point, and two concurrent operators agree. See `docs/import.md`.
 ///
-/// | file | duty |
-/// |---|---|
-/// | [DesiredSource] | the desired state: `spec.source` and two annotations |
-/// | [SourceAccess] | the source's address and credentials, encoded for a data node |
-/// | [SourcePlanner], [SourcePlan] | decides the next command for the master; that decision |
-/// | [SavedCutover] | when a cut-over is final |
-/// | [SourceStatusReport] | the state and message shown in the status |
-/// | [TlsAdvice] | the remedy for a TLS error |
+/// Start with [SourcePlanner].
 @NullMarked
 package io.redisreplicaset.operator.source;
 

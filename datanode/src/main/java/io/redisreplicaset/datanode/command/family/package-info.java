@@ -1,8 +1,6 @@
 /// Assembles all command families.
 ///
-/// | file | responsibility |
-/// |---|---|
-/// | [AllCommands] | builds a data node's command table, and the command list for ACL rules |
+/// Start with [AllCommands].
 @NullMarked
 package io.redisreplicaset.datanode.command.family;
 

@@ -9,17 +9,7 @@
 /// clients share an fsync. The main thread blocks on the disk only at startup, at shutdown, and when the AOF is
 /// disabled.
 ///
-/// | file | what |
-/// |---|---|
-/// | [AppendOnlyFile] | the entry point: commands, settings, event-loop hooks and INFO |
-/// | [AofHistory] | the AOF's interface to replication |
-/// | `AofWriter` | schedules writes and fsyncs, and handles disk errors |
-/// | `DiskHealth` | decides whether writes proceed, wait, or are rejected |
-/// | `DiskJobs` | runs jobs on the disk thread, one at a time |
-/// | `AofRewrites` | schedules and runs AOF rewrites |
-/// | `AofReplay`, `PartReplay` | replays the whole AOF; replays one of its files |
-/// | [AofStartupLoader] | chooses the files to load at startup, and prepares the AOF before serving |
-/// | `AofReload` | DEBUG LOADAOF |
+/// Start with [AppendOnlyFile].
 @NullMarked
 package io.redisreplicaset.datanode.engine.aof;
 

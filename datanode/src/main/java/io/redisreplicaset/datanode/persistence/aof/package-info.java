@@ -6,16 +6,7 @@
 ///   appendonly.aof.7.incr.aof     the commands since then, and annotations: lines that begin with #
 /// ```
 ///
-/// | file | duty |
-/// |---|---|
-/// | [Manifest], [ManifestText] | the list of parts; its text format |
-/// | `AofCommitSearch` | finds a commit record inside an incomplete command, which proves a corrupt length |
-/// | [AofCommitRecord], [AofCommitWriter], `AofCommitReader` | commit records: replication offset and checksum |
-/// | `WriteHeader`, [TornTailDetector] | the annotation before each write; distinguishes a torn tail from corruption |
-/// | [CommandReader] | reads the commands of one part |
-/// | [CommandWriter], `StreamRebuild` | write the data set as commands |
-/// | [AofFormatException] | a corrupt part or manifest |
-/// | `DeletedPendingIds` | a stream's pending entries whose messages were deleted |
+/// Start with [Manifest], [CommandReader] and [CommandWriter].
 @NullMarked
 package io.redisreplicaset.datanode.persistence.aof;
 

@@ -26,17 +26,7 @@
 /// If this node cannot apply the data it receives, it needs a full sync and will probably fail again.
 /// [io.redisreplicaset.datanode.replication.replica.ApplyFailures] sets the backoff for that case.
 ///
-/// | file | duty |
-/// |---|---|
-/// | [UpstreamLink] | the state machine: connects, disconnects and retries |
-/// | [LinkState], [LinkEvent] | its states; its inputs |
-/// | [LinkAction], `LinkActions` | one output; all outputs for one event |
-/// | [LinkCommand] | a command to the upstream |
-/// | `Handshake`, [HandshakeParameters] | the replication handshake; this node's parameters for it |
-/// | `PsyncReply` | the upstream's reply to PSYNC |
-/// | [LineReader], [SnapshotReader] | find the end of a line, and of the snapshot, in chunked input |
-/// | [StreamReader] | splits the replication stream into requests |
-/// | `ApplyFailures` | the last failure to apply data, and the backoff |
+/// Start with [UpstreamLink].
 @NullMarked
 package io.redisreplicaset.datanode.replication.replica;
 

@@ -1,10 +1,6 @@
 /// Sentinel mode, and the Sentinel port of a replica set member.
 ///
-/// | file | responsibility |
-/// |---|---|
-/// | [SentinelService] | `--sentinel`: runs the Sentinel state machine |
-/// | `SentinelConf`, `ScriptProcesses` | the `sentinel.conf`; script processes |
-/// | [SentinelPort] | Sentinel emulation on a replica set member |
+/// Start with [SentinelService] and [SentinelPort].
 @NullMarked
 package io.redisreplicaset.datanode.server.sentinel;
 

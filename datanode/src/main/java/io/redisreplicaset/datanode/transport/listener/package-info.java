@@ -1,8 +1,6 @@
 /// The listening sockets, which pass each new connection to a session, the proxy or the standby thread.
 ///
-/// | file | responsibility |
-/// |---|---|
-/// | [Listeners], `BindAddress` | the listening sockets; `bind` |
+/// Start with [Listeners].
 @NullMarked
 package io.redisreplicaset.datanode.transport.listener;
 

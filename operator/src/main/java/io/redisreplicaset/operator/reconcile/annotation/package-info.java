@@ -1,10 +1,6 @@
 /// The commands that users give by annotation.
 ///
-/// | file | responsibility |
-/// |---|---|
-/// | [SourceReconciler] | the Secrets and annotations of `spec.source` |
-/// | [SnapshotCommand] | the VolumeSnapshot request annotation |
-/// | [AnnotationCommands] | one-shot command annotations |
+/// Start with [AnnotationCommands] and [SourceReconciler].
 @NullMarked
 package io.redisreplicaset.operator.reconcile.annotation;
 

@@ -3,12 +3,7 @@
 /// Bit 0 is the most significant bit of the first byte. Strings are read and modified in place; those longer than a few
 /// kilobytes are processed in chunks.
 ///
-/// | file | responsibility |
-/// |---|---|
-/// | [BitCommands] | GETBIT, SETBIT and shared code |
-/// | `BitSearch`, `BitopCommand` | BITCOUNT and BITPOS; BITOP |
-/// | `BitFieldCommands`, `BitField` | BITFIELD; one of its integer types |
-/// | `BitParts` | counts and finds bits, reading the string in chunks |
+/// Start with [BitCommands].
 @NullMarked
 package io.redisreplicaset.datanode.command.family.bits;
 

@@ -1,12 +1,6 @@
 /// Connection commands: authentication, database selection, protocol version and CLIENT.
 ///
-/// | file | responsibility |
-/// |---|---|
-/// | [ConnectionCommands] | AUTH, HELLO, SELECT, PING and similar |
-/// | `InternalAuthCommand` | challenge-response authentication of internal users |
-/// | `ClientCommands` | CLIENT: lists, names, kills and pauses clients |
-/// | `ClientFilter` | the filters of CLIENT LIST and CLIENT KILL |
-/// | `TrackingCommands`, `TrackingOptions` | CLIENT TRACKING and related subcommands; parses its options |
+/// Start with [ConnectionCommands].
 @NullMarked
 package io.redisreplicaset.datanode.command.family.connection;
 

@@ -2,12 +2,7 @@
 ///
 /// [HyperLogLog] implements the algorithm and the format, independently of the keyspace.
 ///
-/// | file | responsibility |
-/// |---|---|
-/// | [HyperLogLogCommands] | the commands |
-/// | `HyperLogLog` | the sparse and dense encodings and their operations |
-/// | `ElementHash`, `Cardinality` | hashes an element to a register; the cardinality estimator |
-/// | `SelfTest` | PFSELFTEST |
+/// Start with [HyperLogLogCommands].
 @NullMarked
 package io.redisreplicaset.datanode.command.family.hyperloglog;
 

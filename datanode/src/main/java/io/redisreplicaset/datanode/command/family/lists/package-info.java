@@ -1,10 +1,6 @@
 /// List commands.
 ///
-/// | file | responsibility |
-/// |---|---|
-/// | [ListCommands] | adding, reading and editing elements |
-/// | `ListPops`, `ListMoves` | pop and move commands, including their blocking variants |
-/// | `ListSearch` | search by value, for LPOS, LREM and LINSERT |
+/// Start with [ListCommands].
 @NullMarked
 package io.redisreplicaset.datanode.command.family.lists;
 

@@ -1,8 +1,6 @@
 /// Pub/Sub commands.
 ///
-/// | file | responsibility |
-/// |---|---|
-/// | [PubSubCommands] | SUBSCRIBE, PUBLISH and PUBSUB, and their shard channel variants |
+/// Start with [PubSubCommands].
 @NullMarked
 package io.redisreplicaset.datanode.command.family.pubsub;
 

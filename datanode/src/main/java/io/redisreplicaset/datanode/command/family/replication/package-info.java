@@ -1,9 +1,6 @@
 /// Replication commands: REPLICAOF, PSYNC, WAIT, ROLE and REPLICASET.
 ///
-/// | file | responsibility |
-/// |---|---|
-/// | [ReplicationCommands] | registers all replication commands |
-/// | `WaitAofCommand` | WAITAOF |
+/// Start with [ReplicationCommands].
 @NullMarked
 package io.redisreplicaset.datanode.command.family.replication;
 

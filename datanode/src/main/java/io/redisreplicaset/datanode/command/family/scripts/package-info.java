@@ -1,9 +1,6 @@
 /// Scripting and function commands.
 ///
-/// | file | responsibility |
-/// |---|---|
-/// | [ScriptCommands] | EVAL, EVALSHA and SCRIPT |
-/// | [FunctionCommands], `FunctionList` | FCALL and FUNCTION; the replies of FUNCTION LIST and FUNCTION STATS |
+/// Start with [ScriptCommands] and [FunctionCommands].
 @NullMarked
 package io.redisreplicaset.datanode.command.family.scripts;
 

@@ -1,8 +1,6 @@
 /// The commands of a Sentinel port.
 ///
-/// | file | responsibility |
-/// |---|---|
-/// | [SentinelCommands] | SENTINEL, and Sentinel's INFO, ROLE, PUBLISH and SHUTDOWN; reuses the other commands |
+/// Start with [SentinelCommands].
 @NullMarked
 package io.redisreplicaset.datanode.command.family.sentinel;
 

@@ -1,10 +1,6 @@
 /// Set commands.
 ///
-/// | file | responsibility |
-/// |---|---|
-/// | [SetCommands] | SADD, SREM, SISMEMBER and similar |
-/// | `SetAlgebra` | SINTER, SUNION, SDIFF and their variants |
-/// | `SetRandomCommands` | SPOP and SRANDMEMBER |
+/// Start with [SetCommands].
 @NullMarked
 package io.redisreplicaset.datanode.command.family.sets;
 

@@ -1,13 +1,6 @@
 /// Sorted set commands.
 ///
-/// | file | responsibility |
-/// |---|---|
-/// | [SortedSetCommands] | ZSCORE, ZRANK, ZREM and similar |
-/// | `ZaddCommand` | ZADD and ZINCRBY |
-/// | `SortedSetRanges`, `RangeQuery` | ZRANGE and other range commands; parses their ranges |
-/// | `SortedSetPops` | ZPOPMIN, ZPOPMAX, ZMPOP and their blocking variants |
-/// | `SortedSetAlgebra` | ZINTER, ZUNION, ZDIFF and their variants |
-/// | `MemberReply` | writes members to a reply, with or without scores |
+/// Start with [SortedSetCommands].
 @NullMarked
 package io.redisreplicaset.datanode.command.family.sortedsets;
 

@@ -1,8 +1,6 @@
 /// MULTI, EXEC, DISCARD, WATCH.
 ///
-/// | file | duty |
-/// |---|---|
-/// | [TransactionCommands] | all of them |
+/// Start with [TransactionCommands].
 @NullMarked
 package io.redisreplicaset.datanode.command.family.transactions;
 
