@@ -54,7 +54,7 @@ final class LocalClusterImportIT {
             source.replica().ask("CLUSTER", "SETSLOT", "0", "MIGRATING", RealRedisCluster.id(source.second()));
             set.awaitPrinted("A slot is migrating");
             source.replica().ask("CLUSTER", "SETSLOT", "0", "STABLE");
-            cutOver(set);
+            ImportSteps.cutOver(set, spec("redisreplicaset.io/cutover: safe"), "all nodes of the source refuse writes");
 
             set.awaitPrinted("1 shard serves all slots");
             for (int i = 0; i < KEYS.size(); i++) {
@@ -94,18 +94,6 @@ final class LocalClusterImportIT {
         String next = awaitReply(set, "cache-s0-", "INFO", "replicaset").contains("name:cache-s0-0") ? "1" : "0";
         set.save(spec("cache-s0.redisreplicaset.io/switchover-to: cache-s0-" + next));
         awaitReply(set, "name:cache-s0-" + next, "INFO", "replicaset");
-    }
-
-    /// The check of the source may time out on a stalling machine. Saving the file repeats the request.
-    private void cutOver(RunningSet set) throws IOException {
-        for (int attempt = 0; !set.hasPrinted("all nodes of the source refuse writes"); attempt++) {
-            assertThat(attempt).as("%s", set).isLessThan(10);
-            set.skipOutput();
-            set.save(spec("redisreplicaset.io/cutover: safe") + "# " + attempt);
-            set.awaitThat(
-                    "an end of the cut-over",
-                    () -> set.hasPrinted("all nodes of the source refuse writes") || set.hasPrinted("CutoverFailed"));
-        }
     }
 
     /// Repeats a command on the master of shard 0 until its reply contains `part`.

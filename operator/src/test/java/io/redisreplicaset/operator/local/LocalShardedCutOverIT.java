@@ -54,13 +54,7 @@ final class LocalShardedCutOverIT {
         RunningSet west = start("west", spec(1, "", source));
         west.awaitPrinted("The shards follow all masters");
 
-        // The check of the source may time out on a stalling machine. Saving the file repeats the request.
-        for (int attempt = 0; !west.hasPrinted(CUT_OVER); attempt++) {
-            assertThat(attempt).as("%s", west).isLessThan(10);
-            west.skipOutput();
-            west.save(spec(1, "redisreplicaset.io/cutover: safe", source) + "# " + attempt);
-            west.awaitThat("an end", () -> west.hasPrinted(CUT_OVER) || west.hasPrinted("CutoverFailed"));
-        }
+        ImportSteps.cutOver(west, spec(1, "redisreplicaset.io/cutover: safe", source), CUT_OVER);
         west.awaitPrinted("2 shards serve all slots");
 
         for (int shard = 0; shard < KEYS.size(); shard++) {
