@@ -278,6 +278,10 @@ recovery-matrix: image ## Check each cell of the recovery table in docs/durabili
 lint: toolchain ## Check formatting, comments and scripts; change nothing.
 	@config/test/run lint
 
+.PHONY: docs
+docs: toolchain ## Build the manual as a searchable site in target/site.
+	@config/docs/build
+
 .PHONY: format
 format: toolchain ## Format the sources.
 	@$(MVN) -q spotless:apply

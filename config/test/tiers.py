@@ -134,6 +134,7 @@ def lint(installation: Future[bool] | None = None) -> None:
         if installation:
             installation.result()  # the script linters use the same caches of micromamba and Go
         check(directory, "scripts", ["config/test/scripts"], MISSING_TOOL)
+        check(directory, "docs", ["config/docs/build"], MISSING_TOOL)
         check(directory, "test-runner", [sys.executable, "-B", "-m", "unittest", "discover", "-qbs", "config/test"])
 
 
