@@ -2,7 +2,7 @@ package io.redisreplicaset.datanode.check;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.linux.PlainReason;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
 import io.redisreplicaset.datanode.replication.replica.Handshake;
 import io.redisreplicaset.datanode.replication.replica.HandshakeParameters;

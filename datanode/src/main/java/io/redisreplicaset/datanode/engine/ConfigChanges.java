@@ -15,7 +15,7 @@ import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.engine.state.ClientState;
 import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.linux.PlainReason;
 import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
 import io.redisreplicaset.datanode.value.EncodingLimits;
 import java.io.IOException;

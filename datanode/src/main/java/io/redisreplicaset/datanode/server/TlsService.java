@@ -11,7 +11,7 @@ import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.port.InfoSource;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.engine.state.NodeIdentity;
-import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.linux.PlainReason;
 import io.redisreplicaset.datanode.server.files.TimedFileTask;
 import io.redisreplicaset.datanode.server.process.SystemMemory;
 import io.redisreplicaset.datanode.tls.TlsContext;

@@ -2,7 +2,7 @@ package io.redisreplicaset.datanode.tls;
 
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directive;
-import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.linux.PlainReason;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.Principal;

@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.tls;
 
-import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.linux.PlainReason;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;

@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.tls;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directive;
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.linux.PlainReason;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.transport;
 
 import io.redisreplicaset.datanode.engine.port.Clock;
-import io.redisreplicaset.datanode.polling.BusyPoll;
-import io.redisreplicaset.datanode.polling.PollBackoff;
+import io.redisreplicaset.datanode.linux.BusyPoll;
+import io.redisreplicaset.datanode.linux.PollBackoff;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.slots.ShardLink;
-import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.linux.PlainReason;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.LatencyAllowance;
 import io.redisreplicaset.datanode.server.process.SystemClock;

@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.persistence.disk;
 
-import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.linux.PlainReason;
 import java.io.IOException;
 
 /// Describes a disk error with the operating system's text, such as `No space left on device`.

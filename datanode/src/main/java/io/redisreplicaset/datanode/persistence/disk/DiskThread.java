@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.persistence.disk;
 
-import io.redisreplicaset.datanode.polling.BusyPoll;
+import io.redisreplicaset.datanode.linux.BusyPoll;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;

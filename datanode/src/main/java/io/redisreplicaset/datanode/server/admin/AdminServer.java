@@ -2,7 +2,7 @@ package io.redisreplicaset.datanode.server.admin;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.linux.PlainReason;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;

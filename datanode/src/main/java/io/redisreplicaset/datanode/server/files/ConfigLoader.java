@@ -4,7 +4,7 @@ import io.redisreplicaset.datanode.config.ConfigErrors;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.ConfigText;
 import io.redisreplicaset.datanode.config.SettingsBuilder;
-import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.linux.PlainReason;
 import io.redisreplicaset.datanode.text.GlobPattern;
 import io.redisreplicaset.datanode.text.LosslessUtf8;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.server.files;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.linux.PlainReason;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.text.LosslessUtf8;
 import java.io.IOException;

@@ -14,7 +14,7 @@ import io.redisreplicaset.datanode.config.Profile;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.engine.state.RuntimeStateReplicator;
-import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.linux.PlainReason;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.server.process.SystemMemory;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Profile;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.linux.PlainReason;
 import io.redisreplicaset.datanode.server.files.TimedFileTask;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.server.member;
 
 import io.redisreplicaset.datanode.engine.member.SavedState;
-import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.linux.PlainReason;
 import io.redisreplicaset.datanode.server.files.TimedFileTask;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.io.IOException;

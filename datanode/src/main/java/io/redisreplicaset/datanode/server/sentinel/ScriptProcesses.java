@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.server.sentinel;
 
 import io.redisreplicaset.datanode.engine.port.NodeLog;
-import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.linux.PlainReason;
 import io.redisreplicaset.datanode.sentinel.SentinelMachine;
 import java.io.IOException;
 import java.nio.file.Path;

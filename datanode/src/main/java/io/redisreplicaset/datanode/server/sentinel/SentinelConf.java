@@ -8,7 +8,7 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
-import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.linux.PlainReason;
 import io.redisreplicaset.datanode.sentinel.SentinelDisk;
 import io.redisreplicaset.datanode.sentinel.SentinelFile;
 import io.redisreplicaset.datanode.server.files.ConfigOnDisk;

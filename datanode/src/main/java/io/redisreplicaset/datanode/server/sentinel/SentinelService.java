@@ -13,7 +13,7 @@ import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
-import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.linux.PlainReason;
 import io.redisreplicaset.datanode.sentinel.Address;
 import io.redisreplicaset.datanode.sentinel.SentinelEffect;
 import io.redisreplicaset.datanode.sentinel.SentinelMachine;

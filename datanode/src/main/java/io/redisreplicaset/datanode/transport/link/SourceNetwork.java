@@ -9,7 +9,7 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.replica.UpstreamConnection;
 import io.redisreplicaset.datanode.engine.source.SourcePorts;
-import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.linux.PlainReason;
 import io.redisreplicaset.datanode.source.SourceAccess;
 import io.redisreplicaset.datanode.tls.SourceTls;
 import io.redisreplicaset.datanode.transport.MainEventLoop;

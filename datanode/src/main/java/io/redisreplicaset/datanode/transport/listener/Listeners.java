@@ -19,7 +19,7 @@ import io.redisreplicaset.datanode.config.ReplicaSetTlsMode;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.Sessions;
 import io.redisreplicaset.datanode.engine.member.BusyResponder;
-import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.linux.PlainReason;
 import io.redisreplicaset.datanode.transport.IoThreads;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
 import io.redisreplicaset.datanode.transport.SharedReadBuffer;

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.transport.socket;
 
 import io.netty.util.NetUtil;
-import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.linux.PlainReason;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;

@@ -15,7 +15,7 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.AttributeKey;
 import io.netty.util.ReferenceCountUtil;
 import io.redisreplicaset.datanode.config.ReplicaSetTlsMode;
-import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.linux.PlainReason;
 import io.redisreplicaset.datanode.transport.socket.ChannelActions;
 import io.redisreplicaset.datanode.transport.socket.ConnectionAddresses;
 import java.io.IOException;

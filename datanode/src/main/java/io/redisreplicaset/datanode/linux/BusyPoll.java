@@ -1,4 +1,4 @@
-package io.redisreplicaset.datanode.polling;
+package io.redisreplicaset.datanode.linux;
 
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;

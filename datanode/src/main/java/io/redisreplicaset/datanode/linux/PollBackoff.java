@@ -1,4 +1,4 @@
-package io.redisreplicaset.datanode.polling;
+package io.redisreplicaset.datanode.linux;
 
 /// Decides whether a thread polls for work before it sleeps. Unsuccessful polls back off exponentially, so an
 /// idle node uses almost no CPU.

@@ -1,4 +1,4 @@
-package io.redisreplicaset.datanode.failure;
+package io.redisreplicaset.datanode.linux;
 
 import java.io.EOFException;
 import java.io.FileNotFoundException;

@@ -1,4 +1,4 @@
-package io.redisreplicaset.datanode.failure;
+package io.redisreplicaset.datanode.linux;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

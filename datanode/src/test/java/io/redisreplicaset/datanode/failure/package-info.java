@@ -1,4 +1,0 @@
-@NullMarked
-package io.redisreplicaset.datanode.failure;
-
-import org.jspecify.annotations.NullMarked;

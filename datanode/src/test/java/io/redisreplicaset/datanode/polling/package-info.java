@@ -1,4 +1,0 @@
-@NullMarked
-package io.redisreplicaset.datanode.polling;
-
-import org.jspecify.annotations.NullMarked;
