@@ -43,7 +43,8 @@ build: toolchain ## Build both modules and the two launchers, without tests.
 	@$(MVN) -q package $(SKIP_TESTS)
 	@if config/toolchain/fetch --check python; then \
 	  config/image/aot "$$(config/jdk25)" "$(CURDIR)/datanode/target/dist/lib" rrs-node config/image/training/rrs-node && \
-	  config/image/aot "$$(config/jdk25)" "$(CURDIR)/operator/target/dist/lib" rrs config/image/training/rrs; \
+	  { config/image/aot "$$(config/jdk25)" "$(CURDIR)/operator/target/dist/lib" rrs config/image/training/rrs || \
+	    echo 'rrs gets no AOT cache, and starts more slowly.'; }; \
 	else echo 'Without Python 3.10 the programs get no AOT cache, and start more slowly.'; fi
 	@touch $(BUILT)
 
