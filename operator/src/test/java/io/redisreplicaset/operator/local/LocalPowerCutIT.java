@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// With durability QuorumFsync, a set whose data nodes are all killed at once recovers by itself with every
-/// acknowledged write. With `appendfsync everysec` it keeps the writes before its last periodic fsync, and
-/// `AofCrashTest` checks in virtual time that this loses at most one second. `make power-cuts` runs the long version.
+/// acknowledged write. With `appendfsync everysec` it keeps the writes that `WAITAOF` has confirmed, and
+/// `AofCrashTest` checks in virtual time that it loses at most one second. `make power-cuts` runs the long version.
 ///
 /// SIGKILL leaves the page cache intact. `PowerCutSimTest` and the data node's `AofCrashTest` cover the loss of data
 /// that was not fsynced.
