@@ -49,11 +49,11 @@ jobs:
       - name: Push the images that passed the cluster tests
         run: |
           for image in redisreplicaset-node redisreplicaset-operator; do
-            skopeo copy "docker-archive:target/$image.tar" "docker://$REGISTRY/$image:$VERSION"
+            skopeo copy "docker-archive:target/$image.tar" "docker://${REGISTRY%/}/$image:$VERSION"
           done
       - name: Push the chart, with these images as its defaults
         run: |
-          yq -i ".image.repository = \"$REGISTRY/redisreplicaset-operator\"" "$CHART/values.yaml"
-          yq -i ".dataNode.image = \"$REGISTRY/redisreplicaset-node:$VERSION\"" "$CHART/values.yaml"
+          yq -i ".image.repository = \"${REGISTRY%/}/redisreplicaset-operator\"" "$CHART/values.yaml"
+          yq -i ".dataNode.image = \"${REGISTRY%/}/redisreplicaset-node:$VERSION\"" "$CHART/values.yaml"
           helm package "$CHART"
-          helm push "redisreplicaset-operator-$VERSION.tgz" "oci://$REGISTRY/charts"
+          helm push "redisreplicaset-operator-$VERSION.tgz" "oci://${REGISTRY%/}/charts"

@@ -13,6 +13,7 @@ from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 from fnmatch import fnmatchcase
 from pathlib import Path
+from typing import get_type_hints
 
 import results
 import tiers
@@ -46,6 +47,11 @@ class Entry:
     finished: str
     commit: str
 
+    def __post_init__(self) -> None:
+        for name, expected in get_type_hints(Entry).items():
+            if type(value := getattr(self, name)) is not expected:
+                raise TypeError(f"{name}: expected {expected.__name__}, got {value!r}")
+
 
 def _git(project: Path, *arguments: str) -> str:
     try:
@@ -60,9 +66,10 @@ def _is_source(path: str) -> bool:
     return bool(path) and not any(fnmatchcase(path, pattern) for pattern in NOT_SOURCE)
 
 
-def source_tree(project: Path) -> str:
+def source_tree(project: Path, ignore_untracked: bool = False) -> str:
     """Hashes the names, modes and contents of the source files, which must all be committed."""
-    status = _git(project, "status", "--porcelain", "-z", "--no-renames", "--untracked-files")
+    untracked = "no" if ignore_untracked else "all"
+    status = _git(project, "status", "--porcelain", "-z", "--no-renames", f"--untracked-files={untracked}")
     if changed := [line[3:] for line in status.split("\0") if _is_source(line[3:])]:
         raise RecordError(f"{changed[0]} has uncommitted changes: commit or remove them")
     files = _git(project, "ls-tree", "-rz", "HEAD").split("\0")
@@ -70,9 +77,15 @@ def source_tree(project: Path) -> str:
     return hashlib.sha256("\0".join(sources).encode()).hexdigest()[:16]
 
 
+def _text(path: Path) -> str:
+    return path.read_text(encoding="utf-8-sig", errors="replace") if path.exists() else ""
+
+
 def _read(path: Path) -> list[Entry]:
     entries = []
-    for number, line in enumerate(path.read_text(encoding="utf-8").splitlines() if path.exists() else [], start=1):
+    for number, line in enumerate(_text(path).splitlines(), start=1):
+        if not line.strip():
+            continue
         try:
             entries.append(Entry(**json.loads(line)))
         except (TypeError, ValueError) as error:
@@ -107,14 +120,16 @@ class Record:
             raise RecordError(f"{tier.name} did not run completely: see the summary")
 
     def add(self, part: results.TierResult, seed: int) -> None:
-        if source_tree(self.project) != self.tree:
+        # The build is over, so a file that a test has left behind is not source.
+        if source_tree(self.project, ignore_untracked=True) != self.tree:
             raise RecordError("the source changed during the run")
         if not part.failures:
             self.require_complete(part)
         now = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
         entry = Entry(self.tree, part.name, not part.failures, seed, round(part.seconds), now, self.commit)
+        separator = "" if _text(self.project / FILE)[-1:] in ("", "\n") else "\n"
         with (self.project / FILE).open("a", encoding="utf-8") as file:
-            file.write(json.dumps(asdict(entry)) + "\n")
+            file.write(separator + json.dumps(asdict(entry)) + "\n")
         self.entries.append(entry)
 
     def table(self) -> str:

@@ -162,8 +162,29 @@ class RecordTest(unittest.TestCase):
         self.during_part = lambda _: self.commit(SOURCE)
         self.assert_not_recorded("torture", "the source changed")
 
+    def test_a_failure_counts_although_it_leaves_a_file_behind(self) -> None:
+        self.run_long("torture")
+        self.outcomes["torture"] = "failure"
+        self.during_part = lambda _: (self.project / "dump.rdb").touch()
+        self.run_long("torture")
+        (self.project / "dump.rdb").unlink()
+        self.assertEqual(self.passed(), set())
+
+    def test_a_run_that_cannot_count_says_so_at_its_end_too(self) -> None:
+        self.write("nohup.out")
+        self.run_long("long --resume")
+        self.assertRegex(self.output.getvalue(), "(?s)NOT RECORDED.*nohup.out.*NOT RECORDED.*nohup.out")
+
+    def test_a_record_that_an_editor_saved_is_read_and_extended(self) -> None:
+        self.run_long("torture")
+        (self.project / FILE).write_bytes(b"\xef\xbb\xbf\r\n" + (self.project / FILE).read_bytes().strip())
+        self.run_long("latency")
+        self.assertEqual(self.passed(), {"torture", "latency"})
+
     def test_an_invalid_line_is_named(self) -> None:
-        for line in ('{"tree": "a', "{}", "[]"):
+        self.run_long("torture")
+        wrong_type = (self.project / FILE).read_text().replace("true", '"false"')
+        for line in ('{"tree": "a', "{}", "[]", wrong_type):
             self.write(FILE, line)
             with self.subTest(line), self.assertRaisesRegex(RecordError, ":1 is invalid"):
                 Record(self.project)
