@@ -17,10 +17,7 @@ public final class CheckedMemory extends Memory {
     private final Thread mainThread = Thread.currentThread();
     private Cleaner.Cleanable closing = () -> {};
 
-    /// Start and end addresses of the ranges that the current command has announced for writing.
-    private long[] announced = new long[64];
-
-    private int count;
+    private final AnnouncedRanges announced = new AnnouncedRanges();
 
     private boolean compacts;
 
@@ -47,11 +44,7 @@ public final class CheckedMemory extends Memory {
     }
 
     private void announce(long at, long length) {
-        if (count == announced.length) {
-            announced = Arrays.copyOf(announced, count * 2);
-        }
-        announced[count++] = at;
-        announced[count++] = at + length;
+        announced.add(at, at + length);
     }
 
     private void checkMainThread() {
@@ -70,15 +63,9 @@ public final class CheckedMemory extends Memory {
 
     private void checkWrite(long at, long length) {
         checkInUse(at, length);
-        if (length == 0) {
-            return;
+        if (length > 0 && !announced.covers(at, at + length)) {
+            throw new AssertionError("a change of " + length + " bytes at " + at + " was not announced");
         }
-        for (int i = count - 2; i >= 0; i -= 2) {
-            if (announced[i] <= at && at + length <= announced[i + 1]) {
-                return;
-            }
-        }
-        throw new AssertionError("a change of " + length + " bytes at " + at + " was not announced");
     }
 
     @Override
@@ -105,22 +92,13 @@ public final class CheckedMemory extends Memory {
             super.fill(at, size, GARBAGE);
         }
         super.deallocate(reference);
-        forget(at, at + size);
-    }
-
-    /// Drops the write announcements of a freed range, because the same command may reallocate it.
-    private void forget(long from, long to) {
-        for (int i = 0; i < count; i += 2) {
-            if (announced[i] >= from && announced[i + 1] <= to) {
-                announced[i + 1] = announced[i];
-            }
-        }
+        announced.removeWithin(at, at + size); // the same command may reallocate it
     }
 
     @Override
     public void endCommand() {
         checkMainThread();
-        count = 0;
+        announced.clear();
         super.endCommand();
     }
 
