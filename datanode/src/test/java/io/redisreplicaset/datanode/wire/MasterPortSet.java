@@ -55,7 +55,7 @@ final class MasterPortSet implements AutoCloseable {
         Awaitility.await("the target has what the master has")
                 .atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(1))
+                .pollInterval(new GrowingPoll(1))
                 .until(() -> {
                     Status status = set.node(master).status();
                     return set.node(target).number("offset") == status.number("offset")

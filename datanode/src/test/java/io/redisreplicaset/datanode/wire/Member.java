@@ -161,7 +161,7 @@ final class Member implements AutoCloseable {
     void await(String key, String value) {
         Awaitility.await(name + ": " + key + " is " + value)
                 .atMost(TIMEOUT)
-                .pollInterval(Duration.ofMillis(5))
+                .pollInterval(new GrowingPoll(5))
                 .untilAsserted(() -> assertThat(status(key)).isEqualTo(value));
     }
 

@@ -62,7 +62,7 @@ final class SentinelClients implements AutoCloseable {
     static void await(Callable<Boolean> condition) {
         Awaitility.await()
                 .atMost(Server.TIMEOUT)
-                .pollInterval(Duration.ofMillis(10))
+                .pollInterval(new GrowingPoll(10))
                 .ignoreExceptions()
                 .until(condition);
     }

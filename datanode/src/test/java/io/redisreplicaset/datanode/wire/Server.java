@@ -95,7 +95,7 @@ public interface Server extends AutoCloseable {
     default void awaitInfo(String name, String value) {
         Awaitility.await(name + " is " + value)
                 .atMost(TIMEOUT)
-                .pollInterval(Duration.ofMillis(20))
+                .pollInterval(new GrowingPoll(20))
                 .until(() -> info(name).equals(value));
     }
 
@@ -111,7 +111,7 @@ public interface Server extends AutoCloseable {
         awaitInfo("master_link_status", "up");
         Awaitility.await("replica at the offset of its master")
                 .atMost(TIMEOUT)
-                .pollInterval(Duration.ofMillis(20))
+                .pollInterval(new GrowingPoll(20))
                 .until(() -> info("master_repl_offset").equals(master.info("master_repl_offset")));
     }
 }

@@ -232,7 +232,7 @@ final class ShardedSet implements AutoCloseable {
 
     Map<String, String> awaitReport(int shard, Predicate<Map<String, String>> condition) {
         return await().atMost(TIMEOUT)
-                .pollInterval(Duration.ofMillis(10))
+                .pollInterval(new GrowingPoll(10))
                 .pollInSameThread()
                 .until(() -> report(shard), condition);
     }

@@ -18,6 +18,8 @@ import java.util.Optional;
 public final class Wire implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_REPLY_BYTES = 256 * 1024 * 1024;
+    private static final int LARGE_REPLY_BYTES = 512 * 1024;
+    private static final int INPUT_GAP_MILLIS = 10;
 
     private final Socket socket;
     private final ReplyParser replies = new ReplyParser(MAX_REPLY_BYTES);
@@ -92,6 +94,7 @@ public final class Wire implements AutoCloseable {
     /// @throws AssertionError if the connection closes first
     public Optional<RespValue> poll(Duration maxWait) {
         long deadline = System.nanoTime() + maxWait.toNanos();
+        long received = 0;
         RespValue reply = replies.next();
         while (reply == null) {
             long left = deadline - System.nanoTime();
@@ -103,9 +106,28 @@ public final class Wire implements AutoCloseable {
                 throw new AssertionError("the connection was closed while a reply was awaited");
             }
             replies.feed(buffer, 0, count);
+            received += count;
+            if (received >= LARGE_REPLY_BYTES) {
+                received += feedUpTo(received);
+            }
             reply = replies.next();
         }
         return Optional.of(reply);
+    }
+
+    /// Reads while input keeps coming. The parser starts an incomplete reply again each time, so a large reply must
+    /// double between attempts, or parsing takes quadratic time.
+    private long feedUpTo(long maxBytes) {
+        long fed = 0;
+        while (fed < maxBytes) {
+            int count = readSome(INPUT_GAP_MILLIS);
+            if (count <= 0) {
+                break;
+            }
+            replies.feed(buffer, 0, count);
+            fed += count;
+        }
+        return fed;
     }
 
     /// @return the number of bytes read: 0 on timeout, -1 if the connection is closed

@@ -105,7 +105,7 @@ final class RealSet {
     void awaitHealthy() {
         await("a healthy set")
                 .atMost(ofSeconds(90))
-                .pollInterval(ofMillis(20))
+                .pollInterval(ofMillis(100))
                 .pollDelay(ZERO)
                 .until(this::isHealthy);
     }

@@ -3,8 +3,9 @@ package io.redisreplicaset.operator.local;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 
 /// A client that keeps setting new keys and records which were acknowledged with OK. A write with any other reply, or
@@ -14,7 +15,7 @@ final class Writer {
 
     private final int port;
     private final String prefix;
-    private final List<String> accepted = new CopyOnWriteArrayList<>();
+    private final List<String> accepted = Collections.synchronizedList(new ArrayList<>());
     private final Thread thread;
     private volatile boolean ends;
 
@@ -56,7 +57,7 @@ final class Writer {
     List<String> lost() throws IOException, InterruptedException {
         stop();
         try (NodeConnection connection = TestNodeClient.open(port)) {
-            List<String> lost = new CopyOnWriteArrayList<>();
+            List<String> lost = new ArrayList<>();
             for (String key : accepted) {
                 if (!TestNodeClient.ask(connection, "GET", key).equals(key)) {
                     lost.add(key);
