@@ -59,15 +59,7 @@ final class ArchitectureTest {
             row("replication", "buffer", "login", "resp"),
             row("membership", "replication"),
             row("source", "membership", "replication"),
-            row(
-                    "persistence",
-                    "buffer",
-                    "keyspace",
-                    "linux",
-                    "replication",
-                    "resp",
-                    "text",
-                    "value"),
+            row("persistence", "buffer", "keyspace", "linux", "replication", "resp", "text", "value"),
             row("script", "buffer", "resp", "text"),
             row("sentinel", "config", "membership", "resp", "text"),
             row(
