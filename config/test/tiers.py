@@ -50,6 +50,11 @@ IN_PODS = ("config/sizes/in-pods", "512Mi")
 MAVEN = ("mvn", "-B", "-ntp", "-q", "-Dstyle.color=never")
 
 
+def short_lived_options() -> str:
+    lines = Path(__file__).with_name("short-lived.options").read_text(encoding="utf-8").splitlines()
+    return " ".join(line for line in lines if not line.startswith("#"))
+
+
 def prepare_environment(java_home: str) -> None:
     cache = Path(os.environ.get("RRS_CLUSTER_HOME") or Path.home() / ".cache/rrs-cluster")
     extra_path = [cache / "minio/bin", cache / "bin", "/usr/sbin", "/sbin"]
@@ -65,6 +70,7 @@ def prepare_environment(java_home: str) -> None:
     os.environ["MAVEN_OPTS"] = f"{options} {os.environ.get('MAVEN_OPTS', '')}"
     # API servers and etcd then spend less CPU time on garbage collection.
     os.environ.setdefault("GOGC", "300")
+    os.environ.setdefault("RRS_JAVA_OPTS", short_lived_options())
     # A test that calls make must not inherit the variables of the make that started this run.
     for name in ("MAKEFLAGS", "MAKELEVEL", "MFLAGS", "ARGS", "MODULE", "TEST", "TIER"):
         os.environ.pop(name, None)
@@ -180,7 +186,8 @@ def _maven_test(batch: Sequence[TestClass], forks: int, reports: Path) -> list[s
 
 def redis_suite() -> None:
     with reporting("redis-suite") as directory:
-        command = ["env", f"JOBS={WAITING_JOBS}", f"REPORTS={directory / 'compat'}", "config/compat/run", "quick"]
+        command = ["env", f"JOBS={WAITING_JOBS}", f"REPORTS={directory / 'compat'}"]
+        command += [f"RRS_NODE_JAVA_OPTS={short_lived_options()}", "config/compat/run", "quick"]
         step(directory, "compat", [*IN_PODS, *command], COMPAT_MISSING_TOOL)
 
 

@@ -21,11 +21,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class NodeLossE2E {
     private static final String SPARE = "node4";
+    private static final Duration PACE = Duration.ofMillis(10);
     private static final Duration NEVER = Duration.ofHours(1);
     private static final Duration SHORT_GRACE = Duration.ofSeconds(12);
     private static final String TIMEOUT = "--timeout=" + UserSet.TIMEOUT.toSeconds() + "s";
     private static final String SPEC = "replicas: 3, durability: Quorum, terminationGracePeriodSeconds: 10,"
-            + " nodeFailure: {replacePodAfterSeconds: 10, replaceVolumeAfterSeconds: 10}";
+            + " nodeFailure: {replacePodAfterSeconds: 10, replaceVolumeAfterSeconds: 10}, " + UserSet.SHORT_LIVED;
 
     @RegisterExtension
     static final KubernetesCluster CLUSTER = new KubernetesCluster();
@@ -57,9 +58,12 @@ final class NodeLossE2E {
         String lostReplica = cache.podOn(victim);
         String lostPvc = pvcOf(ledger.pod(lostMaster));
 
-        try (PacedWriter toCache = cache.writer(PacedWriter.SHORT_REPLY_MILLIS).warmedUp();
-                PacedWriter toLedger =
-                        ledger.writer(PacedWriter.SHORT_REPLY_MILLIS).warmedUp()) {
+        try (PacedWriter toCache = cache.writer(PacedWriter.SHORT_REPLY_MILLIS)
+                        .pacedAt(PACE)
+                        .warmedUp();
+                PacedWriter toLedger = ledger.writer(PacedWriter.SHORT_REPLY_MILLIS)
+                        .pacedAt(PACE)
+                        .warmedUp()) {
             workers.powerOff(victim);
 
             awaitOutOfTheClientsPath(ledger, lostMaster);
@@ -98,8 +102,8 @@ final class NodeLossE2E {
         List<String> cachePods = cache.awaitRunning(3).podUids();
         List<String> ledgerPods = ledger.awaitRunning(3).podUids();
 
-        try (PacedWriter toCache = cache.writer().warmedUp();
-                PacedWriter toLedger = ledger.writer().warmedUp()) {
+        try (PacedWriter toCache = cache.writer().pacedAt(PACE).warmedUp();
+                PacedWriter toLedger = ledger.writer().pacedAt(PACE).warmedUp()) {
             for (String node : CLUSTER.workers().names()) {
                 drain(node, "--pod-selector=redisreplicaset.io/set=cache", "--delete-emptydir-data");
                 drain(node, "--pod-selector=redisreplicaset.io/set!=cache", "--delete-emptydir-data=false");

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
@@ -19,10 +20,17 @@ final class PersistentE2E {
     @RegisterExtension
     static final KubernetesCluster CLUSTER = new KubernetesCluster();
 
+    private static final String VOLUMES = "persistence: {enabled: true, size: 100Mi}, " + UserSet.SHORT_LIVED;
+
+    @AfterEach
+    void deleteSets() throws IOException, InterruptedException {
+        CLUSTER.kubectl("delete", "rrs", "--all", "--wait=false");
+    }
+
     @Test
     void a_deleted_pod_returns_on_its_pvc_and_stays_a_voter() throws IOException, InterruptedException {
         UserSet set = CLUSTER.set("books")
-                .apply("{replicas: 3, durability: Quorum, persistence: {enabled: true, size: 100Mi}}")
+                .apply("{replicas: 3, durability: Quorum, " + VOLUMES + "}")
                 .awaitRunning(3);
         Set<VoterStatus> voters = voters(set);
 
@@ -39,9 +47,8 @@ final class PersistentE2E {
 
     @Test
     void data_survives_the_deletion_of_all_pods_together() throws IOException, InterruptedException {
-        UserSet set = CLUSTER.set("vault")
-                .apply("{replicas: 3, persistence: {enabled: true, size: 100Mi}}")
-                .awaitRunning(3);
+        UserSet set =
+                CLUSTER.set("vault").apply("{replicas: 3, " + VOLUMES + "}").awaitRunning(3);
         try (Jedis master = set.connect()) {
             master.set("kept", "yes");
             master.save();
@@ -61,7 +68,7 @@ final class PersistentE2E {
 
     @Test
     void a_deleted_and_recreated_set_keeps_its_data() throws IOException, InterruptedException {
-        String spec = "{replicas: 3, durability: Quorum, persistence: {enabled: true, size: 100Mi}}";
+        String spec = "{replicas: 3, durability: Quorum, " + VOLUMES + "}";
         UserSet set = CLUSTER.set("ledger").apply(spec).awaitRunning(3);
         try (Jedis master = set.connect()) {
             master.set("kept", "yes");
@@ -81,7 +88,7 @@ final class PersistentE2E {
     @Test
     void a_hibernated_set_has_no_pods_and_wakes_up_with_its_data() throws IOException, InterruptedException {
         UserSet set = CLUSTER.set("sleeper")
-                .apply("{replicas: 3, durability: Quorum, persistence: {enabled: true, size: 100Mi}}")
+                .apply("{replicas: 3, durability: Quorum, " + VOLUMES + "}")
                 .awaitRunning(3);
         Set<VoterStatus> voters = voters(set);
         try (Jedis master = set.connect()) {
@@ -104,7 +111,7 @@ final class PersistentE2E {
 
     @Test
     void pvcs_are_retained_unless_the_reclaim_policy_is_delete() throws IOException, InterruptedException {
-        UserSet kept = CLUSTER.set("kept").apply("{replicas: 1, persistence: {enabled: true, size: 100Mi}}");
+        UserSet kept = CLUSTER.set("kept").apply("{replicas: 1, " + VOLUMES + "}");
         UserSet gone = CLUSTER.set("gone")
                 .apply("{replicas: 1, persistence: {enabled: true, size: 100Mi, reclaimPolicy: Delete}}");
         kept.awaitRunning(1);

@@ -31,7 +31,8 @@ record RecoveryCell(Setup setup, Fault fault, Victims victims, List<RecoveryOutc
 
         String spec() {
             String persistence = hasVolumes ? ", persistence: {enabled: true, size: 100Mi}" : "";
-            return "{replicas: " + REPLICAS + ", durability: " + durability + persistence + "}";
+            return "{replicas: " + REPLICAS + ", durability: " + durability + persistence + ", " + UserSet.SHORT_LIVED
+                    + "}";
         }
     }
 
