@@ -37,6 +37,7 @@ final class SnapshotProtocolIT {
             "SnapshotScenario.java",
             "RaceScenario.java",
             "ForcedRace.java",
+            "AnnouncedRanges.java",
             "CheckedMemory.java",
             "ProtocolTrial.java");
 
