@@ -1,6 +1,7 @@
-"""DUMP, RESTORE and MIGRATE. The payloads of the two servers differ, so the restored data is compared."""
+"""DUMP, RESTORE, MIGRATE and reloads. The payloads of the two servers differ, so the restored data is compared."""
 
 from bench.memory_bench.soak_load import content
+from lib.resp import frame
 
 from ..case import Target, Work, step
 from ..data import Data
@@ -14,6 +15,14 @@ def dump_and_restore(data: Data) -> Work:
         target.call("RESTORE", ["DEL", key], ["RESTORE", "restored", 0, payload])
 
     return Work(f"DUMP and RESTORE of {data}", run, data, data.count * data.size)
+
+
+def reload(data: Data) -> Work:
+    def run(target: Target) -> None:
+        target.call("the reload", ["DEBUG", "RELOAD"])
+        target.send("reading it back", frame(data.read()), unordered=data.unordered)
+
+    return Work(f"a snapshot with {data} is saved and loaded", run, data)
 
 
 def migrate(data: Data) -> Work:

@@ -66,11 +66,6 @@ public final class HeapBudget {
         }
     }
 
-    /// Reserves the heap for storing an element of this size.
-    public void takeElementCopies(long elementBytes) {
-        take(Memory.ELEMENT_COPIES * elementBytes);
-    }
-
     /// Gives an element's bytes back, after the command has dropped the element.
     public void refund(byte[] element) {
         takenBytes -= (long) ELEMENT_BYTES + element.length;

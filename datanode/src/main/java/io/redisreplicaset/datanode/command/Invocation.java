@@ -556,7 +556,12 @@ public final class Invocation {
     /// copied. Replicas receive the arguments in `before`, then the request's argument at `valueIndex`, then those
     /// in `after`.
     public void propagateAround(byte[][] before, int valueIndex, byte[]... after) {
-        changes.propagateInstead(new Rewrite(before, request, valueIndex, after));
+        changes.propagateInstead(new Rewrite(before, request, valueIndex, valueIndex + 1, after));
+    }
+
+    /// Propagates `head`, followed by the request's arguments from `tailIndex` on, which are not copied.
+    public void propagateWithHead(byte[][] head, int tailIndex) {
+        changes.propagateInstead(new Rewrite(head, request, tailIndex, count(), new byte[0][]));
     }
 
     /// Propagates the request though it changed no key, as PUBLISH does.

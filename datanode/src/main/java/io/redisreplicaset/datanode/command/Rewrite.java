@@ -7,38 +7,52 @@ import org.jspecify.annotations.Nullable;
 
 /// A command that is propagated in place of a request. Its arrays must not change.
 public final class Rewrite {
-    private static final byte[] OFF_HEAP = {};
+    private static final byte[] BORROWED = {};
 
     private final byte[][] arguments;
-    private final int valueAt;
-    private final @Nullable SharedBytes value;
+    private final @Nullable Request lender;
+
+    /// What to add to the index of a borrowed argument to find it in the request.
+    private final int shift;
+
+    private final int borrowedFrom;
+    private final int borrowedTo;
 
     public Rewrite(byte[][] arguments) {
         this.arguments = arguments;
-        this.valueAt = -1;
-        this.value = null;
+        this.lender = null;
+        this.shift = 0;
+        this.borrowedFrom = 0;
+        this.borrowedTo = 0;
     }
 
-    /// Builds a command for replicas that reuses one argument of the request, so that a large off-heap value is not
-    /// copied. The command is `before`, then the request's argument at `valueIndex`, then `after`.
-    Rewrite(byte[][] before, Request request, int valueIndex, byte[][] after) {
-        this.valueAt = before.length;
-        this.value = request.offHeap(valueIndex);
-        this.arguments = Arrays.copyOf(before, valueAt + 1 + after.length);
-        arguments[valueAt] = value == null ? request.bytes(valueIndex) : OFF_HEAP;
-        System.arraycopy(after, 0, arguments, valueAt + 1, after.length);
+    /// Builds a command that borrows values from the request, and is valid only as long as the request. It consists of
+    /// `before`, the request's arguments in `[from, to)`, and `after`. Keys must not be borrowed.
+    Rewrite(byte[][] before, Request request, int from, int to, byte[][] after) {
+        this.lender = request;
+        this.shift = from - before.length;
+        this.borrowedFrom = before.length;
+        this.borrowedTo = to - shift;
+        this.arguments = Arrays.copyOf(before, borrowedTo + after.length);
+        Arrays.fill(arguments, borrowedFrom, borrowedTo, BORROWED);
+        System.arraycopy(after, 0, arguments, borrowedTo, after.length);
     }
 
     public int count() {
         return arguments.length;
     }
 
-    /// The argument at `index`. Empty for a large off-heap argument, which must be read with [#offHeap].
+    /// The argument at `index`; empty if it is borrowed.
     public byte[] bytes(int index) {
         return arguments[index];
     }
 
-    public @Nullable SharedBytes offHeap(int index) {
-        return index == valueAt ? value : null;
+    /// The request that has the argument at its [#indexInRequest]; null if the argument is not borrowed.
+    public @Nullable Request lenderOf(int index) {
+        return index >= borrowedFrom && index < borrowedTo ? lender : null;
+    }
+
+    public int indexInRequest(int index) {
+        return index + shift;
     }
 }

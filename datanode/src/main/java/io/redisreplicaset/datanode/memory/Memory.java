@@ -24,9 +24,6 @@ public class Memory implements DataReader, AutoCloseable {
 
     public static final int ROOTS_LENGTH = Spans.SIZE / 2;
 
-    /// How often an element can be on the heap at once, while it is stored, read or loaded.
-    public static final int ELEMENT_COPIES = 3;
-
     static final int CACHE_LINE_BYTES = 64;
 
     /// The prefetch limit per allocation. The CPU's own prefetcher handles longer sequential reads.
@@ -67,6 +64,11 @@ public class Memory implements DataReader, AutoCloseable {
 
         /// Makes space on the heap for a copy of a large value. See [DataReader#copyOf].
         default void beforeCopy(int bytes, boolean mayRefuse) {}
+
+        /// Makes space on the heap for an element of a snapshot that is being loaded, and returns whether it could.
+        default boolean affordsHeapForLoad(long bytes) {
+            return true;
+        }
     }
 
     Memory(AddressSpace addresses) {
@@ -153,6 +155,15 @@ public class Memory implements DataReader, AutoCloseable {
             guard.beforeCopy(length, mayRefuse);
         }
         return DataReader.super.copyOf(at, length, mayRefuse);
+    }
+
+    /// Reserves the heap for an element of a snapshot that is being loaded.
+    ///
+    /// @throws MemoryRefusedException there is no memory for it
+    public final void reserveHeapForLoad(long bytes) {
+        if (bytes >= SharedBytes.MIN_BYTES && !guard.affordsHeapForLoad(bytes)) {
+            throw new MemoryRefusedException("not enough memory to load an element of " + bytes + " bytes");
+        }
     }
 
     @Override

@@ -94,15 +94,15 @@ public final class Listpack extends ListpackReader {
     public void prepend(byte[] value, int offset, int length) {
         ListpackBatch element = new ListpackBatch(length).add(value, offset, length);
         int size = sizeAfter(1);
-        if (element.length <= gap()) {
-            int changed = length() + element.length;
-            start -= element.length;
-            memory.willWrite(start, (long) HEADER + element.length);
+        if (element.length() <= gap()) {
+            int changed = length() + element.length();
+            start -= element.length();
+            memory.willWrite(start, (long) HEADER + element.length());
             write(changed, size);
         } else {
-            change(HEADER, 0, element.length, size);
+            change(HEADER, 0, element.length(), size);
         }
-        memory.copyIn(element.bytes, 0, start + HEADER, element.length);
+        element.copyTo(memory, start + HEADER);
     }
 
     public int append(byte[] value) {
@@ -117,8 +117,8 @@ public final class Listpack extends ListpackReader {
     /// Appends a batch to a listpack that will keep growing. A reallocation includes spare capacity for later appends.
     public void appendWithSpare(ListpackBatch all) {
         int length = length();
-        if (length + all.length > memory.sizeOf(reference)) {
-            int moved = memory.allocate((long) length + all.length + Math.min(length / 2, MAX_SPARE));
+        if (length + all.length() > memory.sizeOf(reference)) {
+            int moved = memory.allocate((long) length + all.length() + Math.min(length / 2, MAX_SPARE));
             memory.copy(start, memory.at(moved), length);
             free();
             reference = moved;
@@ -132,8 +132,8 @@ public final class Listpack extends ListpackReader {
     /// @return the offset of the first new element
     public int insertBefore(int at, ListpackBatch all) {
         int place = at == 0 ? length() - 1 : at;
-        change(place, 0, all.length, sizeAfter(all.size));
-        memory.copyIn(all.bytes, 0, start + place, all.length);
+        change(place, 0, all.length(), sizeAfter(all.size));
+        all.copyTo(memory, start + place);
         return place;
     }
 
@@ -149,8 +149,8 @@ public final class Listpack extends ListpackReader {
 
     /// Replaces one element with any number of elements.
     public void replace(int at, ListpackBatch all) {
-        change(at, after(at) - at, all.length, sizeAfter(all.size - 1));
-        memory.copyIn(all.bytes, 0, start + at, all.length);
+        change(at, after(at) - at, all.length(), sizeAfter(all.size - 1));
+        all.copyTo(memory, start + at);
     }
 
     /// Removes up to `count` consecutive elements, starting at offset `at`.

@@ -47,7 +47,7 @@ final class ListpackEntry {
     }
 
     /// Encodes a string entry's header, and returns the header's size in bytes.
-    private static int encodeHead(int length, byte[] to, int at) {
+    static int encodeHead(int length, byte[] to, int at) {
         if (length < 64) {
             to[at] = (byte) (SMALL_STRING | length);
             return 1;

@@ -232,7 +232,7 @@ public class ListpackReader {
 
     /// Whether the listpack contains this sequence of elements at offset `at`.
     public boolean has(int at, ListpackBatch elements) {
-        return at + elements.length < length() && data.hasBytes(start + at, elements.bytes, 0, elements.length);
+        return at + elements.length() < length() && elements.isAt(data, start + at);
     }
 
     /// Finds the first element equal to the value, starting at offset `from`. Skips `skip` elements after each

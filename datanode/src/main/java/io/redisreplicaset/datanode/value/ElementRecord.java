@@ -15,6 +15,9 @@ import io.redisreplicaset.datanode.structure.SeekPredicate;
 final class ElementRecord implements KeyLayout {
     static final ElementRecord LAYOUT = new ElementRecord();
 
+    /// A record of this size always has space for an expiry time, so that a new TTL needs no copy.
+    static final int MIN_LARGE_BYTES = 1 << 20;
+
     private static final int IS_LONG = 1;
     private static final int HAS_TIME = 2;
     private static final int SHORT_HEADER = 3;
@@ -31,11 +34,12 @@ final class ElementRecord implements KeyLayout {
 
     static int make(Memory memory, int elementLength, int valueLength, long time) {
         boolean isLong = elementLength > MAX_SHORT || valueLength > MAX_SHORT;
-        int flags = (isLong ? IS_LONG : 0) | (time == HashValue.NO_TTL ? 0 : HAS_TIME);
+        boolean hasTime = time != HashValue.NO_TTL || (long) elementLength + valueLength >= MIN_LARGE_BYTES;
+        int flags = (isLong ? IS_LONG : 0) | (hasTime ? HAS_TIME : 0);
         int record = memory.allocate((long) header(flags) + elementLength + valueLength);
         long at = memory.at(record);
         memory.putByte(at, (byte) flags);
-        if (time != HashValue.NO_TTL) {
+        if (hasTime) {
             memory.putLong(at + timeOffset(flags), time);
         }
         if (isLong) {
@@ -46,6 +50,18 @@ final class ElementRecord implements KeyLayout {
             memory.putByte(at + 2, (byte) valueLength);
         }
         return record;
+    }
+
+    static boolean isLarge(Memory memory, int record) {
+        long at = memory.at(record);
+        return (long) LAYOUT.keyLength(memory, at) + valueLength(memory, at) >= MIN_LARGE_BYTES;
+    }
+
+    /// Changes the expiry time of a [large][#isLarge] record in place.
+    static void setTime(Memory memory, int record, long time) {
+        long at = memory.at(record) + LONG_HEADER;
+        memory.willWrite(at, Long.BYTES);
+        memory.putLong(at, time);
     }
 
     /// Copies a hash field and its value into a new allocation with a different expiry time.

@@ -242,7 +242,14 @@ final class ExpiringFields {
     }
 
     private void expire(ElementTable table, OptionalTree tree, int record, long time) {
-        if (timeOf(record) != time) {
+        if (timeOf(record) == time) {
+            return;
+        }
+        if (ElementRecord.isLarge(memory, record)) {
+            unindex(tree, record);
+            ElementRecord.setTime(memory, record, time);
+            index(tree, record);
+        } else {
             replace(table, tree, record, ElementRecord.copy(memory, record, time));
         }
     }
@@ -250,11 +257,19 @@ final class ExpiringFields {
     /// Replaces a hash field's allocation with a new one, both in the hash table and in the tree that sorts fields
     /// by expiry.
     private void replace(ElementTable table, OptionalTree tree, int present, int record) {
-        long before = timeOf(present);
-        if (before != HashValue.NO_TTL) {
-            tree.remove(ElementRecord.orderOf(memory, present, before));
-        }
+        unindex(tree, present);
         table.replace(present, record);
+        index(tree, record);
+    }
+
+    private void unindex(OptionalTree tree, int record) {
+        long time = timeOf(record);
+        if (time != HashValue.NO_TTL) {
+            tree.remove(ElementRecord.orderOf(memory, record, time));
+        }
+    }
+
+    private void index(OptionalTree tree, int record) {
         long time = timeOf(record);
         if (time != HashValue.NO_TTL) {
             tree.add(ElementRecord.orderOf(memory, record, time), time, record);

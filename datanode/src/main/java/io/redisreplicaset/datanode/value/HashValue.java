@@ -101,7 +101,8 @@ public final class HashValue extends CollectionValue {
     /// Returns the field's expiry as Unix time in milliseconds, [#NO_TTL] if it has no TTL, or [#NO_FIELD].
     public long time(byte[] field, int offset, int length) {
         if (!hasTtls()) {
-            return get(field, offset, length) == null ? NO_FIELD : NO_TTL;
+            boolean exists = isListpack() ? get(field, offset, length) != null : table().find(field, offset, length) != 0;
+            return exists ? NO_TTL : NO_FIELD;
         }
         long time = new ExpiringFields(this).time(field, offset, length);
         return isExpired(time) ? NO_FIELD : time;
@@ -116,6 +117,11 @@ public final class HashValue extends CollectionValue {
             ExpiringFields.enableTtls(this);
         }
         new ExpiringFields(this).expire(field, offset, length, unixMillis);
+    }
+
+    /// The memory that [#expire] needs for a field and value of this total size.
+    public static long bytesCopiedForTtl(long pairBytes) {
+        return Math.min(pairBytes, ElementRecord.MIN_LARGE_BYTES);
     }
 
     /// The earliest field expiry; `Long.MAX_VALUE` if no field has a TTL.

@@ -175,6 +175,15 @@ final class LargeReplyTest {
     }
 
     @Test
+    void a_transaction_that_stops_after_publishing_counts_as_run_in_part() {
+        client.send(LARGE_LIST);
+        client.sendPipeline("MULTI", "PUBLISH news drained", "LRANGE k 0 -1", "DEL k");
+
+        assertThat(client.send("EXEC")).startsWith("[:0, -").endsWith("-OOM not run]");
+        assertThat(client.send("INFO stats")).contains("oom_partial_requests:1");
+    }
+
+    @Test
     void a_script_that_has_written_cannot_hide_a_lack_of_memory_with_pcall() {
         client.send(LARGE_LIST);
 

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.command.client;
 
+import io.redisreplicaset.datanode.command.spec.ElementSize;
 import io.redisreplicaset.datanode.buffer.BufferMemory;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
@@ -26,6 +27,7 @@ public final class Transaction {
     private long argumentBytes;
     private boolean hasUnboundedCommand;
     private long addedBytes;
+    private long largestElementBytes;
     private int anyOf;
     private int allOf = -1;
 
@@ -49,6 +51,9 @@ public final class Transaction {
         anyOf |= spec.flagBits();
         allOf &= spec.flagBits();
         addedBytes += spec.has(CommandFlag.DENYOOM) ? request.argumentBytes() : 0;
+        if (request.argumentBytes() >= SharedBytes.MIN_BYTES && spec.has(CommandFlag.DENYOOM)) {
+            largestElementBytes = Math.max(largestElementBytes, ElementSize.of(spec, request));
+        }
         hasUnboundedCommand |= !needsLittleMemory(spec);
     }
 
@@ -82,6 +87,11 @@ public final class Transaction {
     /// The size of the arguments that the commands may add to the data set.
     public long addedBytes() {
         return addedBytes;
+    }
+
+    /// The largest collection element that the commands store; 0 if all requests are small.
+    public long largestElementBytes() {
+        return largestElementBytes;
     }
 
     public List<CommandSpec> specs() {

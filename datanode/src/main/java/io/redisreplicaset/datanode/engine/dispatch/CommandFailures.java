@@ -26,7 +26,7 @@ public final class CommandFailures {
 
     private static final String ROLLED_BACK =
             "OOM the script or transaction ran out of memory, and the set is failing over"
-                    + " to discard all its writes. Do less at once, or raise " + ErrorReply.MEMORY_LIMIT;
+                    + " to discard all its writes. They remain only if that failover fails. Do less at once, or raise " + ErrorReply.MEMORY_LIMIT;
 
     private final ServerContext node;
     private final AtomicWork work;
@@ -62,6 +62,11 @@ public final class CommandFailures {
             }
         });
         report.broken(client, isRolledBack, isRolledBack ? ROLLED_BACK : PARTIAL);
+    }
+
+    /// Ends a transaction that lacked memory before its first write, but after another effect such as a PUBLISH.
+    void endedInPart(Client client) {
+        report.broken(client, false, PARTIAL);
     }
 
     /// Returns and clears the recorded failure of a replicated command; null if none failed.

@@ -460,7 +460,11 @@ public final class Dispatcher {
             runQueued(exec, spec, request);
             hasEffects[0] |= !work.hasLackedMemory() && !spec.has(CommandFlag.READONLY);
         });
-        if (writes && work.hasLackedMemory() && !work.hasWritten() && !hasEffects[0]) {
+        if (writes && work.hasLackedMemory() && !work.hasWritten()) {
+            if (hasEffects[0]) {
+                failures.endedInPart(exec.client());
+                return;
+            }
             throw new ErrorReply(CommandFailures.EXEC_ABORT
                     + ErrorReply.noMemory("one of its commands").text());
         }

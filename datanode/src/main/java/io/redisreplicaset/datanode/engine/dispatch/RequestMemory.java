@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine.dispatch;
 
+import io.redisreplicaset.datanode.command.spec.ElementSize;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.client.Client;
@@ -19,14 +20,6 @@ import java.util.stream.IntStream;
 
 /// Reserves the memory that a request needs because of the size of its arguments, before its command runs.
 final class RequestMemory {
-    private static final Set<CommandGroup> COLLECTIONS = Set.of(
-            CommandGroup.LIST,
-            CommandGroup.SET,
-            CommandGroup.SORTED_SET,
-            CommandGroup.GEO,
-            CommandGroup.HASH,
-            CommandGroup.STREAM);
-
     /// The heap of an argument's copy, besides its bytes.
     private static final int ARGUMENT_BYTES = 24;
 
@@ -68,7 +61,8 @@ final class RequestMemory {
         if ((transaction.heapBytesToRun() > SharedBytes.MIN_BYTES
                         && !reservations.reserveHeap(transaction.heapBytesToRun()))
                 || (transaction.addedBytes() > SharedBytes.MIN_BYTES
-                        && !reservations.mayAddAtomically(transaction.addedBytes()))) {
+                        && !reservations.mayAddAtomically(transaction.addedBytes()))
+ || !mayStoreElement(transaction.largestElementBytes(), transaction.addedBytes())) {
             throw ErrorReply.noMemory("this transaction");
         }
     }
@@ -108,9 +102,7 @@ final class RequestMemory {
     }
 
     private boolean reserveCopies(CommandSpec spec, Request request, boolean stores) {
-        if (stores
-                && COLLECTIONS.contains(spec.group())
-                && !reservations.mayStoreElement(elementBytes(spec, request))) {
+        if (stores && !mayStoreElement(ElementSize.of(spec, request), request.heapBytes())) {
             return false;
         }
         boolean replicates = spec.has(CommandFlag.WRITE) || spec.has(CommandFlag.PUBSUB);
@@ -121,26 +113,17 @@ final class RequestMemory {
                 replicates ? propagation.copies() * wireBytes : 0);
     }
 
-    /// Most commands on collections copy one element at a time. Others may hold a copy of all their arguments.
+    private boolean mayStoreElement(long elementBytes, long addedBytes) {
+        return elementBytes < SharedBytes.MIN_BYTES || reservations.mayStoreElement(elementBytes, addedBytes);
+    }
+
+    /// The common commands store their arguments without a copy. Others may hold a copy of all their arguments.
     private static long heapForCopies(CommandSpec spec, Request request) {
         long all = request.argumentBytes() + (long) request.count() * ARGUMENT_BYTES;
         return switch (spec.name()) {
-            case "mset", "msetnx", "append" -> 0;
-            case "set" -> request.count() == 3 ? 0 : all; // options make it replicate a copy
-            case "hset", "hmset", "sadd" -> elementBytes(spec, request);
-            case "zadd", "lpush", "rpush" -> 2 * elementBytes(spec, request);
-            default ->
-                COLLECTIONS.contains(spec.group()) || spec.has(CommandFlag.PUBSUB)
-                        ? all + elementBytes(spec, request)
-                        : all;
+            case "set", "mset", "msetnx", "append", "hset", "hmset", "sadd", "zadd", "lpush", "rpush", "lpushx", "rpushx", "lset", "xadd", "srem", "zrem" -> 0;
+            default -> all + (spec.has(CommandFlag.PUBSUB) ? request.argumentBytes() : ElementSize.of(spec, request));
         };
-    }
-
-    /// A stream entry is one element, however many fields it has.
-    private static long elementBytes(CommandSpec spec, Request request) {
-        return spec.name().equals("xadd")
-                ? request.argumentBytes()
-                : IntStream.range(0, request.count()).map(request::length).max().orElse(0);
     }
 
     private boolean reserveData(Request request) {

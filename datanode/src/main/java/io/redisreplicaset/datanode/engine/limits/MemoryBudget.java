@@ -105,9 +105,10 @@ public record MemoryBudget(
         return Math.max(ceilingBytes, loadBytes - marginBytes());
     }
 
-    /// The largest data set that can still be read and loaded if it has an element of this size.
+    /// The largest data set that can still be read and loaded if it has an element of this size. Both take one copy of
+    /// the element on the heap.
     long bytesBesideElement(long elementBytes) {
-        return loadBytes - Memory.ELEMENT_COPIES * elementBytes;
+        return loadBytes - elementBytes;
     }
 
     /// A safety margin that is kept free for small allocations, which go unnoticed until memory use is next measured.

@@ -135,8 +135,10 @@ public final class Reservations implements BufferMemory, Memory.Guard {
     }
 
     /// Whether an element of this size could be read and loaded again once it is stored.
-    public boolean mayStoreElement(long bytes) {
-        return fitsBelow(use.budget().bytesBesideElement(bytes), bytes);
+    ///
+    /// @param addedBytes all that its request adds to the data set
+    public boolean mayStoreElement(long bytes, long addedBytes) {
+        return fitsBelow(use.budget().bytesBesideElement(bytes), addedBytes);
     }
 
     /// The data set leaves memory for a copy of each element, so other users of that memory must give it back.
@@ -146,6 +148,12 @@ public final class Reservations implements BufferMemory, Memory.Guard {
                 && (mayRefuse || work.isReading())) {
             throw new MemoryRefusedException("not enough memory to read a value of " + bytes + " bytes");
         }
+    }
+
+    @Override
+    public boolean affordsHeapForLoad(long bytes) {
+        use.process().expectGarbage(); // the previous element
+        return reserveHeap(bytes, Priority.ATOMIC);
     }
 
     // ---- The heap

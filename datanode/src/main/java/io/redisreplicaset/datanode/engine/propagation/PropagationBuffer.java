@@ -55,9 +55,9 @@ public final class PropagationBuffer {
         requireNothingBorrowed();
         last.array(command.count());
         for (int i = 0; i < command.count(); i++) {
-            SharedBytes large = command.offHeap(i);
-            if (large != null) {
-                addArgument(large);
+            Request lender = command.lenderOf(i);
+            if (lender != null) {
+                addArgument(lender, command.indexInRequest(i));
                 continue;
             }
             byte[] argument = command.bytes(i);
@@ -80,21 +80,19 @@ public final class PropagationBuffer {
         }
         last.array(request.count());
         for (int i = 0; i < request.count(); i++) {
-            SharedBytes large = request.offHeap(i);
-            if (large != null) {
-                addArgument(large);
-                continue;
-            }
-            last.bulkHeader(request.length(i));
-            copy(request.buffer(), request.offset(i), request.length(i));
-            last.raw(LINE_END);
+            addArgument(request, i);
         }
     }
 
-    private void addArgument(SharedBytes large) {
-        last.bulkHeader(large.length());
-        endChunk();
-        chunks.append(large);
+    private void addArgument(Request request, int index) {
+        last.bulkHeader(request.length(index));
+        SharedBytes large = request.offHeap(index);
+        if (large == null) {
+            copy(request.buffer(), request.offset(index), request.length(index));
+        } else {
+            endChunk();
+            chunks.append(large);
+        }
         last.raw(LINE_END);
     }
 

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine.replica;
 
+import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.netty.buffer.Unpooled;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
@@ -67,6 +68,11 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
         }
 
         @Override
+        public void reserveHeap(long bytes) {
+            keyspace.memory().reserveHeapForLoad(bytes);
+        }
+
+        @Override
         public void database(int index) throws RdbFormatException {
             SnapshotLoad.requireDatabase(index, keyspace, checker.offset());
         }
@@ -116,6 +122,9 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
         } catch (RdbFormatException refused) {
             file.discard();
             return fail(String.valueOf(refused.getMessage()));
+        } catch (MemoryRefusedException _) {
+            // An element does not fit beside the old data set. The load checks the rest of the file.
+            isChecked = true;
         }
         file.add(Unpooled.copiedBuffer(bytes, offset, length));
         return failure.isEmpty() ? Progress.NEEDS_INPUT : fail(failure);
@@ -124,7 +133,9 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
     @Override
     public Progress arrived() {
         try {
-            checker.endOfBytes();
+            if (!isChecked) {
+                checker.endOfBytes();
+            }
         } catch (RdbFormatException cut) {
             file.discard();
             return fail(String.valueOf(cut.getMessage()));

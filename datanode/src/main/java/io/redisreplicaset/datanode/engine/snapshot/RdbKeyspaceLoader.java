@@ -66,6 +66,7 @@ final class RdbKeyspaceLoader implements RdbVisitor {
     private long skips;
     private @Nullable ChunkedStringBuilder arriving;
     private @Nullable CollectionValue filling;
+    private @Nullable CollectionBuilder builder;
 
     /// The key of the last stream; null if that stream was skipped.
     private byte @Nullable [] streamKey;
@@ -96,6 +97,14 @@ final class RdbKeyspaceLoader implements RdbVisitor {
         this.strings = database.newStrings();
         this.reader =
                 new RdbReader(this, env.settings().isOn(Directives.RDB_CHECKSUM) && !datasetState.skipsChecksums());
+    }
+
+    @Override
+    public void reserveHeap(long bytes) {
+        if (builder != null) {
+ builder.forgetLastElement();
+}
+        target.memory().reserveHeapForLoad(bytes);
     }
 
     RdbReader reader() {
@@ -327,6 +336,7 @@ final class RdbKeyspaceLoader implements RdbVisitor {
             return Elements.DISCARD;
         }
         CollectionBuilder value = CollectionBuilder.of(kind, target.values());
+        builder = value;
         filling = value.value();
         return new Elements() {
             @Override

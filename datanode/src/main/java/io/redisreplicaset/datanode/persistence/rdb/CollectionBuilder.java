@@ -9,6 +9,8 @@ import io.redisreplicaset.datanode.value.ValueParts;
 
 /// Builds a collection during loading. The collection is stored under its key only once it is complete.
 public abstract class CollectionBuilder implements RdbVisitor.Elements {
+    private static final byte[] NOTHING = {};
+
     private long elements;
 
     private CollectionBuilder() {}
@@ -28,6 +30,9 @@ public abstract class CollectionBuilder implements RdbVisitor.Elements {
     public final boolean hasDuplicates() {
         return value().size() != elements;
     }
+
+    /// Drops the heap copy of the last complete element, to make space for the next one.
+    public void forgetLastElement() {}
 
     final void count() {
         elements++;
@@ -86,7 +91,7 @@ public abstract class CollectionBuilder implements RdbVisitor.Elements {
 
     private static final class OfSortedSet extends CollectionBuilder {
         private final SortedSetValue sortedSet;
-        private byte[] member = {};
+        private byte[] member = NOTHING;
 
         OfSortedSet(SortedSetValue sortedSet) {
             this.sortedSet = sortedSet;
@@ -106,13 +111,14 @@ public abstract class CollectionBuilder implements RdbVisitor.Elements {
         public void score(double score) {
             sortedSet.reserveElementBytes(member.length);
             sortedSet.put(member, score);
+            member = NOTHING; // it may be large
             count();
         }
     }
 
     private static final class OfHash extends CollectionBuilder {
         private final HashValue hash;
-        private byte[] field = {};
+        private byte[] field = NOTHING;
         private boolean hasField;
         private long pairBytes;
 
@@ -139,8 +145,15 @@ public abstract class CollectionBuilder implements RdbVisitor.Elements {
         }
 
         @Override
+        public void forgetLastElement() {
+            if (!hasField) {
+                field = NOTHING;
+            }
+        }
+
+        @Override
         public void time(long unixMillis) {
-            hash.reserveElementBytes(pairBytes); // adding a TTL copies the field and value, which needs memory
+            hash.reserveElementBytes(HashValue.bytesCopiedForTtl(pairBytes));
             hash.expire(field, 0, field.length, unixMillis);
         }
     }

@@ -61,6 +61,7 @@ final class CompactEncodingFormat {
                     sink.score(number(score, in));
                 }
             }
+            element.clear();
             sink.end();
             return Token.END;
         }

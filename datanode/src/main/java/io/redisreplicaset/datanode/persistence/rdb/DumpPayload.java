@@ -146,9 +146,8 @@ public final class DumpPayload {
     /// Passes the value to the visitor with an empty key. Verifies neither version nor checksum.
     ///
     /// @param maxElementBytes the maximum length of a string or element
-    /// @param reserveHeap gets the length of an element before it is assembled on the heap, and may throw
     /// @throws RdbFormatException if the value is corrupt or unsupported; the visitor may have received part of it
-    public static void read(ByteBuffer payload, long maxElementBytes, LongConsumer reserveHeap, RdbVisitor visitor)
+    public static void read(ByteBuffer payload, long maxElementBytes, RdbVisitor visitor)
             throws RdbFormatException {
         int end = payload.limit() - FOOTER_BYTES;
         if (end <= 0) {
@@ -162,7 +161,7 @@ public final class DumpPayload {
                     0, "one of the " + ValueFormats.SUPPORTED_TYPES, RdbInput.hex(payload.get(0) & 0xff));
         }
         decoder.key(0, new RdbString(), RdbVisitor.NEVER);
-        Body body = new Body(payload.slice(1, end - 1), new RdbInput(maxElementBytes, reserveHeap));
+        Body body = new Body(payload.slice(1, end - 1), new RdbInput(maxElementBytes, visitor::reserveHeap));
         body.parse(decoder);
         // Only this server's streams have aux fields: see StreamFormat.
         while (type == RdbType.STREAM_LISTPACKS_2 && body.read(Token.BYTE) && body.in.number() == RdbOpcode.AUX) {

@@ -101,6 +101,7 @@ final class QuicklistFormat {
                 while (node.next(element)) {
                     sink.next(element);
                 }
+                element.clear();
             }
             nodes--;
             return nextNode();

@@ -47,6 +47,10 @@ final class RdbInput {
     /// The buffer that joins a string's chunks is reused up to this size. A larger one is released.
     private static final int KEPT_BYTES = 64 * 1024;
 
+    /// The array of a long string grows by this factor, so that its last growth needs little more heap than the string.
+    /// It is not allocated at once, because a damaged file may declare any length.
+    private static final int GROWTH_FACTOR = 32;
+
     /// The most bytes that can be left unparsed at the end of an input chunk. The worst case is an incomplete LZF
     /// instruction.
     private static final int MAX_LEFT_BYTES = LzfDecompressor.MAX_INSTRUCTION_BYTES;
@@ -88,7 +92,12 @@ final class RdbInput {
     private long number;
 
     RdbInput() {
-        this(MAX_STRING_BYTES, _ -> {});
+        this(_ -> {});
+    }
+
+    /// @param reserveHeap gets the size of each large array before its allocation, and may throw
+    RdbInput(LongConsumer reserveHeap) {
+        this(MAX_STRING_BYTES, reserveHeap);
     }
 
     /// @param maxStringBytes longer strings are rejected, because small compressed input could exhaust the heap
@@ -317,9 +326,6 @@ final class RdbInput {
         stringLength = (int) length;
         partsLength = 0;
         gatheredLength = 0;
-        if (gathered.length > KEPT_BYTES) {
-            gathered = new byte[0];
-        }
     }
 
     /// Reads the available part of a string's content.
@@ -362,6 +368,10 @@ final class RdbInput {
             add(string);
             if (!isInString) {
                 string.of(gathered, 0, gatheredLength);
+                if (gatheredLength > KEPT_BYTES) {
+                    string.ownsArray();
+                    gathered = new byte[0];
+                }
                 return true;
             }
         }
@@ -370,14 +380,23 @@ final class RdbInput {
 
     private void add(RdbString part) {
         int wanted = gatheredLength + part.length();
-        if (gatheredLength <= KEPT_BYTES && wanted > KEPT_BYTES) {
-            reserveHeap.accept(stringLength);
-        }
         if (gathered.length < wanted) {
-            gathered = Arrays.copyOf(gathered, (int) Math.min(Math.max(gathered.length * 2L, wanted), stringLength));
+            int capacity = capacityFor(wanted);
+            if (capacity > KEPT_BYTES) {
+                reserveHeap.accept(capacity);
+            }
+            gathered = Arrays.copyOf(gathered, capacity);
         }
         System.arraycopy(part.array(), part.offset(), gathered, gatheredLength, part.length());
         gatheredLength = wanted;
+    }
+
+    private int capacityFor(int wanted) {
+        int capacity = stringLength;
+        while (capacity > KEPT_BYTES && capacity / GROWTH_FACTOR >= wanted) {
+            capacity /= GROWTH_FACTOR;
+        }
+        return capacity;
     }
 
     static String hex(int unsignedByte) {

@@ -44,7 +44,7 @@ public final class RdbReader {
         OVER
     }
 
-    private final RdbInput in = new RdbInput();
+    private final RdbInput in;
     private final RdbVisitor visitor;
     private final boolean checksChecksum;
     private final EntryRecord entry;
@@ -71,6 +71,7 @@ public final class RdbReader {
 
     /// @param checksChecksum whether to verify the checksum, if present: `rdbchecksum`
     public RdbReader(RdbVisitor visitor, boolean checksChecksum) {
+        this.in = new RdbInput(visitor::reserveHeap);
         this.visitor = visitor;
         this.checksChecksum = checksChecksum;
         this.entry = new EntryRecord(visitor);
@@ -262,6 +263,7 @@ public final class RdbReader {
                     "checksum " + Long.toHexString(expectedChecksum),
                     Long.toHexString(in.number()) + ": CRC error, the bytes before it are damaged");
         }
+        in.string().clear();
         phase = Phase.OVER;
         return true;
     }

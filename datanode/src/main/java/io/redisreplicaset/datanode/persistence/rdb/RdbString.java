@@ -13,12 +13,24 @@ public final class RdbString {
     private int length;
     private boolean isNumber;
     private long number;
+    private boolean ownsArray;
 
     void of(byte[] array, int offset, int length) {
         this.array = array;
         this.offset = offset;
         this.length = length;
         isNumber = false;
+        ownsArray = false;
+    }
+
+    /// Declares that the array holds exactly the content, and will not be reused.
+    void ownsArray() {
+        ownsArray = true;
+    }
+
+    /// Drops the reference to the array, which may be large.
+    void clear() {
+        of(digits, 0, 0);
     }
 
     void of(long number) {
@@ -60,9 +72,9 @@ public final class RdbString {
         return number;
     }
 
-    /// Returns the content in a new array.
+    /// Returns the content in an array that the caller may keep, but not modify.
     public byte[] copy() {
-        return Arrays.copyOfRange(array, offset, offset + length);
+        return ownsArray ? array : Arrays.copyOfRange(array, offset, offset + length);
     }
 
     /// Decodes the content as UTF-8.

@@ -30,6 +30,9 @@ public interface RdbVisitor {
     /// Receives the LFU counter of the next key, at most 255.
     default void frequency(int count) {}
 
+    /// Called before a long element is assembled on the heap. It may throw to refuse that.
+    default void reserveHeap(long bytes) {}
+
     /// Reports metadata that this server cannot keep. No key or element is lost with it.
     default void skipped(String what) {}
 

@@ -64,7 +64,7 @@ final class DumpPayloadTest {
 
     private static List<String> read(byte[] payload) throws RdbFormatException {
         RecordingVisitor visitor = new RecordingVisitor();
-        DumpPayload.read(ByteBuffer.wrap(payload), Long.MAX_VALUE, _ -> {}, visitor);
+        DumpPayload.read(ByteBuffer.wrap(payload), Long.MAX_VALUE, visitor);
         assertThat(visitor.isOver).isTrue();
         return visitor.elements;
     }
@@ -175,7 +175,7 @@ final class DumpPayloadTest {
     private static void readOrRefuse(byte[] payload, String how) {
         try {
             RecordingVisitor visitor = new RecordingVisitor();
-            DumpPayload.read(ByteBuffer.wrap(payload), Long.MAX_VALUE, _ -> {}, visitor);
+            DumpPayload.read(ByteBuffer.wrap(payload), Long.MAX_VALUE, visitor);
         } catch (RdbFormatException refused) {
             assertThat(refused.expected()).as(how).isNotEmpty();
         } catch (RuntimeException | Error other) {

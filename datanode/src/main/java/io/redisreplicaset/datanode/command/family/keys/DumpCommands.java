@@ -175,7 +175,7 @@ final class DumpCommands {
         boolean isGood = false;
         String fault = "the collection is empty or has a duplicate element";
         try {
-            DumpPayload.read(payload, maxElementBytes(in), bytes -> new HeapBudget(in).takeElementCopies(bytes), value);
+            DumpPayload.read(payload, maxElementBytes(in), value);
             isGood = value.isValid();
         } catch (RdbFormatException broken) {
             fault = String.valueOf(broken.getMessage());

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.command.family.keys;
 
+import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.keyspace.ChunkedStringBuilder;
 import io.redisreplicaset.datanode.persistence.rdb.CollectionBuilder;
@@ -22,6 +23,14 @@ final class RestoredValue implements RdbVisitor {
 
     RestoredValue(Invocation in) {
         this.in = in;
+    }
+
+    @Override
+    public void reserveHeap(long bytes) {
+        if (elements != null) {
+ elements.forgetLastElement();
+}
+        new HeapBudget(in).take(bytes);
     }
 
     @Override

@@ -127,7 +127,7 @@ final class StreamAdds {
     private static void trimAndPropagate(Invocation in, TrimOptions options, StreamValue stream, byte[] name) {
         StreamTrim trim = options.trim();
         if (trim != null && options.policy() != ReferencePolicy.KEEPREF) {
-            in.propagateInstead(options.toPlainAdd(name));
+            in.propagateWithHead(new byte[][] {in.bytes(0), in.bytes(1), name}, options.idAt() + 1);
             trimWithPolicy(in, stream, trim, options.policy());
             return;
         }
@@ -135,7 +135,7 @@ final class StreamAdds {
             in.event(KeyspaceEvents.STREAM, "xtrim", 1);
         }
         if (options.generatesId() || options.needsRewrite()) {
-            in.propagateInstead(options.toDeterministicCommand(options.generatesId() ? name : null, stream));
+            in.propagateWithHead(options.toDeterministicCommand(options.generatesId() ? name : null, stream), options.idAt() + 1);
         }
     }
 

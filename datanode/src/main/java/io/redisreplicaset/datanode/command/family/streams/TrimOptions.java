@@ -191,11 +191,11 @@ final class TrimOptions {
     // --- rewriting XADD and XTRIM for replicas ---
 
     /// Rewrites the command for deterministic propagation: with the generated id, an exact threshold instead of
-    /// `~`, and without KEEPREF (the default) and IDMP, which Redis 7.0 lacks.
+    /// `~`, and without KEEPREF (the default) and IDMP, which Redis 7.0 lacks. The fields of XADD are left out.
     ///
     /// @param stream the stream after trimming
     byte[][] toDeterministicCommand(byte @Nullable [] id, StreamValue stream) {
-        byte[][] words = new byte[in.count()][];
+        byte[][] words = new byte[idAt == 0 ? in.count() : idAt + 1][];
         for (int i = 0; i < words.length; i++) {
             words[i] = in.bytes(i);
         }
@@ -221,13 +221,6 @@ final class TrimOptions {
     private boolean isInLaterOption(int index) {
         return (policyAt != 0 && index == policyAt)
                 || (idempotency != null && index >= idempotency.at() && index < idempotency.end());
-    }
-
-    /// Rewrites XADD without its options, for a trim that is propagated separately.
-    byte[][] toPlainAdd(byte[] id) {
-        List<byte[]> words = new ArrayList<>(List.of(in.bytes(0), in.bytes(1), id));
-        words.addAll(in.bytes(idAt + 1, in.count()));
-        return words.toArray(byte[][]::new);
     }
 
     /// Returns the exact MINID to send to replicas after an approximate (`~`) trim. This is the ID at which the
