@@ -75,6 +75,7 @@ def slow_sync_reader(megabytes: int) -> Work:
     def run(target: Target) -> None:
         undisturbed = write(target, math.inf)
         reader = target.connect()
+        field = f"slave{target.master.info()['connected_slaves']}"
         reader.send(["SYNC"])
         target.allowed_full_syncs += 1
 
@@ -83,7 +84,7 @@ def slow_sync_reader(megabytes: int) -> Work:
 
         with Workers() as workers:
             workers.repeat("reader", read, SLOW_READ_PAUSE_SECONDS)
-            wait_for("the reader's snapshot", lambda: "state=online" in target.master.info().get("slave1", ""))
+            wait_for("the reader's snapshot", lambda: "state=online" in target.master.info().get(field, ""))
             write(target, MAX_SLOWDOWN * undisturbed + SLOWDOWN_SLACK_SECONDS)
         reader.close()
 
