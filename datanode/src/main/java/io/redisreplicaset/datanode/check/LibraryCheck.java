@@ -28,7 +28,7 @@ final class LibraryCheck implements Meter.Watch {
         grantedBytes = 0;
         try {
             new FunctionEngine(this, (_, _) -> {}, RespWriter.discarding())
-                    .load(source, new FunctionLibraries(MAX_BYTES), false);
+                    .load(source, new FunctionLibraries(), false);
         } catch (ScriptFailure refused) {
             String shebang = new String(source, UTF_8).lines().findFirst().orElse("");
             findings.add(Findings.Kind.REFUSED, "function library '" + shebang + "': " + refused.text());

@@ -54,6 +54,14 @@ public final class Changes {
         return HeapBudget.ofChanges(instead.size(), insteadBytes);
     }
 
+    /// Drops the replacements, which are in the [ChangeBuffer] now. The request stays replaced.
+    void onGathered() {
+        instead.clear();
+        insteadBytes = 0;
+        isWithoutRequest = true;
+        isForced = true;
+    }
+
     void forcePropagation() {
         isForced = true;
     }

@@ -4,7 +4,7 @@ import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.memory.Memory;
 
 /// Reserves the Java heap that one command needs for its temporary results and for the commands that it replicates.
-/// A command that finds no memory is refused, or returns a partial result if its contract allows one.
+/// A command that finds no memory is refused.
 
 public final class HeapBudget {
     /// The heap of one replicated command until its request ends, besides the bytes of its arguments.
@@ -34,13 +34,6 @@ public final class HeapBudget {
         return ErrorReply.noMemory("the changes to replicate");
     }
 
-    /// How many more commands of this size can be queued for replicas.
-    public long commandsOf(long bytes) {
-        long left =
-                Math.max(STEP_BYTES, in.node().heapBudgetBytes()) - in.changes().heapBytes() - takenBytes;
-        return Math.max(0, left) / ofChanges(1, bytes);
-    }
-
     /// Reserves the heap for `commands` propagated commands with a total size of `bytes`.
     public void takeChanges(long commands, long bytes) {
         take(ofChanges(commands, bytes));
@@ -64,6 +57,12 @@ public final class HeapBudget {
             }
             reservedBytes += step;
         }
+    }
+
+    /// Reserves heap that outlives the command. The step that needs no reservation is shared with `earlierBytes` of the
+    /// same kind, or many small commands could use up the memory.
+    public void takeRetained(long bytes, long earlierBytes) {
+        take(bytes + Math.min(earlierBytes, STEP_BYTES));
     }
 
     /// Reserves the heap for storing an element of this size.

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.command;
 
+import io.redisreplicaset.datanode.buffer.BufferMemory;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
@@ -550,6 +551,16 @@ public final class Invocation {
     /// Propagates this command instead of the request. Further calls append more commands.
     public void propagateInstead(byte[]... arguments) {
         changes.propagateInstead(new Rewrite(arguments));
+    }
+
+    /// Like [#propagateInstead], for any number of commands: they move to the [ChangeBuffer] in batches, and cannot be
+    /// suppressed afterwards. Their keys must have been looked up, so that the DEL of an expired one comes first.
+    public void propagateInBatches(byte[]... arguments) {
+        propagateInstead(arguments);
+        if (changes.heapBytes() >= BufferMemory.CHUNK_BYTES) {
+            node.changeBuffer().gather(this);
+            changes.onGathered();
+        }
     }
 
     /// Like [#propagateInstead], but reuses one argument of the request, so that a large off-heap value is not

@@ -5,6 +5,7 @@ import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.script.Script;
 import io.redisreplicaset.datanode.script.ScriptCache;
 import io.redisreplicaset.datanode.script.ScriptCode;
+import io.redisreplicaset.datanode.script.ScriptFailure;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,9 @@ public interface ScriptControl {
     ///
     /// @throws ErrorReply if the source is not a valid script
     Script read(byte[] source);
+
+    /// The error for a script or library that has just failed to load, possibly for lack of memory.
+    ErrorReply errorOf(ScriptFailure refused);
 
     /// Runs a script or function and replies with its result. Under a read-only command it may not write.
     ///

@@ -15,7 +15,6 @@ import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// Gives commands access to the server's state and services. Use it only on the main thread.
@@ -47,7 +46,7 @@ public record ServerContext(
         MigrationControl migration,
         Optional<SidePort> sidePort,
         BufferMemory memory,
-        LongSupplier heapBudget,
+        ChangeBuffer changeBuffer,
         Supplier<AppendOnlyControl> appendOnlySupplier,
         Supplier<ScriptControl> scriptsSupplier,
         Supplier<NodeControl> controlSupplier) {
@@ -67,11 +66,6 @@ public record ServerContext(
             throw new ErrorReply("ERR DB index is out of range");
         }
         return keyspace.database((int) index);
-    }
-
-    /// How many more bytes of Java heap the current request may use; see [HeapBudget].
-    public long heapBudgetBytes() {
-        return heapBudget.getAsLong();
     }
 
     public AppendOnlyControl appendOnly() {

@@ -17,6 +17,7 @@ import io.redisreplicaset.datanode.engine.clients.RoleChange;
 import io.redisreplicaset.datanode.engine.clients.UnblockedClients;
 import io.redisreplicaset.datanode.engine.clients.WaitingClients;
 import io.redisreplicaset.datanode.engine.dispatch.Admission;
+import io.redisreplicaset.datanode.engine.dispatch.BudgetedChangeBuffer;
 import io.redisreplicaset.datanode.engine.dispatch.CommandFailures;
 import io.redisreplicaset.datanode.engine.dispatch.CommandTimeLimit;
 import io.redisreplicaset.datanode.engine.dispatch.Dispatcher;
@@ -231,7 +232,7 @@ public final class EngineWiring {
                 ports.migration(),
                 ports.sidePort(),
                 core.memoryLimits().reservations(),
-                core.memoryLimits().reservations()::availableHeapBytes,
+                new BudgetedChangeBuffer(core.writePath().propagation(), core.memoryLimits()),
                 core.writePath().aofBuffer()::file,
                 this::scripts,
                 this::control);

@@ -21,13 +21,7 @@ public final class FunctionLibraries {
     /// Keyed by lower-case function name.
     private final Map<String, Owned> functions = new HashMap<>();
 
-    private final long maxBytes;
     private long heapBytes;
-
-    /// @param maxBytes the heap limit for all libraries together
-    public FunctionLibraries(long maxBytes) {
-        this.maxBytes = maxBytes;
-    }
 
     public Collection<FunctionLibrary> all() {
         return libraries.values();
@@ -59,26 +53,19 @@ public final class FunctionLibraries {
     /// Adds all the libraries, or none of them.
     ///
     /// @param replaces whether to replace libraries of the same name instead of failing
-    /// @throws ScriptFailure if a name is in use or the heap limit would be exceeded
+    /// @throws ScriptFailure if a name is in use
     public void add(Collection<FunctionLibrary> added, boolean replaces) {
         Set<String> names = added.stream().map(FunctionLibrary::name).collect(Collectors.toSet());
-        long bytes = heapBytes;
         for (FunctionLibrary library : added) {
-            FunctionLibrary before = libraries.get(library.name());
-            if (before != null && !replaces) {
+            if (contains(library.name()) && !replaces) {
                 throw new ScriptFailure("ERR Library " + library.name() + " already exists");
             }
-            bytes += library.heapBytes() - (before == null ? 0 : before.heapBytes());
             for (LibraryFunction function : library.functions()) {
                 Owned taken = functions.get(key(function.name()));
                 if (taken != null && !names.contains(taken.library)) {
                     throw new ScriptFailure("ERR Function " + function.name() + " already exists");
                 }
             }
-        }
-        if (bytes > maxBytes) {
-            throw new ScriptFailure(
-                    "OOM function libraries are limited to " + maxBytes + " bytes, and would need up to " + bytes);
         }
         names.forEach(this::remove);
         added.forEach(this::put);

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// A mutable view of a stream's consumer group. Main thread only.
 public final class ConsumerGroup extends GroupReader {
     /// The memory of a pending entry: its record, plus a tree entry in both the group's and the consumer's PEL.
-    private static final int BYTES_PER_PENDING_ENTRY = 48 + 2 * OptionalTree.BYTES_PER_ENTRY;
+    public static final int BYTES_PER_PENDING_ENTRY = 48 + 2 * OptionalTree.BYTES_PER_ENTRY;
 
     /// The extra bytes reserved when adding pending entries, to cover B+ tree node splits and a new consumer.
     private static final int BYTES_AHEAD = 8192;

@@ -306,4 +306,13 @@ final class LargeReplyTest {
         assertThat(claimed).hasSizeBetween(10, 19);
         assertThat(ids(client.send("XPENDING k g - + 20 c"))).isEqualTo(claimed);
     }
+
+    @Test
+    void xreadgroup_in_a_transaction_fails_instead_of_returning_fewer_entries() {
+        addEntries("k");
+        client.sendPipeline("MULTI", "XREADGROUP GROUP g c STREAMS k >", "XTRIM k MAXLEN 0");
+
+        assertThat(client.send("EXEC")).startsWith("-EXECABORT");
+        assertThat(client.send("XLEN k")).isEqualTo(":20");
+    }
 }

@@ -3,6 +3,8 @@ package io.redisreplicaset.datanode.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Tests short requests with large results or propagated commands, on a data node with almost no free memory.
@@ -60,11 +62,12 @@ final class HugeEffectsHeapLimitTest {
     }
 
     @Test
-    void xreadgroup_delivers_only_as_many_entries_as_fit_the_replication_size_limit() {
+    void xreadgroup_outside_a_transaction_delivers_the_entries_that_fit_and_counts_the_shortage() {
         givenStream();
 
-        client.send("XREADGROUP GROUP g " + LONG + " COUNT 100 STREAMS x x x x x x > > > > > >");
+        client.send("XREADGROUP GROUP g " + LONG + " STREAMS x >");
 
+        assertThat(client.send("INFO stats")).contains("oom_refused_requests:1");
         assertPropagationIsBoundedAndComplete();
     }
 
@@ -79,22 +82,60 @@ final class HugeEffectsHeapLimitTest {
     }
 
     @Test
-    void xclaim_claims_only_as_many_entries_as_fit_the_replication_size_limit() {
+    void a_transaction_does_not_trim_the_entries_that_xreadgroup_had_no_memory_for() {
         givenStream();
+        client.sendPipeline("MULTI", "XREADGROUP GROUP g " + LONG + " STREAMS x >", "XTRIM x MAXLEN 0");
 
-        client.send("XCLAIM x g " + LONG + " 0" + " 1-0".repeat(600) + " FORCE");
-
-        assertPropagationIsBoundedAndComplete();
+        assertThat(client.send("EXEC")).startsWith("-EXECABORT");
+        assertThat(client.send("XLEN x")).isEqualTo(":600");
+        assertThat(client.send("XPENDING x g")).startsWith("[:0, ");
     }
 
     @Test
-    void xautoclaim_claims_only_as_many_entries_as_fit_the_replication_size_limit() {
+    void xreadgroup_delivers_all_entries_if_their_changes_fit_in_chunks() {
+        givenStream();
+        node.leaveFree(MARGIN_BYTES + 3_000_000);
+
+        transaction(1, "XREADGROUP GROUP g " + LONG.repeat(2) + " STREAMS x >");
+
+        assertAllPendingFor(LONG.repeat(2));
+    }
+
+    @Test
+    void xclaim_claims_all_entries_with_little_heap() {
+        givenStream();
+        String ids = IntStream.rangeClosed(1, 600).mapToObj(i -> " " + i).collect(Collectors.joining());
+
+        client.send("XCLAIM x g " + LONG + " 0" + ids + " FORCE");
+
+        assertAllPendingFor(LONG);
+    }
+
+    @Test
+    void xautoclaim_claims_all_entries_with_little_heap() {
         givenStream();
         given(6, _ -> "XREADGROUP GROUP g first COUNT 100 STREAMS x >");
 
         client.send("XAUTOCLAIM x g " + LONG + " 0 0 COUNT 600");
 
-        assertPropagationIsBoundedAndComplete();
+        assertAllPendingFor(LONG);
+    }
+
+    private void assertAllPendingFor(String consumer) {
+        assertThat(client.send("XPENDING x g"))
+                .endsWith(consumer + "\", \"600\"]]]")
+                .isEqualTo(node.replica().client().send("XPENDING x g"));
+    }
+
+    @Test
+    void a_claim_that_runs_out_of_memory_breaks_its_transaction() {
+        givenStream();
+        given(6, _ -> "XREADGROUP GROUP g first COUNT 100 STREAMS x >");
+        client.sendPipeline("MULTI", "XAUTOCLAIM x g " + LONG.repeat(10) + " 0 0 COUNT 600", "DEL x");
+
+        assertThat(client.send("EXEC")).contains("ran only in part").endsWith("-OOM not run]");
+        assertThat(client.send("INFO stats")).contains("oom_partial_requests:1");
+        assertThat(node.replica().client().send("XPENDING x g")).isEqualTo(client.send("XPENDING x g"));
     }
 
     @Test
@@ -150,14 +191,25 @@ final class HugeEffectsHeapLimitTest {
     }
 
     @Test
-    void xtrim_delref_removes_only_as_many_entries_as_fit_the_replication_size_limit() {
+    void xtrim_delref_removes_all_entries_with_little_heap() {
         givenStream();
         given(10, i -> "XGROUP CREATE x g" + i + " 0");
         given(10, i -> "XREADGROUP GROUP g" + i + " c STREAMS x >");
 
         client.send("XTRIM x MAXLEN 0 DELREF");
 
-        assertThat(client.send("XLEN x")).isNotIn(":0", ":600");
+        assertThat(client.send("XLEN x")).isEqualTo(":0");
+        assertPropagationIsBoundedAndComplete();
+    }
+
+    @Test
+    void xtrim_acked_removes_all_entries_behind_a_pending_one_with_little_heap() {
+        client.send("XGROUP CREATE x g 0 MKSTREAM");
+        given(4000, i -> "XADD x " + i + "-0 a 1");
+        client.send("XREADGROUP GROUP g c COUNT 1 STREAMS x >");
+        client.send("XGROUP SETID x g $");
+
+        assertThat(client.send("XTRIM x MINID 5000 ACKED")).isEqualTo(":3999");
         assertPropagationIsBoundedAndComplete();
     }
 }

@@ -73,4 +73,34 @@ final class LongNamesTest {
         assertThat(client.send("SORT l GET h*->stays STORE sorted")).isEqualTo(":1");
         assertThat(node.replica().digest()).isEqualTo(node.digest());
     }
+
+    @Test
+    void refused_key_and_channel_names_are_counted() {
+        client.send("SET y" + LONGEST + " 1");
+        assertThat(client.send("SUBSCRIBE", LONGEST.repeat(17))).startsWith("-OOM 'subscribe' is limited to names");
+
+        assertThat(client.send("INFO stats")).contains("oom_refused_requests:2");
+    }
+
+    @Test
+    void a_key_above_the_length_limit_breaks_a_script_that_has_written() {
+        client.send("EVAL", "redis.call('INCR', 'n') redis.call('SET', 'y' .. ARGV[1], 1)", "0", LONGEST);
+        node.runIteration();
+
+        assertThat(client.received()).contains("ran only in part");
+        assertThat(client.send("INFO stats")).contains("oom_refused_requests:1", "oom_partial_requests:1");
+    }
+
+    @Test
+    void sort_without_memory_to_replicate_expired_fields_is_counted() {
+        client.send("RPUSH l 1");
+        givenExpiredFields(80, LONGEST);
+        String prefix = LONGEST.substring(1); // each HDEL then takes more memory than it frees
+        client.send("RENAME h1 " + prefix + "1");
+        node.leaveFree(6 << 20);
+
+        assertThat(client.send("SORT l GET " + prefix + "*->stays STORE sorted"))
+                .startsWith("-OOM 'sort' found more expired");
+        assertThat(client.send("INFO stats")).contains("oom_refused_requests:1");
+    }
 }

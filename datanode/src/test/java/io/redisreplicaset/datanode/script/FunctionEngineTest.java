@@ -15,10 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Tests that function libraries can't harm the node or each other. The transcript tests cover compatibility with
 /// Redis's replies.
 final class FunctionEngineTest {
-    private static final long MAX_BYTES = 1 << 20;
-
     private final ScriptUnderTest server = new ScriptUnderTest();
-    private final FunctionLibraries libraries = new FunctionLibraries(MAX_BYTES);
+    private final FunctionLibraries libraries = new FunctionLibraries();
     private int killChecks;
     private long allowance = Long.MAX_VALUE;
     private final FunctionEngine engine = new FunctionEngine(
@@ -92,12 +90,10 @@ final class FunctionEngineTest {
                 "redis.register_function{function_name='f', callback=function() end, description=('x'):rep(2^20)}",
                 "for i = 1, 5000 do redis.register_function('f'..i, function() end) end"
             })
-    void memory_retained_by_a_library_counts_against_the_library_limit(String body) {
-        assertThatThrownBy(() -> load("a", body))
-                .hasMessageStartingWith("OOM function libraries are limited to 1048576 bytes");
+    void memory_retained_by_a_library_counts_towards_its_size(String body) {
+        load("a", body);
 
-        assertThat(libraries.functionCount()).isZero();
-        assertThat(libraries.heapBytes()).isZero();
+        assertThat(libraries.heapBytes()).isGreaterThan(1 << 20);
     }
 
     @Test

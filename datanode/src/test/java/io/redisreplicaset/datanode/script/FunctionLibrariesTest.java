@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 final class FunctionLibrariesTest {
-    private final FunctionLibraries libraries = new FunctionLibraries(1000);
+    private final FunctionLibraries libraries = new FunctionLibraries();
 
     private static FunctionLibrary library(String name, long bytes, String... functions) {
         List<LibraryFunction> all = Arrays.stream(functions)
@@ -51,8 +51,6 @@ final class FunctionLibrariesTest {
                 .hasMessage("ERR Library a already exists");
         assertThatThrownBy(() -> libraries.add(List.of(library("a", 1, "h"), library("c", 1, "G")), true))
                 .hasMessage("ERR Function G already exists");
-        assertThatThrownBy(() -> libraries.add(List.of(library("a", 901, "f")), true))
-                .hasMessageStartingWith("OOM function libraries are limited to 1000 bytes");
 
         assertThat(summary()).isEqualTo(before);
     }

@@ -21,24 +21,26 @@ final class ScriptCacheTest {
         cache.add(loaded, true);
         cache.add(used, false);
         cache.add(unused, false);
-        for (int i = 3; i < 30; i++) {
+        for (int i = 3; i < 100; i++) {
             cache.find(used.digest());
             cache.add(script(i), false);
         }
 
-        assertThat(cache.bytes()).isLessThanOrEqualTo(20_000);
-        assertThat(cache.find(loaded.digest())).isNotNull();
-        assertThat(cache.find(used.digest())).isNotNull();
-        assertThat(cache.find(unused.digest())).isNull();
+        assertThat(cache.bytes() - cache.loadedBytes()).isLessThanOrEqualTo(20_000);
+        assertThat(cache.source(loaded.digest())).isNotNull();
+        assertThat(cache.source(used.digest())).isNotNull();
+        assertThat(cache.source(unused.digest())).isNull();
     }
 
     @Test
-    void loaded_scripts_also_respect_the_cache_size_limit() {
+    void loaded_scripts_lose_only_their_compiled_form() {
         for (int i = 0; i < 100; i++) {
             cache.add(script(i), true);
         }
 
-        assertThat(cache.bytes()).isLessThanOrEqualTo(20_000);
+        assertThat(cache.bytes() - cache.loadedBytes()).isLessThanOrEqualTo(20_000);
+        assertThat(cache.find(script(0).digest())).isNull();
+        assertThat(cache.size()).isEqualTo(100);
         assertThat(cache.find(script(99).digest())).isNotNull();
     }
 
@@ -52,6 +54,6 @@ final class ScriptCacheTest {
         }
 
         assertThat(bytes).isLessThan(2_000);
-        assertThat(cache.find(script(0).digest())).isNotNull();
+        assertThat(cache.source(script(0).digest())).isNotNull();
     }
 }

@@ -170,6 +170,25 @@ final class SlotMigrationIT {
     }
 
     @Test
+    void a_script_that_writes_50_megabytes_does_not_abort_the_migration() {
+        repeat(100, "SET {a}# v");
+        Migration migration = startStalled();
+        try (Wire client = set.master(source).client()) {
+            String script = "for i = 1, 50000 do redis.call('set', KEYS[1], ARGV[1] .. i) end return 'done'";
+            assertThat(client.callText("EVAL", script, "1", "{a}k", "x".repeat(1000)))
+                    .isEqualTo("done");
+        }
+
+        resume();
+        if (!set.awaitOutcome(migration)) {
+            assertThat(set.report(source).get("failure")).contains("while writes were held");
+            set.migrate(SLOTS, target);
+        }
+
+        assertThat(ok(target, "GET {a}k")).endsWith("x50000");
+    }
+
+    @Test
     void concurrent_increments_are_neither_lost_nor_repeated() {
         repeat(5000, "SET {a}# v");
         AtomicBoolean isDone = new AtomicBoolean();

@@ -9,7 +9,7 @@ public interface Broadcaster {
     /// Takes a client's message.
     ///
     /// @return whether the caller must deliver and replicate it. If not, it returns in the replication stream
-    /// @throws ErrorReply the message is too large
+    /// @throws ErrorReply there is no memory for the message
     boolean publish(byte[] channel, byte[] message);
 
     /// Handles REPLICASET PUBLISH from another data node.

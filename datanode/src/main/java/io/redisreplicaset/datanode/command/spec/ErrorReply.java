@@ -56,6 +56,11 @@ public final class ErrorReply extends RuntimeException {
                 "OOM there is no memory for " + what + " now. Retry, do less at once, or raise " + MEMORY_LIMIT, true);
     }
 
+    /// Like [#noMemory], for an error whose text clients already know.
+    public static ErrorReply ofMemoryLimit(String text) {
+        return new ErrorReply(text, true);
+    }
+
     public static ErrorReply replyTooLarge() {
         return new ErrorReply(
                 "ERR the reply is too large to be sent. Request less at once, or raise " + MEMORY_LIMIT, true);

@@ -150,7 +150,7 @@ public final class Admission {
         long max = memoryUse.bufferLimits().channelBytes();
         for (int i = 1; i < request.count(); i++) {
             if (request.length(i) > max) {
-                throw new ErrorReply("OOM '" + spec.name() + "' is limited to names of " + max
+                throw ErrorReply.ofMemoryLimit("OOM '" + spec.name() + "' is limited to names of " + max
                         + " bytes on a node of this size, got " + request.length(i));
             }
         }
@@ -166,8 +166,8 @@ public final class Admission {
         }
         spec.findKeys(request, at -> {
             if (request.length(at) > max) {
-                throw new ErrorReply("ERR key length is limited to " + max + " bytes on a node of this size, got "
-                        + request.length(at));
+                throw ErrorReply.ofMemoryLimit("ERR key length is limited to " + max
+                        + " bytes on a node of this size, got " + request.length(at));
             }
         });
     }

@@ -123,6 +123,14 @@ public final class CommandFailures {
         }
     }
 
+    /// Records that a script's command was rejected before it ran.
+    void refuseInScript(Client caller, ErrorReply refused) {
+        if (refused.lacksMemory()) {
+            report.refused(caller, refused.text());
+            work.lackedMemory();
+        }
+    }
+
     /// Strips a leading `ERR`; other error codes are kept.
     private static String withoutCode(String error) {
         return error.startsWith("ERR ") ? error.substring(4) : error;
@@ -157,6 +165,10 @@ public final class CommandFailures {
         boolean stopsWork = failure.lacksMemory()
                 && (in.isInTransaction() || !node.scripts().isBusy());
         if (stopsWork) {
+            if (in.isInTransaction() && in.dirty() > 0 && !in.client().isUpstream()) {
+                // The failed command may itself be the first write.
+                work.wrote(node.keyspace().memory().compactedBytes());
+            }
             work.lackedMemory();
         }
         String error = stopsWork && work.isBroken() ? PARTIAL : failure.text();

@@ -138,6 +138,7 @@ final class ScriptRun implements ScriptHost {
             requireAllowed(spec, request);
         } catch (ErrorReply refused) {
             spec.stats().rejected();
+            dispatcher.failures().refuseInScript(caller, refused);
             throw refused(refused.text());
         }
         if (!hasWritten && spec.has(CommandFlag.WRITE)) {

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Executes Lua scripts and functions. [ScriptWatch] supervises long-running ones.
 public final class Scripts implements ScriptControl, InfoSource {
-    /// The script cache may use 1/16 of the heap.
+    /// The evictable part of the script cache may use 1/16 of the heap.
     private static final int CACHE_HEAP_DIVISOR = 16;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -107,8 +107,15 @@ public final class Scripts implements ScriptControl, InfoSource {
         try {
             return engine().read(source);
         } catch (ScriptFailure refused) {
-            throw new ErrorReply(refused.text());
+            throw errorOf(refused);
         }
+    }
+
+    @Override
+    public ErrorReply errorOf(ScriptFailure refused) {
+        return memoryLimits.reservations().work().hasLackedMemory()
+                ? ErrorReply.ofMemoryLimit(refused.text())
+                : new ErrorReply(refused.text());
     }
 
     @Override

@@ -217,7 +217,7 @@ public final class Expiry implements KeyLookup, InfoSource {
     /// check, because they touch only the keys that they name.
     private void requireBudget(Invocation in, Lookup lookup) {
         if (lookup == Lookup.SOURCE_OF_WRITE && propagation.isOverdrawn()) {
-            throw new ErrorReply("OOM '" + in.spec().name()
+            throw ErrorReply.ofMemoryLimit("OOM '" + in.spec().name()
                     + "' found more expired keys or fields than this node can delete and replicate in "
                     + "one command: try again");
         }

@@ -32,7 +32,7 @@ public final class PropagationBuffer {
     }
 
     /// See [Chunks#isOverdrawn].
-    boolean isOverdrawn() {
+    public boolean isOverdrawn() {
         return chunks.isOverdrawn();
     }
 
@@ -141,6 +141,16 @@ public final class PropagationBuffer {
         all.takeFrom(chunks);
         clear();
         return all;
+    }
+
+    /// Removes and returns the oldest bytes, at most `maxBytes` of them.
+    public byte[] takeFirst(int maxBytes) {
+        if (chunks.isEmpty()) {
+            endChunk();
+        }
+        byte[] first = new byte[(int) Math.min(maxBytes, chunks.bytes())];
+        chunks.read(first, 0, first.length);
+        return first;
     }
 
     private void copy(byte[] bytes, int offset, int length) {

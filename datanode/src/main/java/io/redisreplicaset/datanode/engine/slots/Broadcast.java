@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine.slots;
 
+import io.redisreplicaset.datanode.buffer.BufferMemory;
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.cluster.Broadcaster;
@@ -34,6 +35,9 @@ public final class Broadcast implements Broadcaster, EventLoopTask, InfoSource {
     private static final byte[] PUBLISH = Ascii.bytes("PUBLISH");
     private static final int MAX_DELIVERIES_PER_ITERATION = 1024;
 
+    /// A link copies a message into a request, and that into a network buffer.
+    private static final int COPIES_PER_LINK = 2;
+
     /// This node's replication stream.
     interface LocalStream {
         /// Whether this node is the master, possibly paused or fenced.
@@ -54,6 +58,7 @@ public final class Broadcast implements Broadcaster, EventLoopTask, InfoSource {
     private final PubSub pubSub;
     private final LocalStream stream;
     private final ShardLink.Connector connector;
+    private final BufferMemory memory;
     private final LongSupplier maxQueueBytes;
     private final BroadcastQueue inbox;
     private final BroadcastLink toOwnMaster;
@@ -66,6 +71,9 @@ public final class Broadcast implements Broadcaster, EventLoopTask, InfoSource {
     private long seenMapChanges;
     private long droppedMessages;
 
+    /// The messages accepted since the last reservation, or since all queues were empty.
+    private long unreservedBytes;
+
     // These keep the event loop fast while nothing is published.
     private boolean hasNewMessages;
     private boolean hasBacklog;
@@ -76,7 +84,9 @@ public final class Broadcast implements Broadcaster, EventLoopTask, InfoSource {
             PubSub pubSub,
             LocalStream stream,
             ShardLink.Connector connector,
+            BufferMemory memory,
             LongSupplier maxQueueBytes) {
+        this.memory = memory;
         this.env = env;
         this.cluster = cluster;
         this.pubSub = pubSub;
@@ -84,7 +94,8 @@ public final class Broadcast implements Broadcaster, EventLoopTask, InfoSource {
         this.connector = connector;
         this.maxQueueBytes = maxQueueBytes;
         this.inbox = newQueue();
-        this.unstamped = newQueue();
+        // A long script delays this queue, which must not count as a stall.
+        this.unstamped = new BroadcastQueue(() -> Long.MAX_VALUE, () -> droppedMessages++);
         this.uncommitted = newQueue();
         this.toOwnMaster = new BroadcastLink(connector, env.log(), inbox);
     }
@@ -93,10 +104,16 @@ public final class Broadcast implements Broadcaster, EventLoopTask, InfoSource {
     public static Broadcast start(
             ShardParts parts, ClusterState cluster, PubSub pubSub, ShardLink.Connector connector) {
         MemoryUse memory = parts.memoryLimits().use();
-        // Each queue may use up to 1/16 of the heap.
+        // A stalled queue keeps up to 1/16 of the heap.
         LongSupplier maxQueueBytes = () -> memory.bufferLimits().queueBytes() / 4;
-        Broadcast broadcast =
-                new Broadcast(parts.env(), cluster, pubSub, new BroadcastStream(parts), connector, maxQueueBytes);
+        Broadcast broadcast = new Broadcast(
+                parts.env(),
+                cluster,
+                pubSub,
+                new BroadcastStream(parts),
+                connector,
+                parts.memoryLimits().reservations(),
+                maxQueueBytes);
         cluster.broadcaster(broadcast);
         return broadcast;
     }
@@ -114,10 +131,14 @@ public final class Broadcast implements Broadcaster, EventLoopTask, InfoSource {
         if (!cluster.owners().isAssigned() || (isMaster && outboxes.isEmpty())) {
             return true;
         }
-        requireWithinLimit((long) channel.length + message.length);
         long nowNanos = env.clock().nanos();
+        Message published = new Message(channel, message, true, 0, 0, nowNanos);
+        if (!reserve(published)) {
+            throw ErrorReply.noMemory(
+                    "a PUBLISH of " + message.length + " bytes to " + (outboxes.size() + 1) + " shards");
+        }
         BroadcastQueue queue = isMaster ? unstamped : inbox;
-        queue.add(new Message(channel, message, true, 0, 0, nowNanos), nowNanos);
+        queue.add(published, nowNanos);
         hasNewMessages = true;
         if (queue.isCongested(nowNanos)) {
             cluster.holdPublishers(true);
@@ -125,22 +146,32 @@ public final class Broadcast implements Broadcaster, EventLoopTask, InfoSource {
         return isMaster;
     }
 
-    /// Each link copies the message, so the shards share the limit.
-    private void requireWithinLimit(long bytes) {
-        int shards = outboxes.size() + 1;
-        long maxBytes = maxQueueBytes.getAsLong() / shards;
-        if (bytes > maxBytes) {
-            throw new ErrorReply("OOM PUBLISH to " + shards + " shards is limited to " + maxBytes
-                    + " bytes on a node of this size, got " + bytes + ". Use SPUBLISH, or raise "
-                    + ErrorReply.MEMORY_LIMIT);
+    /// Reserves the memory to queue a message and to send it on. Small messages are reserved together.
+    private boolean reserve(Message message) {
+        int links = stream.isMaster() ? outboxes.size() : 1;
+        long bytes = unreservedBytes + message.bytes() * (1 + (long) COPIES_PER_LINK * links);
+        if (bytes < BufferMemory.CHUNK_BYTES) {
+            unreservedBytes += message.bytes();
+            return true;
         }
+        boolean fits = memory.reserveHeap(bytes);
+        if (fits) {
+            unreservedBytes = 0;
+        }
+        return fits;
     }
 
     @Override
     public void receive(Client link, Request request, RespWriter reply) {
         long nowNanos = env.clock().nanos();
         List<Message> messages = BroadcastLink.parse(request, nowNanos);
-        messages.forEach(message -> inbox.add(message, nowNanos));
+        for (Message message : messages) {
+            if (!message.isForAllShards() || reserve(message)) {
+                inbox.add(message, nowNanos);
+            } else {
+                droppedMessages++; // an error would close the link, and lose the other messages in flight
+            }
+        }
         hasNewMessages = true;
         // Only a replica's messages wait for the outboxes. Two masters that did so would wait for each other.
         Receipt receipt = new Receipt(messages.stream().anyMatch(Message::isForAllShards));
@@ -191,6 +222,9 @@ public final class Broadcast implements Broadcaster, EventLoopTask, InfoSource {
         outboxes.values().forEach(outbox -> outbox.flush(nowNanos));
         cluster.holdPublishers(anyQueue(queue -> queue.isCongested(nowNanos)));
         hasBacklog = anyQueue(queue -> !queue.isEmpty());
+        if (!hasBacklog) {
+            unreservedBytes = 0;
+        }
     }
 
     private boolean anyQueue(Predicate<BroadcastQueue> condition) {

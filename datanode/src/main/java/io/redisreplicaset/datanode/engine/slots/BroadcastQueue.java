@@ -5,7 +5,7 @@ import java.util.Deque;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/// A bounded queue of Pub/Sub messages. It asks publishers to wait while its consumer is slow. Once the consumer has
+/// A queue of Pub/Sub messages. It asks publishers to wait while its consumer is slow. Once the consumer has
 /// stalled it drops the oldest messages instead, so that a shard that is down does not stop the others.
 final class BroadcastQueue {
     private static final long CONGESTED_BYTES = 256 * 1024;
@@ -38,6 +38,7 @@ final class BroadcastQueue {
     private long bytes;
     private long progressNanos;
 
+    /// @param maxBytes the limit while the consumer has stalled. Otherwise only the memory budget applies
     BroadcastQueue(LongSupplier maxBytes, Runnable onDrop) {
         this.maxBytes = maxBytes;
         this.onDrop = onDrop;
@@ -47,7 +48,9 @@ final class BroadcastQueue {
         if (messages.isEmpty()) {
             progressNanos = nowNanos;
         }
-        dropWhile(_ -> bytes + message.bytes() > maxBytes.getAsLong());
+        if (isStalled(nowNanos)) {
+            dropWhile(_ -> bytes + message.bytes() > maxBytes.getAsLong());
+        }
         messages.addLast(message);
         bytes += message.bytes();
     }
@@ -68,7 +71,11 @@ final class BroadcastQueue {
     }
 
     boolean isCongested(long nowNanos) {
-        return bytes > CONGESTED_BYTES && nowNanos - progressNanos < STALL_NANOS;
+        return bytes > CONGESTED_BYTES && !isStalled(nowNanos);
+    }
+
+    private boolean isStalled(long nowNanos) {
+        return nowNanos - progressNanos >= STALL_NANOS;
     }
 
     void expire(long nowNanos) {

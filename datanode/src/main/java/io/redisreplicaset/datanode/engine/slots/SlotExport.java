@@ -21,7 +21,6 @@ final class SlotExport implements WriteObserver {
     static final int CAUGHT_UP_BYTES = 128 * 1024;
 
     private static final long MAX_BACKLOG_BYTES = 1L << 30;
-    private static final int RESERVATION_BYTES = 128 * 1024;
     private static final byte[] IMPORT = Ascii.bytes("IMPORT");
     private static final byte[] PROBE = {};
 
@@ -43,27 +42,25 @@ final class SlotExport implements WriteObserver {
     /// The keys of the slots in database 0, for the target's [TableGrowth].
     private final byte[] keyCount;
 
-    private final long limitBytes;
     private final ChangeThrottle throttle;
     private Stage stage = Stage.AWAITING_TARGET;
     private Optional<String> failure = Optional.empty();
     private long sentBytes;
-    private long reservedBytes;
     private boolean delaysWrites;
 
     SlotExport(ShardParts parts, SlotMessage begin, ShardLink link) {
         this.parts = parts;
         this.migration = begin.migration();
         this.link = link;
-        this.changes = new ChangeQueue(parts.memoryLimits().reservations());
         this.filter = new WriteFilter(parts.commands(), migration.slots());
         this.scan = new SlotScan(parts, migration.slots(), this::fail);
         this.keyCount = DecimalText.bytes(parts.dataset().keyspace().database(0).keysIn(migration.slots()));
-        this.limitBytes = Math.min(
+        long backlogBytes = Math.min(
                         MAX_BACKLOG_BYTES / 4,
                         parts.memoryLimits().use().bufferLimits().queueBytes() / 3)
                 * 4;
-        this.throttle = new ChangeThrottle(limitBytes, begin.neededBytes());
+        this.changes = new ChangeQueue(parts.memoryLimits().reservations(), backlogBytes);
+        this.throttle = new ChangeThrottle(backlogBytes, begin.neededBytes());
     }
 
     Migration migration() {
@@ -120,7 +117,6 @@ final class SlotExport implements WriteObserver {
                 catchUp.onProbeSent(nowNanos);
             }
         }
-        reservedBytes = Math.min(reservedBytes, changes.bytes() + RESERVATION_BYTES);
         delaysWrites =
                 throttle.update(!scan.isDrained(), sentBytes, changes.bytes() + link.unansweredBytes(), nowNanos);
     }
@@ -183,19 +179,11 @@ final class SlotExport implements WriteObserver {
             fail("a flush or a cross-slot command ran on the source");
         } else if (stage == Stage.ENDED) {
             fail("the source's keys or functions changed during the handover");
-        } else if (changes.bytes() > limitBytes || !reserveHeap()) {
+        } else if (!changes.hasSpace()) {
             fail("writes to the slots outpaced the copy, and the source has no memory for more than " + changes.bytes()
                     + " bytes of them");
         }
         return failure.isEmpty();
-    }
-
-    private boolean reserveHeap() {
-        if (changes.bytes() < reservedBytes) {
-            return true;
-        }
-        reservedBytes = changes.bytes() + RESERVATION_BYTES;
-        return parts.memoryLimits().reservations().reserveHeap(RESERVATION_BYTES);
     }
 
     private void fail(String why) {

@@ -4,7 +4,6 @@ import io.redisreplicaset.datanode.command.FunctionControl;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
-import io.redisreplicaset.datanode.heap.HeapSize;
 import io.redisreplicaset.datanode.persistence.rdb.KeyWriter;
 import io.redisreplicaset.datanode.persistence.rdb.LibrariesPayload;
 import io.redisreplicaset.datanode.persistence.rdb.RdbFormatException;
@@ -17,9 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /// This node's function libraries (FUNCTION LOAD), which are saved in RDB files and replicated.
 public final class Functions implements FunctionControl {
-    /// Function libraries may use 1/8 of the heap.
-    private static final int LIBRARIES_HEAP_DIVISOR = 8;
-
     /// The time limit for loading a library, which blocks all clients and should only register functions.
     private static final long LOADING_NANOS = 500_000_000L;
 
@@ -89,7 +85,7 @@ public final class Functions implements FunctionControl {
 
     /// Creates an empty set of libraries, which stays invisible until it is passed to `adopt`.
     public FunctionLibraries blank() {
-        return new FunctionLibraries(HeapSize.NOMINAL_BYTES / LIBRARIES_HEAP_DIVISOR);
+        return new FunctionLibraries();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.transport.link;
 
+import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.engine.slots.ShardLink;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.LatencyAllowance;
@@ -57,6 +58,9 @@ public final class ShardChannel extends MemberConnection implements ShardLink {
 
     private void flushUnsent() {
         write(unsent);
+        if (unsent.length() > SharedBytes.MIN_BYTES) {
+            unsent.clear(); // releases the buffer of a large PUBLISH
+        }
         unsent.truncate(0);
         channel().flush();
     }

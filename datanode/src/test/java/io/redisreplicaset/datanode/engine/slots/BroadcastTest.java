@@ -36,6 +36,7 @@ final class BroadcastTest {
             node.core.clientState().pubSub(),
             stream,
             (host, _) -> open(host),
+            node.core.memoryLimits().reservations(),
             () -> MAX_QUEUE_BYTES);
     private boolean peersAnswer = true;
 
@@ -199,8 +200,25 @@ final class BroadcastTest {
     }
 
     @Test
-    void oversized_and_malformed_messages_are_refused() {
-        assertThat(publisher.send("PUBLISH", "news", LARGE.repeat(6))).startsWith("-OOM PUBLISH to 2 shards");
+    void messages_above_the_queue_limit_reach_a_healthy_shard() {
+        publisher.send("EVAL", "for i = 1, 3 do redis.call('publish', 'large', ('x'):rep(1500000)) end", "0");
+        advance(0);
+
+        assertThat(sent.size()).isEqualTo(3);
+        assertThat(dropped()).endsWith(":0");
+    }
+
+    @Test
+    void a_message_without_memory_is_refused_and_counted() {
+        node.leaveFree(5 << 20);
+
+        assertThat(publisher.send("PUBLISH", "news", LARGE.repeat(6))).startsWith("-OOM");
+        assertThat(publisher.send("INFO stats")).contains("oom_refused_requests:1");
+        assertThat(publisher.send("PUBLISH news a")).isEqualTo(":1");
+    }
+
+    @Test
+    void malformed_messages_are_refused() {
         for (String rest : List.of("", " x", " 1 ALL a", " 1 SOME a b", " 1 ALL " + HistoryMarker.CHANNEL + " b")) {
             assertThat(publisher.send("REPLICASET PUBLISH" + rest)).startsWith("-ERR");
         }

@@ -16,6 +16,7 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.FunctionControl;
+import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.ServerContext;
 import io.redisreplicaset.datanode.command.family.shared.HelpText;
@@ -173,13 +174,14 @@ public final class FunctionCommands {
             }
         }
         FunctionControl functions = in.node().functions();
+        requireReloadable(in);
         in.reply().reserve(2L * in.request().length(last)); // the reply is the library's name, shorter than its code
         try {
             String name = functions.load(in.bytes(last), last > 2, in.client().isUpstream());
             in.changed();
             in.reply().bulk(name);
         } catch (ScriptFailure refused) {
-            throw new ErrorReply(refused.text());
+            throw in.node().scripts().errorOf(refused);
         }
     }
 
@@ -236,6 +238,7 @@ public final class FunctionCommands {
             // In a replica set, a client's FUNCTION RESTORE gets the short timeout of FUNCTION LOAD. Replicas and
             // restarts use a longer one. The margin keeps a library accepted here from timing out there.
             boolean isUrgent = in.node().membership().isMember() && !in.client().isUpstream();
+            requireReloadable(in);
             FunctionLibraries restored = functions.restored(payload, isUrgent);
             if (policy.equals("flush")) {
                 functions.adopt(restored);
@@ -245,7 +248,14 @@ public final class FunctionCommands {
         } catch (RdbFormatException _) {
             throw new ErrorReply("ERR failed loading the given functions payload");
         } catch (ScriptFailure refused) {
-            throw new ErrorReply(refused.text());
+            throw in.node().scripts().errorOf(refused);
+        }
+    }
+
+    /// Libraries may grow only while a second copy of them fits, because a full sync loads that beside the first.
+    private static void requireReloadable(Invocation in) {
+        if (!in.client().isUpstream()) {
+            new HeapBudget(in).take(in.node().functions().libraries().heapBytes());
         }
     }
 }

@@ -13,6 +13,7 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.STREAM_FRAMING;
 
 import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.ServerContext;
 import io.redisreplicaset.datanode.command.family.shared.HelpText;
@@ -144,8 +145,8 @@ public final class ScriptCommands {
         if (script != null) {
             return script.isDeclared() ? script.flags() : null;
         }
-        Source replicated = node.runtimeState().script(request.text(1));
-        return replicated == null ? null : ScriptEngine.declared(replicated.text());
+        byte[] source = sourceOf(node, request.text(1));
+        return source == null ? null : ScriptEngine.declared(source);
     }
 
     // ---- Running a script: EVAL and EVALSHA
@@ -183,12 +184,13 @@ public final class ScriptCommands {
         if (script != null) {
             return script;
         }
-        Source replicated = in.node().runtimeState().script(in.text(1));
-        if (replicated == null) {
+        byte[] source = sourceOf(in.node(), in.text(1));
+        if (source == null) {
             throw new ErrorReply(UNKNOWN_SCRIPT);
         }
-        Script compiled = in.node().scripts().read(replicated.text());
-        in.node().scripts().cache().add(compiled, replicated.isLoaded());
+        Source replicated = in.node().runtimeState().script(in.text(1));
+        Script compiled = in.node().scripts().read(source);
+        in.node().scripts().cache().add(compiled, replicated != null && replicated.isLoaded());
         return compiled;
     }
 
@@ -213,7 +215,11 @@ public final class ScriptCommands {
     private static void load(Invocation in) {
         byte[] source = in.bytes(2);
         Script script = in.node().scripts().read(source);
-        in.node().scripts().cache().add(script, true);
+        ScriptCache cache = in.node().scripts().cache();
+        if (!cache.isLoaded(script.digest()) && !in.client().isUpstream()) {
+            new HeapBudget(in).takeRetained(source.length, cache.loadedBytes());
+        }
+        cache.add(script, true);
         in.node().runtimeState().scriptLoaded(in, script.digest(), source);
         in.reply().bulk(script.digest());
     }
@@ -235,9 +241,9 @@ public final class ScriptCommands {
 
     /// The source of a cached or replicated script; null if the digest is unknown.
     private static byte @Nullable [] sourceOf(ServerContext node, String digest) {
-        Script cached = node.scripts().cache().find(digest);
+        byte[] cached = node.scripts().cache().source(digest);
         if (cached != null) {
-            return cached.source().bytes();
+            return cached;
         }
         Source replicated = node.runtimeState().script(digest);
         return replicated == null ? null : replicated.text();

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.command.family.streams;
 
+import io.redisreplicaset.datanode.command.ChangeBuffer;
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
@@ -157,28 +158,43 @@ final class ConsumerGroupChanges {
         return (long) XCLAIM_BYTES + key.length + groupName.length + consumerLength;
     }
 
-    /// Whether there is enough heap to claim one more stream entry. Each claim queues an XCLAIM for the replicas.
+    /// Whether the XCLAIM commands so far have found memory. See [ChangeBuffer#stopEarly] for what happens if not.
     boolean mayClaimMore() {
-        return new HeapBudget(in).commandsOf(propagatedBytes(in.request().length(3))) > 0;
+        ChangeBuffer buffer = in.node().changeBuffer();
+        if (buffer.isOverdrawn() && !in.client().isUpstream()) {
+            buffer.stopEarly(in, HeapBudget.tooManyChanges());
+            return false;
+        }
+        return true;
+    }
+
+    /// Propagates the first delivery of an entry.
+    void propagateDelivery(byte[] consumer, StreamId id) {
+        propagateClaim(consumer, id, in.nowMillis(), 1, id);
     }
 
     /// Propagates a pending entry's owner, delivery time and delivery count as an XCLAIM.
     private void propagateClaim(PendingEntry entry) {
-        in.propagateInstead(
+        propagateClaim(
+                entry.consumer().name(), entry.id(), entry.deliveredMillis(), entry.deliveries(), group.lastId());
+    }
+
+    private void propagateClaim(byte[] consumer, StreamId id, long deliveredMillis, long deliveries, StreamId lastId) {
+        in.propagateInBatches(
                 XCLAIM,
                 key,
                 groupName,
-                entry.consumer().name(),
+                consumer,
                 ZERO,
-                Ids.bytes(entry.id()),
+                Ids.bytes(id),
                 TIME,
-                DecimalText.bytes(entry.deliveredMillis()),
+                DecimalText.bytes(deliveredMillis),
                 RETRY_COUNT,
-                DecimalText.bytes(entry.deliveries()),
+                DecimalText.bytes(deliveries),
                 FORCE,
                 JUST_ID,
                 LAST_ID,
-                Ids.bytes(group.lastId()));
+                Ids.bytes(lastId));
     }
 
     /// Propagates the group's last delivered ID as XGROUP SETID.

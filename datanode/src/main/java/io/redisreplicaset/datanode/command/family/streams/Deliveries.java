@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.command.family.streams;
 
-import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.resp.RespOverflowException;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.value.ConsumerReader;
@@ -34,17 +34,17 @@ final class Deliveries {
 
     private final Invocation in;
     private final ReadOptions options;
-    private final HeapBudget budget;
+    private final PendingBudget budget;
     private final List<Written> written = new ArrayList<>();
     private final List<ConsumerGroupChanges> attempts = new ArrayList<>();
     private final Set<KeyBytes> keys = new HashSet<>();
-    private long newEntries;
+    private boolean isCutShort;
     private int streams;
 
     Deliveries(Invocation in, ReadOptions options) {
         this.in = in;
         this.options = options;
-        this.budget = new HeapBudget(in);
+        this.budget = new PendingBudget(in);
     }
 
     /// The number of streams in the reply.
@@ -63,8 +63,10 @@ final class Deliveries {
 
     // ---- Writing stream entries to the XREADGROUP reply
 
-    /// Writes the idle entries and then undelivered ones, as many as fit. The next request gets the rest.
-    void writeNew(ConsumerGroupChanges work, List<PendingEntry> idle, long max) {
+    /// Writes the idle entries and then undelivered ones, as many as fit: see [#stopEarly].
+    ///
+    /// @return false if none fits
+    boolean writeNew(ConsumerGroupChanges work, List<PendingEntry> idle, long max) {
         RespWriter reply = in.reply();
         int mark = reply.length();
         int end = mark;
@@ -73,6 +75,10 @@ final class Deliveries {
         try {
             boolean mayHaveNew = !work.group.lastId().equals(StreamId.LAST);
             while (count < max && (count < idle.size() || (mayHaveNew && entries.next()))) {
+                if (assignsEntries() && !budget.tryAdd(work, 1, in.request().length(options.groupAt() + 1))) {
+                    stopEarly(count, ErrorReply.memoryRefused());
+                    break;
+                }
                 if (count < idle.size()) {
                     writeIdle(work, idle.get(count));
                 } else if (options.claims()) {
@@ -84,19 +90,30 @@ final class Deliveries {
                 end = reply.length();
                 count++;
             }
-        } catch (RespOverflowException tooLarge) {
-            if (count == 0) {
-                throw tooLarge;
-            }
+        } catch (RespOverflowException _) {
+            stopEarly(count, ErrorReply.replyTooLarge());
             reply.truncate(end);
         }
-        reply.insertArrayHeader(mark, count);
-        newEntries += count;
-        if (assignsEntries()) {
-            budget.takeChanges(count, count * propagatedSize(work));
+        if (count == 0) {
+            return false;
         }
+        reply.insertArrayHeader(mark, count);
         int claimed = Math.min(count, idle.size());
         add(new Written(work, null, idle.subList(0, claimed), count - claimed));
+        return true;
+    }
+
+    /// Leaves the entries after the first `count` of a stream for the next request.
+    ///
+    /// @throws ErrorReply in a script or transaction, or if the reply would wrongly be empty
+    void stopEarly(int count, ErrorReply cause) {
+        if (count == 0 && streams == 0) {
+            throw cause;
+        }
+        if (!isCutShort) {
+            isCutShort = true;
+            in.node().changeBuffer().stopEarly(in, cause);
+        }
     }
 
     private void writeIdle(ConsumerGroupChanges work, PendingEntry idle) {
@@ -156,33 +173,6 @@ final class Deliveries {
 
     // ---- Marking the entries as delivered in the consumer group
 
-    /// Whether there is memory to add this many entries to the group's pending entries list (PEL). The entries that
-    /// this XREADGROUP has already put in its reply are counted too.
-    boolean hasMemoryFor(ConsumerGroupChanges work, long entries) {
-        return !assignsEntries() || work.group.reservePending(newEntries + entries);
-    }
-
-    /// How many more entries this XREADGROUP may deliver; the next request gets the rest. The limit exists because
-    /// each delivery queues an XCLAIM for the replicas, which uses heap.
-    ///
-    /// @throws io.redisreplicaset.datanode.command.spec.ErrorReply if not even one entry can be delivered. An empty
-    ///     reply would wrongly tell the client that there are no entries
-    long maxEntries(ConsumerGroupChanges work, long wanted) {
-        long max = assignsEntries() ? budget.commandsOf(propagatedSize(work)) : Long.MAX_VALUE;
-        if (max == 0 && streams == 0) {
-            throw HeapBudget.tooManyChanges();
-        }
-        max = Math.min(max, Math.min(wanted, work.stream.size()));
-        while (max > 1 && !hasMemoryFor(work, max)) {
-            max /= 2;
-        }
-        return max;
-    }
-
-    private long propagatedSize(ConsumerGroupChanges work) {
-        return work.propagatedBytes(in.request().length(options.groupAt() + 1));
-    }
-
     /// Records the entries in the reply as delivered to the consumer.
     void commit() {
         for (Written entries : written) {
@@ -202,20 +192,30 @@ final class Deliveries {
         attempts.forEach(work -> work.attempted(consumerName()));
         attempts.clear();
         written.clear();
-        newEntries = 0;
     }
 
     private void commitNew(ConsumerGroupChanges work, ConsumerReader consumer, long count) {
+        if (count == 0) {
+            return;
+        }
+        StreamId first = work.group.lastId().next();
         StreamEntries entries = unread(work);
         for (long i = 0; i < count && entries.next(); i++) {
             work.advanceTo(entries.id());
             if (!options.needsNoAcknowledgement()) {
-                work.assign(entries.id(), consumer, in.nowMillis(), 1);
+                work.group.assign(entries.id(), consumer, in.nowMillis(), 1);
             }
         }
-        if (count > 0) {
-            work.propagateLastId(); // XCLAIM carries the last ID, but not the entries-read counter
+        if (!options.needsNoAcknowledgement()) {
+            work.group.active(consumer, in.nowMillis());
+            // The PEL takes its memory first, because only the changes can go to disk.
+            byte[] name = consumerName();
+            StreamEntries delivered = work.stream.entries(first, work.group.lastId(), false);
+            while (delivered.next()) {
+                work.propagateDelivery(name, delivered.id());
+            }
         }
+        work.propagateLastId(); // XCLAIM carries the last ID, but not the entries-read counter
     }
 
     private void commitPending(ConsumerGroupChanges work, ConsumerReader consumer, StreamId after, long count) {

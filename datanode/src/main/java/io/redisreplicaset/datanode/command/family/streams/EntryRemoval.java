@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.command.family.streams;
 
+import io.redisreplicaset.datanode.command.ChangeBuffer;
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
@@ -7,6 +8,7 @@ import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
 import io.redisreplicaset.datanode.value.ConsumerGroup;
+import io.redisreplicaset.datanode.value.StreamEntries;
 import io.redisreplicaset.datanode.value.StreamId;
 import io.redisreplicaset.datanode.value.StreamTrim;
 import io.redisreplicaset.datanode.value.StreamValue;
@@ -25,6 +27,9 @@ final class EntryRemoval {
     /// The size of a propagated ID, plus the overhead of collecting it.
     private static final int ID_BYTES = 96;
 
+    /// A trim is planned and applied in batches of about this many IDs, so that it needs little heap.
+    private static final int BATCH_IDS = 1024;
+
     private final Invocation in;
     private final StreamValue stream;
     private final ReferencePolicy policy;
@@ -40,6 +45,12 @@ final class EntryRemoval {
     private long trimmed;
 
     private boolean hasKeptAny;
+    private long plannedIds;
+    private long reservedIds;
+    private long removed;
+
+    /// The last entry that a trim removes. No entry has the initial ID.
+    private StreamId trimEnd = StreamId.FIRST;
 
     /// The outcome for one ID, with its code in the replies of XDELEX and XACKDEL.
     enum Outcome {
@@ -67,7 +78,7 @@ final class EntryRemoval {
         if (!isPending(group, id)) {
             return false;
         }
-        budget.takeChanges(0, ID_BYTES);
+        plannedIds++;
         return acknowledged
                 .computeIfAbsent(new KeyBytes(group.name()), _ -> new LinkedHashSet<>())
                 .add(id);
@@ -75,34 +86,59 @@ final class EntryRemoval {
 
     /// Plans to delete an entry, if the policy allows it.
     Outcome delete(StreamId id) {
-        if (!release(id)) {
+        boolean isReleased = release(id);
+        plannedIds++;
+        budget.take((plannedIds - reservedIds) * ID_BYTES);
+        reservedIds = plannedIds;
+        if (!isReleased) {
             return Outcome.REFERENCED;
         }
-        budget.takeChanges(0, ID_BYTES);
         return stream.has(id) && deleted.add(id) ? Outcome.DELETED : Outcome.MISSING;
     }
 
-    /// Plans a trim. It ends early instead of exceeding the heap budget, because XADD has already added its entry.
-    void trim(StreamTrim how) {
-        stream.planTrim(how, this::trimEntry);
+    /// Trims the stream, and returns the number of entries removed.
+    long trim(StreamTrim how) {
+        stream.planTrim(how, this::judge);
+        ChangeBuffer buffer = in.node().changeBuffer();
+        StreamId done = StreamId.FIRST;
+        while (trimEnd.isAfter(done) && (!buffer.isOverdrawn() || in.client().isUpstream())) {
+            done = planBatchAfter(done);
+            apply();
+        }
+        announce("xtrim");
+        if (trimEnd.isAfter(done)) {
+            buffer.stopEarly(in, HeapBudget.tooManyChanges());
+        }
+        return removed;
     }
 
-    private StreamTrim.Verdict trimEntry(StreamId id) {
-        boolean isRestKept = policy == ReferencePolicy.ACKED && isUnread(id);
-        if (isRestKept || budget.commandsOf((groups.size() + 1L) * ID_BYTES) == 0) {
-            return StreamTrim.Verdict.STOP;
+    private StreamTrim.Verdict judge(StreamId id) {
+        if (policy == ReferencePolicy.ACKED && !release(id)) {
+            return isUnread(id) ? StreamTrim.Verdict.STOP : StreamTrim.Verdict.KEEP;
         }
-        if (!release(id)) {
-            hasKeptAny = true;
-            return StreamTrim.Verdict.KEEP;
-        }
-        if (hasKeptAny) {
-            budget.takeChanges(0, ID_BYTES);
-            deleted.add(id);
-        } else {
-            trimmed++;
-        }
+        trimEnd = id;
         return StreamTrim.Verdict.REMOVE;
+    }
+
+    /// Returns the last ID that the batch covers.
+    private StreamId planBatchAfter(StreamId done) {
+        plannedIds = 0;
+        StreamEntries entries = stream.entries(done.next(), trimEnd, false);
+        while (entries.next()) {
+            StreamId id = entries.id();
+            if (!release(id)) {
+                hasKeptAny = true;
+            } else if (hasKeptAny) {
+                plannedIds++;
+                deleted.add(id);
+            } else {
+                trimmed++;
+            }
+            if (plannedIds >= BATCH_IDS) {
+                return id;
+            }
+        }
+        return trimEnd;
     }
 
     /// Applies the policy to the references to an entry, and returns whether the entry may be removed.
@@ -131,8 +167,12 @@ final class EntryRemoval {
     /// Applies and propagates the plan.
     ///
     /// @param event the keyspace notification to publish if entries are removed
-    /// @return the number of entries removed
-    long commit(String event) {
+    void commit(String event) {
+        apply();
+        announce(event);
+    }
+
+    private void apply() {
         byte[] key = in.bytes(1);
         acknowledged.forEach((name, ids) -> {
             ConsumerGroup group = Objects.requireNonNull(stream.group(name.bytes()));
@@ -142,23 +182,28 @@ final class EntryRemoval {
         });
         if (trimmed > 0) {
             stream.trim(StreamTrim.toLength(stream.size() - trimmed, false, 0));
-            in.propagateInstead(Ascii.bytes("XTRIM"), key, Ascii.bytes("MAXLEN"), DecimalText.bytes(stream.size()));
+            in.propagateInBatches(Ascii.bytes("XTRIM"), key, Ascii.bytes("MAXLEN"), DecimalText.bytes(stream.size()));
         }
         if (!deleted.isEmpty()) {
             deleted.forEach(stream::remove);
             propagate(deleted, Ascii.bytes("XDEL"), key);
         }
-        long removed = trimmed + deleted.size();
+        removed += trimmed + deleted.size();
+        trimmed = 0;
+        deleted.clear();
+        acknowledged.clear();
+    }
+
+    private void announce(String event) {
         if (removed > 0) {
             in.touched(1);
             in.changed(removed);
             in.event(KeyspaceEvents.STREAM, event, 1);
         }
-        return removed;
     }
 
     private void propagate(Set<StreamId> ids, byte[]... before) {
-        in.propagateInstead(Stream.concat(Arrays.stream(before), ids.stream().map(Ids::bytes))
+        in.propagateInBatches(Stream.concat(Arrays.stream(before), ids.stream().map(Ids::bytes))
                 .toArray(byte[][]::new));
     }
 }

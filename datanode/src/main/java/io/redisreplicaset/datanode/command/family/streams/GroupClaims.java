@@ -5,7 +5,6 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
@@ -154,11 +153,13 @@ final class GroupClaims {
             if (in.dirty() == dirtyBefore && !isFurther) {
                 throw tooLarge;
             }
+            in.node().changeBuffer().stopEarly(in, ErrorReply.replyTooLarge());
             in.reply().truncate(end); // the reply is full: drop the half-written entry, which stays unclaimed
-        }
-        if (isFurther && in.dirty() == dirtyBefore) {
-            work.propagateLastId(); // nothing was claimed, so replicas need an XGROUP SETID to learn the new LASTID
-            in.changed();
+        } finally {
+            if (isFurther && in.dirty() == dirtyBefore) {
+                work.propagateLastId(); // nothing was claimed, so replicas need an XGROUP SETID to learn the new LASTID
+                in.changed();
+            }
         }
         in.reply().insertArrayHeader(mark, claimed);
         work.attempted(in.bytes(3));
@@ -166,11 +167,7 @@ final class GroupClaims {
 
     private static ConsumerGroupChanges work(Invocation in, @Nullable StreamValue stream) {
         ConsumerGroup group = GroupCommands.groupOf(in, stream);
-        ConsumerGroupChanges work = new ConsumerGroupChanges(in, 1, Objects.requireNonNull(stream), group);
-        if (!work.mayClaimMore()) {
-            throw HeapBudget.tooManyChanges();
-        }
-        return work;
+        return new ConsumerGroupChanges(in, 1, Objects.requireNonNull(stream), group);
     }
 
     /// Claims one entry if eligible, and returns whether the entry was claimed.
@@ -251,6 +248,7 @@ final class GroupClaims {
                 if (found() == 0) {
                     throw tooLarge;
                 }
+                in.node().changeBuffer().stopEarly(in, ErrorReply.replyTooLarge());
                 in.reply().truncate(end);
             }
             in.reply().insertArrayHeader(mark, claimed);

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.command.family.streams;
 
+import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.value.PendingEntry;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -11,10 +12,14 @@ import java.util.PriorityQueue;
 /// @param entries longest idle first
 /// @param nextMillis if there are none, the time until there can be one
 record IdleEntries(List<PendingEntry> entries, long nextMillis) {
+    /// The heap of a found entry, with its references in the queue and the sorted list.
+    private static final int ENTRY_BYTES = 48;
+
     private static final Comparator<PendingEntry> OLDEST_FIRST =
             Comparator.comparingLong(PendingEntry::deliveredMillis).thenComparing(PendingEntry::id);
 
-    static IdleEntries find(ConsumerGroupChanges work, long minIdleMillis, long max, long nowMillis) {
+    static IdleEntries find(
+            ConsumerGroupChanges work, long minIdleMillis, long max, long nowMillis, HeapBudget budget) {
         PriorityQueue<PendingEntry> found = new PriorityQueue<>(OLDEST_FIRST.reversed());
         long nextMillis = minIdleMillis;
         for (Iterator<PendingEntry> pending = work.group.pending(); pending.hasNext(); ) {
@@ -26,6 +31,8 @@ record IdleEntries(List<PendingEntry> entries, long nextMillis) {
                 found.add(entry);
                 if (found.size() > max) {
                     found.remove();
+                } else {
+                    budget.take(ENTRY_BYTES);
                 }
             }
         }

@@ -5,7 +5,6 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
@@ -84,8 +83,7 @@ final class NackCommand {
         ConsumerGroupChanges work = new ConsumerGroupChanges(in, 1, Objects.requireNonNull(stream), group);
         Options options = Options.parse(in);
         int count = options.ids.size();
-        new HeapBudget(in).takeChanges(count, count * work.propagatedBytes(0));
-        if (!group.reservePending(count)) {
+        if (!new PendingBudget(in).tryAdd(work, count, 0)) {
             throw ErrorReply.memoryRefused();
         }
         int released = 0;

@@ -185,8 +185,6 @@ final class StreamAdds {
     }
 
     private static long trimWithPolicy(Invocation in, StreamValue stream, StreamTrim trim, ReferencePolicy policy) {
-        EntryRemoval removal = new EntryRemoval(in, stream, policy);
-        removal.trim(trim);
-        return removal.commit("xtrim");
+        return new EntryRemoval(in, stream, policy).trim(trim);
     }
 }

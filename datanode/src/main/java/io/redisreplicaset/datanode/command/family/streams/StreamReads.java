@@ -6,6 +6,7 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
@@ -185,29 +186,26 @@ final class StreamReads {
             return;
         }
         long wanted = max(in, options);
-        long max = deliveries.maxEntries(work, wanted == 0 ? work.stream.size() : wanted);
+        long max = wanted == 0 ? Long.MAX_VALUE : wanted;
         List<PendingEntry> idle = options.claims() ? idleEntries(in, options, work, max) : List.of();
-        if (max == 0 || (!hasNew && idle.isEmpty())) {
+        if (!hasNew && idle.isEmpty()) {
             return;
-        }
-        if (!deliveries.hasMemoryFor(work, Math.min(max, work.stream.size()))) {
-            throw ErrorReply.memoryRefused();
         }
         int mark = in.reply().length();
         try {
             begin(in, keyIndex);
-            deliveries.writeNew(work, idle, max);
-        } catch (RespOverflowException tooLarge) {
-            if (deliveries.streams() == 0) {
-                throw tooLarge;
+            if (!deliveries.writeNew(work, idle, max)) {
+                in.reply().truncate(mark);
             }
+        } catch (RespOverflowException _) {
+            deliveries.stopEarly(0, ErrorReply.replyTooLarge());
             in.reply().truncate(mark); // the reply is full, so leave this stream's entries for the next XREADGROUP
         }
     }
 
     private static List<PendingEntry> idleEntries(
             Invocation in, ReadOptions options, ConsumerGroupChanges work, long max) {
-        IdleEntries idle = IdleEntries.find(work, options.minIdleMillis(), Math.max(1, max), in.nowMillis());
+        IdleEntries idle = IdleEntries.find(work, options.minIdleMillis(), max, in.nowMillis(), new HeapBudget(in));
         options.blockAtMost(idle.nextMillis());
         return idle.entries();
     }
