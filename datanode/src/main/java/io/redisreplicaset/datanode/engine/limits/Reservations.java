@@ -200,11 +200,6 @@ public final class Reservations implements BufferMemory, Memory.Guard {
                 || (heapCap.has(bytes) && reserve(bytes + copyBytes - borrowed, false, Priority.STREAM));
     }
 
-    /// An estimate of the heap that a command can reserve, for those that return as much as fits.
-    public long availableHeapBytes() {
-        return Math.min(heap.maxBytes() / 4, (use.spareBytes() + use.process().reclaimableBytes()) / 2);
-    }
-
     /// Returns how much memory a script may allocate before it must ask again: at least `wantedBytes`, or 0 if
     /// they are not available.
     public long grantToScript(long wantedBytes) {
