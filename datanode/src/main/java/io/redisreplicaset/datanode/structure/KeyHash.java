@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.structure;
 
+import org.jspecify.annotations.Nullable;
 import io.redisreplicaset.datanode.memory.DataReader;
 import io.redisreplicaset.datanode.memory.LittleEndian;
 
@@ -10,8 +11,8 @@ public final class KeyHash {
     private final long secret0;
     private final long secret1;
 
-    /// A reusable buffer into which an off-heap key is copied for hashing. A longer key gets a temporary array, so
-    /// this buffer never grows.
+    /// A reusable buffer into which an off-heap key is copied for hashing. A longer key passes through it in
+    /// parts, so its length must be a multiple of 8.
     private final byte[] scratch = new byte[4096];
 
     public KeyHash(long secret0, long secret1) {
@@ -30,18 +31,29 @@ public final class KeyHash {
     }
 
     public int hash(DataReader data, long at, int length) {
-        byte[] copied = length <= scratch.length ? scratch : new byte[length];
-        data.copyOut(at, copied, 0, length);
-        return hash(copied, 0, length);
+        return hash(scratch, 0, length, data, at);
     }
 
     public int hash(byte[] bytes, int offset, int length) {
+        return hash(bytes, offset, length, null, 0);
+    }
+
+    /// @param source if not null, the key is at `position` there, and `bytes` is a buffer for it
+    private int hash(byte[] bytes, int offset, int length, @Nullable DataReader source, long position) {
         long v0 = secret0 ^ 0x736f6d6570736575L;
         long v1 = secret1 ^ 0x646f72616e646f6dL;
         long v2 = secret0 ^ 0x6c7967656e657261L;
         long v3 = secret1 ^ 0x7465646279746573L;
         int at = offset;
-        int fullWordsEnd = offset + (length & ~7);
+        for (int done = 0; done < length; ) {
+        int count = length;
+        if (source != null) {
+            count = Math.min(length - done, bytes.length);
+            source.copyOut(position + done, bytes, 0, count);
+            at = 0;
+        }
+        done += count;
+        int fullWordsEnd = at + (count & ~7);
         for (; at < fullWordsEnd; at += 8) {
             long word = LittleEndian.getLong(bytes, at);
             v3 ^= word;
@@ -57,6 +69,7 @@ public final class KeyHash {
             v2 = Long.rotateLeft(v2, 32);
             v0 ^= word;
         }
+}
         long last = (long) length << 56;
         for (int i = 0; i < (length & 7); i++) {
             last |= (bytes[at + i] & 0xFFL) << (8 * i);

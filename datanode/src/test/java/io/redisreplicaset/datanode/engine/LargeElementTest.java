@@ -74,6 +74,14 @@ final class LargeElementTest {
     }
 
     @Test
+    void a_stored_member_is_hashed_without_a_copy() {
+        client.send(words("ZADD k 1 LARGE 2 oddLARGE 3 small"));
+
+        assertThat(allocatedBy(Request.of(words("ZREMRANGEBYRANK k 0 1")))).isLessThan(BYTES / 2);
+        assertThat(client.send("ZCARD k")).isEqualTo(":1");
+    }
+
+    @Test
     void stream_entries_with_large_field_names_keep_their_own_names() {
         String name = "n".repeat(70_000);
         client.send("CONFIG SET stream-node-max-bytes 0");
