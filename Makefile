@@ -261,6 +261,10 @@ nftables: image ## Run switchovers, a rolling update and failovers behind kube-p
 	@RRS_PROXY_MODE=nftables config/test/run cluster --no-build --strict $(SEED_OPTION) \
 	  --test 'ChangeE2E#the_switchover_annotation*,ChangeE2E#*rolling_update,FailoverE2E#*ing_the_master*'
 
+.PHONY: sizes-service
+sizes-service: cluster ## Compare large work on the README's set with Valkey, through its Service, as root. Stops the local cluster.
+	@trap config/cluster/down EXIT; eval "$$(config/cluster/env)"; config/sizes/run --service
+
 .PHONY: guest
 guest: build ## Test memory limits, true power cuts and disk errors on a guest kernel (ARGS=--help: scenarios and options).
 	@config/test/tools guest

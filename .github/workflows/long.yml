@@ -25,6 +25,7 @@ jobs:
           - latency
           - power-cuts
           - recovery-matrix
+          - sizes-service
           - sizes-256Mi
           - sizes-512Mi
           - sizes-2Gi

@@ -33,6 +33,7 @@ MAKE_TARGETS = (
     "latency",
     "power-cuts",
     "recovery-matrix",
+    "sizes-service",
 )
 SIZES_PARTS = {f"sizes-{limit}": limit for limit in ("256Mi", "512Mi", "2Gi")}
 LONG = (*LONG_TIERS.values(), *MAKE_TARGETS, *SIZES_PARTS, "backlogs", "guest-long")
