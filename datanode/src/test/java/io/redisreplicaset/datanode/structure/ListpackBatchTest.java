@@ -10,7 +10,7 @@ final class ListpackBatchTest {
     @Test
     void the_buffer_is_reused_for_a_small_batch() {
         assertThat(scratch.reusedFor(2, 100)).isSameAs(scratch);
-        assertThat(scratch.length).isZero();
+        assertThat(scratch.length()).isZero();
         assertThat(scratch.size).isZero();
     }
 
