@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.membership;
 
 import java.util.Optional;
+
 /// A node's reply to `REPLICASET HEARTBEAT`. Older releases omit up to six fields at the end.
 ///
 /// @param role the node's role name; an unknown name counts as no role
@@ -11,7 +12,6 @@ import java.util.Optional;
 /// @param savedSlots a digest of the hash slots on its disk; -1 until they are saved, and 0 if it saves none
 /// @param ballot present while the node holds a permit for self-election
 /// @param ancestry sent only by a master
-
 public record HeartbeatAnswer(
         String nodeId,
         String name,
@@ -57,54 +57,22 @@ public record HeartbeatAnswer(
     }
 
     public HeartbeatAnswer withCommittedEpoch(long reported) {
-        return new HeartbeatAnswer(
-                nodeId,
-                name,
-                promisedEpoch,
-                role,
-                epoch,
-                offset,
-                busyMillis,
-                stalledMillis,
-                reported,
-                savedSlots,
-                ballot,
-                ancestry);
+        return with(reported, savedSlots, ballot, ancestry);
     }
 
     public HeartbeatAnswer withSavedSlots(long digest) {
-        return new HeartbeatAnswer(
-                nodeId,
-                name,
-                promisedEpoch,
-                role,
-                epoch,
-                offset,
-                busyMillis,
-                stalledMillis,
-                committedEpoch,
-                digest,
-                ballot,
-                ancestry);
+        return with(committedEpoch, digest, ballot, ancestry);
     }
 
     public HeartbeatAnswer withBallot(Optional<Ballot> shown) {
-        return new HeartbeatAnswer(
-                nodeId,
-                name,
-                promisedEpoch,
-                role,
-                epoch,
-                offset,
-                busyMillis,
-                stalledMillis,
-                committedEpoch,
-                savedSlots,
-                shown,
-                ancestry);
+        return with(committedEpoch, savedSlots, shown, ancestry);
     }
 
     public HeartbeatAnswer withAncestry(Ancestry reported) {
+        return with(committedEpoch, savedSlots, ballot, reported);
+    }
+
+    private HeartbeatAnswer with(long committedEpoch, long savedSlots, Optional<Ballot> ballot, Ancestry ancestry) {
         return new HeartbeatAnswer(
                 nodeId,
                 name,
@@ -117,7 +85,7 @@ public record HeartbeatAnswer(
                 committedEpoch,
                 savedSlots,
                 ballot,
-                reported);
+                ancestry);
     }
 
     public boolean isOfSelfElectedMaster() {
