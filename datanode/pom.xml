@@ -103,6 +103,7 @@
               <!-- The benchmarks are compiled with the tests, so that a change that breaks them fails the build. -->
               <compileSourceRoots>
                 <compileSourceRoot>${project.basedir}/src/test/java</compileSourceRoot>
+                <compileSourceRoot>${maven.multiModuleProjectDirectory}/config/test/java</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/src/jmh/java</compileSourceRoot>
                 <compileSourceRoot>${maven.multiModuleProjectDirectory}/config/bench</compileSourceRoot>
               </compileSourceRoots>

@@ -2,10 +2,8 @@ package io.redisreplicaset.datanode;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -23,6 +21,7 @@ import io.redisreplicaset.datanode.engine.propagation.BackPressure;
 import io.redisreplicaset.datanode.engine.state.PauseGate;
 import io.redisreplicaset.datanode.transport.OutgoingConnection;
 import io.redisreplicaset.datanode.transport.client.LoopbackClient;
+import io.redisreplicaset.testing.ArchitectureRules;
 import java.io.File;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -30,13 +29,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.UnaryOperator;
-import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
 /// Enforces the allowed dependencies between packages.
-final class ArchitectureTest {
+final class ArchitectureTest extends ArchitectureRules {
     private static final String ROOT = "io.redisreplicaset.datanode";
 
     /// Maps each package to the sibling packages that it may import. To change a dependency, edit this table and
@@ -241,63 +237,14 @@ final class ArchitectureTest {
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages(ROOT);
 
-    @Test
-    void packages_import_only_their_allowed_dependencies() {
-        assertThat(forbiddenBy(MAY_IMPORT, ArchitectureTest::topPackage)).isEmpty();
+    ArchitectureTest() {
+        super(ROOT, OURS, MAY_IMPORT, LAYERS, List.of(PURE), "io.netty.channel..");
     }
 
     @Test
     void engine_subpackages_import_only_lower_layers() {
-        assertThat(forbiddenBy(ENGINE_MAY_IMPORT, ArchitectureTest::enginePackage))
+        assertThat(forbiddenBy(ENGINE_MAY_IMPORT, this::enginePackage))
                 .isEmpty();
-    }
-
-    /// @param tableKey maps a package name to its key in the table, or to "" if the table does not cover the package
-    private static Map<String, Set<String>> forbiddenBy(
-            Map<String, Set<String>> mayImport, UnaryOperator<String> tableKey) {
-        Map<String, Set<String>> forbidden = new TreeMap<>();
-        for (JavaClass from : OURS) {
-            String home = tableKey.apply(from.getPackageName());
-            if (home.isEmpty()) {
-                continue;
-            }
-            assertThat(mayImport)
-                    .as("a row for the package of %s", from.getName())
-                    .containsKey(home);
-            from.getDirectDependenciesFromSelf().forEach(dependency -> {
-                String target = tableKey.apply(dependency.getTargetClass().getPackageName());
-                if (!target.isEmpty()
-                        && !target.equals(home)
-                        && !mayImport.getOrDefault(home, Set.of()).contains(target)) {
-                    forbidden.computeIfAbsent(home, h -> new TreeSet<>()).add(dependency.getDescription());
-                }
-            });
-        }
-        return forbidden;
-    }
-
-    @Test
-    void packages_are_free_of_cycles() {
-        slices().matching(ROOT + ".(**)").should().beFreeOfCycles().check(OURS);
-    }
-
-    @Test
-    void subpackages_import_only_lower_layers() {
-        for (JavaClass from : OURS) {
-            String top = topPackage(from.getPackageName());
-            if (LAYERS.containsKey(top)) {
-                assertThat(layer(from)).as("the layer of %s", from.getName()).isNotNegative();
-                assertThat(from.getDirectDependenciesFromSelf())
-                        .filteredOn(use -> topPackage(use.getTargetClass().getPackageName())
-                                .equals(top))
-                        .allMatch(use -> layer(use.getTargetClass()) <= layer(from));
-            }
-        }
-    }
-
-    private static int layer(JavaClass type) {
-        String[] path = type.getPackageName().substring(ROOT.length() + 1).split("\\.", -1);
-        return LAYERS.getOrDefault(path[0], List.of()).indexOf(path.length > 1 ? path[1] : "");
     }
 
     @Test
@@ -341,36 +288,6 @@ final class ArchitectureTest {
                 .map(user -> user.getName().substring(ROOT.length() + 1))
                 .filter(name -> !name.startsWith("server.") && !name.startsWith("warmup."))
                 .toList();
-    }
-
-    @Test
-    void pure_packages_touch_no_sockets_files_threads_clocks_or_loggers() {
-        for (String pure : PURE) {
-            noClasses()
-                    .that()
-                    .resideInAPackage(ROOT + "." + pure + "..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage(
-                            "java.net..",
-                            "java.nio.file..",
-                            "java.nio.channels..",
-                            "java.util.concurrent..",
-                            "java.util.logging..",
-                            "org.slf4j..",
-                            "io.netty.channel..")
-                    .orShould()
-                    .callMethod(System.class, "nanoTime")
-                    .orShould()
-                    .callMethod(System.class, "currentTimeMillis")
-                    .orShould()
-                    .callMethod(java.time.Instant.class, "now")
-                    .orShould()
-                    .dependOnClassesThat()
-                    .areAssignableTo(Thread.class)
-                    .because("decisions are values; the edge carries them out")
-                    .check(OURS);
-        }
     }
 
     @Test
@@ -422,57 +339,12 @@ final class ArchitectureTest {
                 .check(OURS);
     }
 
-    @Test
-    void no_class_name_ends_in_utils_helper_manager_or_impl() {
-        noClasses()
-                .should()
-                .haveSimpleNameEndingWith("Utils")
-                .orShould()
-                .haveSimpleNameEndingWith("Helper")
-                .orShould()
-                .haveSimpleNameEndingWith("Manager")
-                .orShould()
-                .haveSimpleNameEndingWith("Impl")
-                .check(OURS);
-    }
-
-    @Test
-    void every_package_is_annotated_null_marked() {
-        classes()
-                .should(new NullMarkedPackage())
-                .because("null is only where @Nullable says so")
-                .check(OURS);
-    }
-
-    private static String topPackage(String name) {
-        if (!name.startsWith(ROOT + ".")) {
-            return "";
-        }
-        String rest = name.substring(ROOT.length() + 1);
-        int dot = rest.indexOf('.');
-        return dot < 0 ? rest : rest.substring(0, dot);
-    }
-
     /// The row of an engine feature, or "engine" for the packages that all features may use.
-    private static String enginePackage(String name) {
+    private String enginePackage(String name) {
         if (!topPackage(name).equals("engine")) {
             return "";
         }
         String row = name.substring(ROOT.length() + 1);
         return ENGINE_MAY_IMPORT.containsKey(row) ? row : "engine";
-    }
-
-    private static final class NullMarkedPackage extends com.tngtech.archunit.lang.ArchCondition<JavaClass> {
-        NullMarkedPackage() {
-            super("live in a @NullMarked package");
-        }
-
-        @Override
-        public void check(JavaClass item, com.tngtech.archunit.lang.ConditionEvents events) {
-            if (!item.getPackage().isAnnotatedWith(NullMarked.class)) {
-                events.add(com.tngtech.archunit.lang.SimpleConditionEvent.violated(
-                        item, item.getPackageName() + " has no @NullMarked package-info"));
-            }
-        }
     }
 }

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.testing.TestSeed;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.RepeatedTest;

@@ -3,12 +3,8 @@ package io.redisreplicaset.operator;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -16,16 +12,14 @@ import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.kube.StatusWriter;
 import io.redisreplicaset.operator.resource.Health;
+import io.redisreplicaset.testing.ArchitectureRules;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
 /// Enforces the allowed dependencies between packages.
-final class ArchitectureTest {
+final class ArchitectureTest extends ArchitectureRules {
     private static final String ROOT = "io.redisreplicaset.operator";
 
     /// Package -> siblings that it may import. To change a dependency, edit this table and say why in the commit.
@@ -188,81 +182,8 @@ final class ArchitectureTest {
 
     private static final JavaClasses OURS_WITH_TESTS = new ClassFileImporter().importPackages(ROOT);
 
-    @Test
-    void packages_import_only_their_allowed_dependencies() {
-        Map<String, Set<String>> forbidden = new TreeMap<>();
-        for (JavaClass from : OURS) {
-            String home = topPackage(from.getPackageName());
-            if (home.isEmpty()) {
-                continue;
-            }
-            assertThat(MAY_IMPORT)
-                    .as("a row for the package of %s", from.getName())
-                    .containsKey(home);
-            from.getDirectDependenciesFromSelf().forEach(dependency -> {
-                String target = topPackage(dependency.getTargetClass().getPackageName());
-                if (!target.isEmpty()
-                        && !target.equals(home)
-                        && !MAY_IMPORT.getOrDefault(home, Set.of()).contains(target)) {
-                    forbidden.computeIfAbsent(home, h -> new TreeSet<>()).add(dependency.getDescription());
-                }
-            });
-        }
-        assertThat(forbidden).isEmpty();
-    }
-
-    @Test
-    void packages_are_free_of_cycles() {
-        slices().matching(ROOT + ".(**)").should().beFreeOfCycles().check(OURS);
-    }
-
-    @Test
-    void subpackages_import_only_lower_layers() {
-        for (JavaClass from : OURS) {
-            String top = topPackage(from.getPackageName());
-            if (LAYERS.containsKey(top)) {
-                assertThat(layer(from)).as("the layer of %s", from.getName()).isNotNegative();
-                assertThat(from.getDirectDependenciesFromSelf())
-                        .filteredOn(use -> topPackage(use.getTargetClass().getPackageName())
-                                .equals(top))
-                        .allMatch(use -> layer(use.getTargetClass()) <= layer(from));
-            }
-        }
-    }
-
-    private static int layer(JavaClass type) {
-        String[] path = type.getPackageName().substring(ROOT.length() + 1).split("\\.", -1);
-        return LAYERS.getOrDefault(path[0], List.of()).indexOf(path.length > 1 ? path[1] : "");
-    }
-
-    @Test
-    void pure_packages_touch_no_sockets_files_threads_clocks_or_loggers() {
-        for (String pure : PURE) {
-            noClasses()
-                    .that()
-                    .resideInAPackage(ROOT + "." + pure + "..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage(
-                            "java.net..",
-                            "java.nio.file..",
-                            "java.nio.channels..",
-                            "java.util.concurrent..",
-                            "java.util.logging..",
-                            "org.slf4j..",
-                            "io.fabric8.kubernetes.client.dsl..")
-                    .orShould()
-                    .callMethod(System.class, "nanoTime")
-                    .orShould()
-                    .callMethod(System.class, "currentTimeMillis")
-                    .orShould()
-                    .callMethod(java.time.Instant.class, "now")
-                    .orShould()
-                    .dependOnClassesThat()
-                    .areAssignableTo(Thread.class)
-                    .because("decisions are values; the edge carries them out")
-                    .check(OURS);
-        }
+    ArchitectureTest() {
+        super(ROOT, OURS, MAY_IMPORT, LAYERS, List.of(PURE), "io.fabric8.kubernetes.client.dsl..");
     }
 
     /// The modules share a documented protocol and no code, because the operator must manage nodes of other releases.
@@ -303,28 +224,6 @@ final class ArchitectureTest {
     }
 
     @Test
-    void no_class_name_ends_in_utils_helper_manager_or_impl() {
-        noClasses()
-                .should()
-                .haveSimpleNameEndingWith("Utils")
-                .orShould()
-                .haveSimpleNameEndingWith("Helper")
-                .orShould()
-                .haveSimpleNameEndingWith("Manager")
-                .orShould()
-                .haveSimpleNameEndingWith("Impl")
-                .check(OURS);
-    }
-
-    @Test
-    void every_package_is_null_marked() {
-        classes()
-                .should(new NullMarkedPackage())
-                .because("null is only where @Nullable says so")
-                .check(OURS);
-    }
-
-    @Test
     void the_status_of_every_kind_of_set_is_written_through_the_set_store() {
         noClasses()
                 .that()
@@ -355,28 +254,5 @@ final class ArchitectureTest {
                 .should()
                 .callMethod(Obstacle.class, "of", String.class)
                 .check(OURS);
-    }
-
-    private static String topPackage(String name) {
-        if (!name.startsWith(ROOT + ".")) {
-            return "";
-        }
-        String rest = name.substring(ROOT.length() + 1);
-        int dot = rest.indexOf('.');
-        return dot < 0 ? rest : rest.substring(0, dot);
-    }
-
-    private static final class NullMarkedPackage extends com.tngtech.archunit.lang.ArchCondition<JavaClass> {
-        NullMarkedPackage() {
-            super("live in a @NullMarked package");
-        }
-
-        @Override
-        public void check(JavaClass item, com.tngtech.archunit.lang.ConditionEvents events) {
-            if (!item.getPackage().isAnnotatedWith(NullMarked.class)) {
-                events.add(com.tngtech.archunit.lang.SimpleConditionEvent.violated(
-                        item, item.getPackageName() + " has no @NullMarked package-info"));
-            }
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator;
 
+import io.redisreplicaset.testing.TestFork;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -2,11 +2,11 @@ package io.redisreplicaset.datanode.keyspace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.structure.KeyHash;
 import io.redisreplicaset.datanode.value.HashValue;
+import io.redisreplicaset.testing.TestSeed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,13 +2,13 @@ package io.redisreplicaset.datanode.keyspace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.keyspace.RandomChanges.KeyState;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.memory.SnapshotView;
 import io.redisreplicaset.datanode.structure.KeyHash;
+import io.redisreplicaset.testing.TestSeed;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

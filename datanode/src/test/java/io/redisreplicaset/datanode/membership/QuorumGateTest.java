@@ -8,7 +8,7 @@ import static io.redisreplicaset.datanode.membership.NodeUnderTest.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.redisreplicaset.datanode.TestSeed;
+import io.redisreplicaset.testing.TestSeed;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

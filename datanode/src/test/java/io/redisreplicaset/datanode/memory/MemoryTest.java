@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.redisreplicaset.datanode.TestSeed;
+import io.redisreplicaset.testing.TestSeed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.netty.util.internal.PlatformDependent;
-import io.redisreplicaset.datanode.TestSeed;
+import io.redisreplicaset.testing.TestSeed;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.lang.reflect.InvocationTargetException;

@@ -2,8 +2,8 @@ package io.redisreplicaset.datanode.persistence;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.redisreplicaset.datanode.TestFork;
 import io.redisreplicaset.datanode.wire.Server;
+import io.redisreplicaset.testing.TestFork;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

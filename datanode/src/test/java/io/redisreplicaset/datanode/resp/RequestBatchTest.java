@@ -2,8 +2,8 @@ package io.redisreplicaset.datanode.resp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.testing.TestSeed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.redisreplicaset.datanode.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.buffer.CountingMemory;
+import io.redisreplicaset.testing.TestSeed;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

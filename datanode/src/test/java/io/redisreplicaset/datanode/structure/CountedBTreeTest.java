@@ -2,9 +2,9 @@ package io.redisreplicaset.datanode.structure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.memory.SnapshotView;
+import io.redisreplicaset.testing.TestSeed;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -2,8 +2,8 @@ package io.redisreplicaset.datanode.structure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.testing.TestSeed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;

@@ -2,12 +2,12 @@ package io.redisreplicaset.datanode.value;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.memory.SnapshotView;
 import io.redisreplicaset.datanode.persistence.rdb.StreamNodeValidator;
 import io.redisreplicaset.datanode.structure.KeyHash;
+import io.redisreplicaset.testing.TestSeed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

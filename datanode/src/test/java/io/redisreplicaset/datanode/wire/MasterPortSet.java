@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.wire;
 
 import io.redisreplicaset.datanode.persistence.PeerServer;
+import io.redisreplicaset.testing.GrowingPoll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

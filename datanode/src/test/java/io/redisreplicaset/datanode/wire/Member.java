@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.datanode.resp.RespValue;
 import io.redisreplicaset.datanode.server.NodeProcess;
 import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
+import io.redisreplicaset.testing.GrowingPoll;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.wire;
 
+import io.redisreplicaset.testing.GrowingPoll;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -12,6 +12,7 @@ import io.redisreplicaset.datanode.slots.SlotRecord;
 import io.redisreplicaset.datanode.slots.SlotSet;
 import io.redisreplicaset.datanode.slots.SlotVersion;
 import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.testing.GrowingPoll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

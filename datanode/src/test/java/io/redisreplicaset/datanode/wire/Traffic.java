@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.wire;
 
-import io.redisreplicaset.datanode.TestSeed;
+import io.redisreplicaset.testing.TestSeed;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import redis.clients.jedis.Jedis;

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.app;
 
-import io.redisreplicaset.operator.TestFork;
+import io.redisreplicaset.testing.TestFork;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.redisreplicaset.operator.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.operator.TestSeed;
+import io.redisreplicaset.testing.TestSeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.redisreplicaset.operator.archiver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.operator.TestSeed;
+import io.redisreplicaset.testing.TestSeed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,11 +3,11 @@ package io.redisreplicaset.operator.archiver;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.operator.TestSeed;
 import io.redisreplicaset.operator.archive.Flush;
 import io.redisreplicaset.operator.archive.Segment;
 import io.redisreplicaset.operator.archive.StreamPosition;
 import io.redisreplicaset.operator.archive.Window;
+import io.redisreplicaset.testing.TestSeed;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;

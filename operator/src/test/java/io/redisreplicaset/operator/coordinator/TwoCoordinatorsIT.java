@@ -6,9 +6,9 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.redisreplicaset.operator.TestSeed;
 import io.redisreplicaset.operator.UnixSignal;
 import io.redisreplicaset.operator.api.FailoverStage;
+import io.redisreplicaset.testing.TestSeed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;

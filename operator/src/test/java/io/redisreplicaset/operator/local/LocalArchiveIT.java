@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redisreplicaset.operator.Minio;
-import io.redisreplicaset.operator.TestSeed;
 import io.redisreplicaset.operator.UnixSignal;
 import io.redisreplicaset.operator.archiver.NumberedWriter;
 import io.redisreplicaset.operator.archiver.RestoredData;
 import io.redisreplicaset.operator.archiver.TestArchive;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.TestNodeClient;
+import io.redisreplicaset.testing.TestSeed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.local;
 
-import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.awaitility.Awaitility.await;
 
@@ -14,6 +13,7 @@ import io.redisreplicaset.operator.api.DataNodeStatus;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.node.TestNodeClient;
+import io.redisreplicaset.testing.GrowingPoll;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,10 +38,6 @@ final class RunningSet {
     /// A generous timeout for busy machines. A passing test never waits this long.
     static final Duration TIMEOUT = ofSeconds(90);
 
-    /// Each poll waits a step longer, so that a long wait leaves the CPU to the processes that it waits for.
-    private static final Duration POLL_STEP = ofMillis(10);
-
-    private static final int MAX_POLL_STEPS = 15;
     private static final int PORTS = 130;
     private static final String SET = "cache";
     private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
@@ -281,7 +277,7 @@ final class RunningSet {
         try {
             await(what)
                     .atMost(TIMEOUT)
-                    .pollInterval((count, _) -> POLL_STEP.multipliedBy(Math.min(count, MAX_POLL_STEPS)))
+                    .pollInterval(new GrowingPoll(10))
                     .pollDelay(Duration.ZERO)
                     .until(() -> condition.getAsBoolean() || !process.isAlive());
         } catch (ConditionTimeoutException late) {

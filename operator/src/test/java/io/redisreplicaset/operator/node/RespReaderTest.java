@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.redisreplicaset.operator.TestSeed;
+import io.redisreplicaset.testing.TestSeed;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;

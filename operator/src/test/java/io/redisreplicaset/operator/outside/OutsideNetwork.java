@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.outside;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.operator.TestFork;
+import io.redisreplicaset.testing.TestFork;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.redisreplicaset.operator.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.operator.TestSeed;
 import io.redisreplicaset.operator.api.Bounds;
 import io.redisreplicaset.operator.placement.MasterSpread.Move;
 import io.redisreplicaset.operator.placement.MasterSpread.Shard;
 import io.redisreplicaset.operator.placement.MasterSpread.Site;
+import io.redisreplicaset.testing.TestSeed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import io.redisreplicaset.operator.TestSeed;
 import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.FailoverStage;
@@ -17,6 +16,7 @@ import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
+import io.redisreplicaset.testing.TestSeed;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.redisreplicaset.operator.shardcoordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.operator.TestSeed;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.testing.TestSeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

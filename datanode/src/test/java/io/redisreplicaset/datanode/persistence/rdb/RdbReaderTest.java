@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.persistence.rdb.RdbReader.Progress;
+import io.redisreplicaset.testing.TestSeed;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;

@@ -3,10 +3,10 @@ package io.redisreplicaset.datanode.replication.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
 import io.redisreplicaset.datanode.replication.SnapshotFraming.OfLength;
 import io.redisreplicaset.datanode.replication.SnapshotFraming.UntilMark;
+import io.redisreplicaset.testing.TestSeed;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -3,7 +3,6 @@ package io.redisreplicaset.datanode.replication.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.buffer.CountingMemory;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
@@ -14,6 +13,7 @@ import io.redisreplicaset.datanode.resp.PrefetchHook;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
 import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.testing.TestSeed;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package io.redisreplicaset.datanode.replication.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.login.LoginCall;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.ReplicationId;
+import io.redisreplicaset.testing.TestSeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package io.redisreplicaset.datanode.command.family.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.testing.TestSeed;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

@@ -1,4 +1,4 @@
-package io.redisreplicaset.operator;
+package io.redisreplicaset.testing;
 
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.extension.ExtensionContext;

@@ -1,13 +1,13 @@
-package io.redisreplicaset.datanode;
+package io.redisreplicaset.testing;
 
-/// Identifies this JVM among the test JVMs that run in parallel. Each has its own ports and addresses.
+/// Identifies this JVM among the parallel test forks. Each fork has its own ports and addresses.
 public final class TestFork {
     /// `config/test/run` starts no more forks than this.
     public static final int MAX_FORKS = 4;
 
     private TestFork() {}
 
-    /// From 0 to `MAX_FORKS - 1`. Outside Maven it follows from the process id.
+    /// Returns this fork's index, from 0 to `MAX_FORKS - 1`. Outside Maven it is derived from the process id.
     public static int index() {
         return Math.floorMod(
                 Long.getLong("rrs.test.fork", ProcessHandle.current().pid()), MAX_FORKS);

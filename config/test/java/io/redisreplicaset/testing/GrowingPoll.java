@@ -1,4 +1,4 @@
-package io.redisreplicaset.datanode.wire;
+package io.redisreplicaset.testing;
 
 import java.time.Duration;
 import org.awaitility.pollinterval.PollInterval;
@@ -6,7 +6,7 @@ import org.awaitility.pollinterval.PollInterval;
 /// Polls often at first and then less often, because each request takes CPU time from the server that is awaited.
 ///
 /// @param stepMillis the first interval, and the increase after each poll
-record GrowingPoll(long stepMillis) implements PollInterval {
+public record GrowingPoll(long stepMillis) implements PollInterval {
     private static final long MAX_MILLIS = 150;
 
     @Override
