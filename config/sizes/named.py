@@ -15,6 +15,7 @@ CASES = (
     Case("multi-set", writes.transaction(Data("string", 25_000, 1000)), MODES),
     Case("multi-small", writes.transaction(Data("string", 150_000, 10)), ("aof",)),
     Case("publish", fan_out.publish(Data("string", 1, 100_000), 500), BOTH),
+    Case("multi-publish", fan_out.publish(Data("string", 160, 1000), 500, is_atomic=True), BOTH),
     Case("pipeline-get", reads.pipeline(Data("string", 1000, 1000), 100_000), BOTH),
     Case("pipeline-set", writes.pipeline(Data("string", 300_000, 10)), ("quorum",)),
     Case("four-readers", reads.whole(Data("list", 15_000, 1000), clients=4)),
@@ -33,6 +34,8 @@ CASES = (
     Case("dump-restore", transfers.dump_and_restore(QUEUE), ("aof",)),
     Case("migrate", transfers.migrate(QUEUE)),
     Case("abandoned-write", waiting.abandoned_writes(1_500_000), fills=("cache",)),
+    Case("abandoned-pipeline", waiting.abandoned_writes(1_500_000, writes=2), fills=("cache",)),
+    Case("many-writers", waiting.many_writers(600, 100_000, 1), fills=("cache",)),
     Case("half-close", waiting.half_closed(20), ("quorum", "aof")),
     Case("slow-sync-reader", waiting.slow_sync_reader(150), BOTH, ("empty",), {"repl-backlog-disk-size": "64mb"}),
 )

@@ -12,14 +12,15 @@ from ..replies import END_REQUEST, read_all
 CHANNEL = "news"
 
 
-def publish(messages: Data, subscribers: int, on_replica: bool = False) -> Work:
+def publish(messages: Data, subscribers: int, on_replica: bool = False, is_atomic: bool = False) -> Work:
     def run(target: Target) -> None:
         clients = [target.connect(on_replica) for _ in range(subscribers)]
         for client in clients:
             client.call("SUBSCRIBE", CHANNEL)
         with ThreadPoolExecutor() as pool:
             reading = pool.submit(read_all, clients)
-            target.call("PUBLISH", *(["PUBLISH", CHANNEL, each] for each in [*messages.values(), b"<end>"]))
+            requests = [["PUBLISH", CHANNEL, each] for each in [*messages.values(), b"<end>"]]
+            target.call("PUBLISH", *([["MULTI"], *requests, ["EXEC"]] if is_atomic else requests))
             with step("the subscribers"):
                 target.record("the subscribers", set(reading.result()))
 

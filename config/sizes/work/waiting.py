@@ -4,9 +4,10 @@ import itertools
 import math
 import socket
 import time
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 
-from bench.memory_bench.client import Failure
+from bench.memory_bench.client import Client, Failure
 from bench.memory_bench.workers import Workers
 from lib.resp import frame
 from lib.waiting import wait_for
@@ -24,7 +25,7 @@ SLOW_READ_BYTES, SLOW_READ_PAUSE_SECONDS = 50_000, 0.05
 MAX_SLOWDOWN, SLOWDOWN_SLACK_SECONDS = 4, 10
 
 
-def abandoned_writes(size: int) -> Work:
+def abandoned_writes(size: int, writes: int = 1) -> Work:
     def run(target: Target) -> None:
         control, writer = target.connect(), ballast.connect(target)
         keys = writer.call("DBSIZE")
@@ -39,14 +40,35 @@ def abandoned_writes(size: int) -> Work:
                 time.sleep(CLIENT_TIMEOUT_SECONDS / 2)
                 with target.connect() as impatient, suppress(TimeoutError):
                     impatient.socket.settimeout(CLIENT_TIMEOUT_SECONDS)
-                    impatient.call("SET", page, stale)
+                    impatient.socket.sendall(frame(["SET", page, stale]) * writes)
+                    for _ in range(writes):
+                        impatient.read()
                 control.call("SET", page, "new")
             control.call("CONFIG", "SET", "rdb-key-save-delay", 0)
         wait_for("the snapshot to end", lambda: control.info()["rdb_bgsave_in_progress"] == "0")
         wait_for("the abandoned connections to close", lambda: int(control.info()["connected_clients"]) <= int(clients))
         target.record("acknowledged writes replaced", sum(control.call("GET", page) != b"new" for page in pages))
 
-    return Work(f"clients abandon a SET of {size:,} bytes during BGSAVE", run)
+    return Work(f"clients abandon {writes} x SET of {size:,} bytes during BGSAVE", run)
+
+
+def many_writers(clients: int, size: int, rounds: int) -> Work:
+    def run(target: Target) -> None:
+        control, value = ballast.connect(target), noise(size)
+        writers = [ballast.connect(target) for _ in range(clients)]
+
+        def write(number: int, writer: Client) -> list[object]:
+            return [writer.call("SET", number % PAGES, value, "EX", ballast.TTL_SECONDS) for _ in range(rounds)]
+
+        control.call("CONFIG", "SET", "rdb-key-save-delay", SNAPSHOT_SECONDS * 1_000_000 // control.call("DBSIZE"))
+        control.call("BGSAVE")
+        with ThreadPoolExecutor(clients) as pool:
+            target.record("SET", set(itertools.chain(*pool.map(write, range(clients), writers))))
+        control.call("CONFIG", "SET", "rdb-key-save-delay", 0)
+        wait_for("the snapshot to end", lambda: control.info()["rdb_bgsave_in_progress"] == "0")
+        target.record("aborted snapshots", control.info().get("snapshot_aborts_memory", "0"))
+
+    return Work(f"{clients:,} clients each send {rounds} x SET of {size:,} bytes during BGSAVE", run)
 
 
 def half_closed(clients: int) -> Work:

@@ -82,6 +82,11 @@ public final class SharedBytes {
         return isChunk;
     }
 
+    /// Whether these bytes are in a file of the [Spill].
+    public boolean isOnDisk() {
+        return segment.isMapped();
+    }
+
     /// Returns a view of a range of these bytes. The view and this instance share one reference count.
     public SharedBytes slice(int from, int length) {
         return new SharedBytes(segment.asSlice(from, length), holders, onReleased, isChunk);

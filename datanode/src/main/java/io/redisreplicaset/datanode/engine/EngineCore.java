@@ -169,7 +169,7 @@ public final class EngineCore {
                 use,
                 pressure,
                 throttle,
-                new PausedUploads(throttle, clients),
+                new PausedUploads(use, pressure, throttle, clients, env.clock()),
                 new UpstreamThrottle(throttle, keyspace.memory()),
                 new OutputBufferBudget(writePath.replyGate(), use, reservations, report),
                 reservations,

@@ -45,6 +45,7 @@ final class Iteration {
     /// This is skipped during a script, because the offset does not include the script's writes yet. Messages
     /// published directly on a replica reveal no write, so they get offset 0 and do not wait.
     void stampAnnouncements() {
+        writePath.replyGate().endBurst();
         if (writePath.replyGate().hasUnstamped() && !scriptYield.isActive()) {
             boolean isLocal = replication.isReplica() && !hasAppliedStream;
             writePath.replyGate().stamp(isLocal ? 0 : writePath.stream().offset(), clock.nanos());

@@ -71,6 +71,8 @@ public final class Scheduler {
             part.endOfIteration(now);
         }
         waiting.serve(now);
+        memoryLimits.uploads().resume();
+        waiting.unblocked().resumeAll();
         if (waiting.parked().hasAckWaiters()) {
             flushStream();
         }
@@ -79,7 +81,7 @@ public final class Scheduler {
         writePath.replyGate().expire(now);
         memoryLimits.pressure().poll(now);
         reclaimer.endOfIteration();
-        memoryLimits.uploads().resume(clock);
+        writePath.replyGate().endBurst();
         dispatcher.betweenIterations(false);
     }
 
@@ -96,7 +98,8 @@ public final class Scheduler {
     /// How many nanoseconds the event loop may wait for network I/O before a timer or background task is due.
     public long maySleepNanos() {
         long now = clock.nanos();
-        long nanos = writePath.readBarrier().isDue() ? 0 : cron.nanosUntilNextRun(now);
+        long nanos =
+                writePath.readBarrier().isDue() || memoryLimits.uploads().isDue() ? 0 : cron.nanosUntilNextRun(now);
         nanos = Math.min(nanos, reclaimer.untilNextNanos(now));
         nanos = Math.min(nanos, waiting.nanosUntilNextRun(now));
         for (EventLoopTask part : ports.tasks()) {

@@ -1,10 +1,12 @@
 package io.redisreplicaset.datanode.engine;
 
 import io.redisreplicaset.datanode.command.AccessControl;
+import io.redisreplicaset.datanode.command.Command;
 import io.redisreplicaset.datanode.command.ServerContext;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.client.Connection;
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.clients.ClientHandoff;
@@ -22,6 +24,7 @@ import io.redisreplicaset.datanode.engine.limits.Reservations;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.propagation.ReplyGate;
+import io.redisreplicaset.datanode.resp.Request;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -145,6 +148,13 @@ public final class Sessions {
 
     public PausedUploads uploads() {
         return memoryLimits.uploads();
+    }
+
+    /// Whether the request's command, judged by its name alone, may write.
+    public boolean mayWrite(Request request) {
+        Command command = node.commands().find(request);
+        return command != null
+                && (command.spec().has(CommandFlag.WRITE) || command.spec().has(CommandFlag.RUNS_SCRIPT));
     }
 
     public void log(String line) {

@@ -133,6 +133,12 @@ public final class RequestParser {
         return isInArray ? relativeCount : 0;
     }
 
+    /// The command name of the incomplete request at `from`, which must have [#parsedArguments].
+    public byte[] parsedName(byte[] buffer, int from) {
+        int start = from + relativeOffsets[0];
+        return Arrays.copyOfRange(buffer, start, start + relativeLengths[0]);
+    }
+
     /// A lower bound, at least 1, on the bytes still needed. Used to size the buffer for a large argument.
     public long bytesMissing(int available) {
         if (isInArray && bulkLength >= 0) {

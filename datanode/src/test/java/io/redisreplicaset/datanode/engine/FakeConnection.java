@@ -29,6 +29,7 @@ public final class FakeConnection implements Connection {
     public boolean hasInputEnded;
     public int inputBytes;
     public long sharedOutputBytes;
+    public long spilledOutputBytes;
 
     public FakeConnection(String remoteAddress) {
         this.remoteAddress = remoteAddress;
@@ -74,6 +75,11 @@ public final class FakeConnection implements Connection {
     @Override
     public int inputBytes() {
         return inputBytes;
+    }
+
+    @Override
+    public long spilledOutputBytes() {
+        return spilledOutputBytes;
     }
 
     @Override

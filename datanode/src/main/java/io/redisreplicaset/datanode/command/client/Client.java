@@ -67,6 +67,7 @@ public final class Client {
     private long lastUnreadBytes;
     private @Nullable CommandSpec lastCommand;
     private long lastWriteOffset;
+    private boolean awaitsWriteReply;
     private long heldBytes;
     private long countedBytes;
 
@@ -257,6 +258,15 @@ public final class Client {
 
     public OvertakenWrite overtaken() {
         return overtaken;
+    }
+
+    /// Whether the client has written since its output was last seen empty.
+    public boolean awaitsWriteReply() {
+        return awaitsWriteReply;
+    }
+
+    public void awaitsWriteReply(boolean value) {
+        awaitsWriteReply = value;
     }
 
     public WatchedKeys watched() {

@@ -17,6 +17,7 @@ public final class ClientRegistry {
     private long nextId = 1;
     private boolean limitsSmallOutput;
     private long writeRequests;
+    private @Nullable Client lastHeldForStream;
 
     public ClientRegistry(BufferMemory memory) {
         queryBufferBudget = new QueryBufferBudget(HeapSize.MAX_BYTES / 2, memory);
@@ -27,17 +28,33 @@ public final class ClientRegistry {
         client.overtaken().beginsToWait(writeRequests);
     }
 
+    /// Records that flow control holds a parsed request.
+    public void held(Client client, HoldReason reason) {
+        beginsToWait(client);
+        if (isForStream(reason)) {
+            lastHeldForStream = client;
+        }
+    }
+
+    /// Whether writes wait for replicas or the AOF.
+    public boolean waitForStream() {
+        return lastHeldForStream != null && isForStream(lastHeldForStream.holdReason());
+    }
+
+    private static boolean isForStream(@Nullable HoldReason reason) {
+        return reason == HoldReason.AOF || reason == HoldReason.REPLICA_LAG;
+    }
+
     /// Counts a write request that is about to run.
     ///
-    /// @throws ErrorReply it is an [OvertakenWrite]. The client is then closed
-    public void beforeWrite(Client client) {
+    /// @return false if it is an [OvertakenWrite], which must not run
+    public boolean admitWrite(Client client) {
         if (client.overtaken().isAbandoned(client.connection(), writeRequests)) {
-            client.closeAfterReply();
-            throw new ErrorReply("ERR this write and later commands did not run: the client stopped sending while the"
-                    + " write had to wait, and other clients wrote meanwhile. Keep the connection open until all"
-                    + " replies have arrived");
+            return false;
         }
         writeRequests++;
+        client.awaitsWriteReply(true);
+        return true;
     }
 
     /// The heap budget for the pending requests of all clients.

@@ -34,7 +34,9 @@ public interface Connection {
         LONG_SCRIPT,
         /// Reading is paused because the client is blocked and has pipelined too many further requests.
         SENT_AHEAD,
-        /// Reading is paused until there is memory for a large argument.
+        /// Reading is paused because input has backed up behind a request that flow control delays.
+        BACKED_UP,
+        /// Parsing is paused until there is memory for a request. Ending this pause runs the buffered requests.
         NO_MEMORY,
         /// Reading is paused because this replica cannot yet process the replication data that it has received.
         FULL_INBOX
@@ -122,6 +124,16 @@ public interface Connection {
     /// How many bytes of the unsent output belong to large off-heap values. These values are not copied into the
     /// output buffer, so they use none of its memory.
     default long sharedOutputBytes() {
+        return 0;
+    }
+
+    /// How many bytes of the unsent output are on disk.
+    default long spilledOutputBytes() {
+        return 0;
+    }
+
+    /// All output so far, including [#pendingBytes].
+    default long totalOutputBytes() {
         return 0;
     }
 

@@ -6,6 +6,10 @@ package io.redisreplicaset.datanode.command.client;
 /// replace. It may also have closed only its sending side, which TCP does not distinguish. So the write runs if nothing
 /// has overtaken it, and gets an error otherwise.
 public final class OvertakenWrite {
+    public static final String ERROR = "ERR this write and later commands did not run: the client stopped sending while"
+            + " the write had to wait, and other clients wrote meanwhile. Keep the connection open until all replies"
+            + " have arrived";
+
     private static final long NOT_WAITING = -1;
 
     /// The data node's count of writes when the wait began, plus this client's own writes since.

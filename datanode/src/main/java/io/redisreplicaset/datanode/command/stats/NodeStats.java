@@ -31,6 +31,9 @@ public final class NodeStats {
     /// Requests that did not fit in the memory limit. Writes refused at `maxmemory` do not count.
     public long memoryRefusals;
 
+    /// Writes that did not run because their client stopped sending while they waited.
+    public long abandonedWrites;
+
     /// Scripts and transactions that ran out of memory after writing, and whose writes remain.
     public long partialRequests;
 
@@ -153,6 +156,7 @@ public final class NodeStats {
         evictedClients = 0;
         evictedScripts = 0;
         memoryRefusals = 0;
+        abandonedWrites = 0;
         partialRequests = 0;
         rolledBackRequests = 0;
         fullSyncs = 0;

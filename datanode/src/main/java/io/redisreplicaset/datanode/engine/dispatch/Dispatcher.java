@@ -10,6 +10,7 @@ import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.EffectiveFlags;
 import io.redisreplicaset.datanode.command.client.HoldReason;
+import io.redisreplicaset.datanode.command.client.OvertakenWrite;
 import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
 import io.redisreplicaset.datanode.command.client.Transaction;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
@@ -213,7 +214,7 @@ public final class Dispatcher {
                 // A client that has closed with unread output resets its connection, which drops the request.
                 if (reason.isFlowControl()
                         && (reason != HoldReason.OUTPUT || client.connection().pendingBytes() == 0)) {
-                    node.clients().beginsToWait(client);
+                    node.clients().held(client, reason);
                 }
                 QueryBufferBudget queryBudget = node.clients().queryBufferBudget();
                 client.block(new BlockReason.Postponed(queryBudget.keep(request), flags, queryBudget, reason));
@@ -228,8 +229,8 @@ public final class Dispatcher {
             } else if (scriptYield.isActive()) {
                 call(client, command, spec, request, replyTarget, burst.invocation);
             } else {
-                if (HoldRules.mayWrite(flags)) {
-                    node.clients().beforeWrite(client);
+                if (HoldRules.mayWrite(flags) && !node.clients().admitWrite(client)) {
+                    throw refuseAbandoned(client);
                 }
                 progress.begin();
                 work.reset();
@@ -259,6 +260,12 @@ public final class Dispatcher {
         if (burst.lastNanos - burst.readNanos >= CLOCK_READING_NANOS) {
             readClocks();
         }
+    }
+
+    private ErrorReply refuseAbandoned(Client client) {
+        memoryLimits.report().abandoned(client);
+        client.closeAfterReply();
+        return new ErrorReply(OvertakenWrite.ERROR);
     }
 
     /// Propagates the request's writes. If this master was demoted during the request, the new master may never get

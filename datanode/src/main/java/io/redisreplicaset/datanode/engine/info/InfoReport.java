@@ -250,6 +250,7 @@ public final class InfoReport {
                 .add("total_eviction_exceeded_time", stats.excessNanos(now) / 1_000_000)
                 .add("current_eviction_exceeded_time", stats.currentExcessNanos(now) / 1_000_000)
                 .add("evicted_clients", stats.evictedClients)
+                .add("abandoned_writes", stats.abandonedWrites)
                 .add("oom_refused_requests", stats.memoryRefusals)
                 .add("oom_partial_requests", stats.partialRequests)
                 .add("oom_rolled_back_requests", stats.rolledBackRequests)

@@ -30,6 +30,7 @@ public final class ClientEviction implements MemoryPressure.Clients {
     private final MemoryUse use;
     private final MemoryReport report;
     private final Consumer<Client> remover;
+    private final ReaderProgress readers = new ReaderProgress();
 
     /// @param remover closes a client's connection, and forgets the client at once
     public ClientEviction(
@@ -46,6 +47,9 @@ public final class ClientEviction implements MemoryPressure.Clients {
     ///
     /// @param checksAll whether to visit every client. Only that finds large values that are sent without a copy
     public void keepWithinLimit(boolean checksAll) {
+        if (checksAll) {
+            sampleReaders();
+        }
         BytesOrPercent configured = env.settings().get(Directives.MAX_MEMORY_CLIENTS);
         if (configured.isNone()) {
             return;
@@ -91,17 +95,37 @@ public final class ClientEviction implements MemoryPressure.Clients {
 
     @Override
     public boolean closeLargestStuck(long wantedBytes, long minBytes) {
+        sampleReaders();
+        long nowNanos = env.clock().nanos();
         return closeLargest(
                 wantedBytes,
-                client -> client.connection().pendingBytes() >= minBytes || hasStalledUpload(client),
+                client ->
+                        (readers.isStuck(client, nowNanos) && bytesOf(client) >= minBytes) || hasStalledUpload(client),
                 this::remove);
+    }
+
+    @Override
+    public void sampleReaders() {
+        readers.sample(clients.all(), env.clock().nanos());
+    }
+
+    @Override
+    public long drainingBytes() {
+        return readers.drainingBytes(env.clock().nanos());
+    }
+
+    /// Clients of a lower rank are closed first.
+    static int rank(Client client) {
+        boolean isOwedWriteReply =
+                client.awaitsWriteReply() && client.connection().pendingBytes() + client.heldBytes() > 0;
+        return (client.isNoEvict() ? 2 : 0) + (isOwedWriteReply ? 1 : 0);
     }
 
     private boolean closeLargest(long wantedBytes, Predicate<Client> isLarge, Consumer<Client> closer) {
         use.recountClients();
         List<Client> largestFirst = clients.all().stream()
                 .filter(client -> mayClose(client) && isLarge.test(client))
-                .sorted(Comparator.comparing(Client::isNoEvict).thenComparingLong(client -> -bytesOf(client)))
+                .sorted(Comparator.comparingInt(ClientEviction::rank).thenComparingLong(client -> -bytesOf(client)))
                 .toList();
         long freed = 0;
         for (int i = 0; i < largestFirst.size() && freed <= Math.max(0, wantedBytes); i++) {
@@ -149,8 +173,9 @@ public final class ClientEviction implements MemoryPressure.Clients {
         return Math.max(0, bufferedBytes(client) - client.exemptHeldBytes());
     }
 
+    /// The memory that closing the client frees.
     private static long bytesOf(Client client) {
-        return bufferedBytes(client)
+        return Math.max(0, bufferedBytes(client) - client.connection().spilledOutputBytes())
                 + (client.blockReason() instanceof BlockReason.Postponed wait
                         ? wait.request().argumentBytes()
                         : 0);

@@ -27,7 +27,7 @@ public final class MemoryPressure {
 
     /// When memory is short, clients whose buffers reach this size are disconnected first. A normal client stays
     /// below it, even while the [WriteThrottle] delays its requests.
-    private static final long LARGE_CLIENT_BYTES = 2L * Connection.MAX_BYTES_AHEAD;
+    static final long LARGE_CLIENT_BYTES = 2L * Connection.MAX_BYTES_AHEAD;
 
     private static final long SMALL_CLIENT_BYTES = 16 * 1024;
 
@@ -52,9 +52,17 @@ public final class MemoryPressure {
         boolean closeLargest(long wantedBytes, long minBytes, boolean isInCommand);
 
         /// Disconnects stalled clients, largest first, until `wantedBytes` are freed. A client is stalled if it
-        /// has `minBytes` of unread output, or has stopped in the middle of sending a large request.
+        /// has stopped reading with `minBytes` in memory, or has stopped in the middle of a large request.
         default boolean closeLargestStuck(long wantedBytes, long minBytes) {
             return false;
+        }
+
+        /// Updates which clients have much unread output, and whether they are reading it.
+        default void sampleReaders() {}
+
+        /// The memory that those clients will free by reading.
+        default long drainingBytes() {
+            return 0;
         }
 
         /// Disconnects a client to free the kernel memory of its socket.
@@ -200,6 +208,21 @@ public final class MemoryPressure {
         return isConceivable(bytes)
                 && (clients.closeLargestStuck(bytes, LARGE_CLIENT_BYTES) || sockets.closeSlowReaders())
                 && reclaim(bytes, true);
+    }
+
+    /// Must be called before the first [#awaitsReaders] for an argument.
+    void findReadersFor(long bytes) {
+        use.measure();
+        if (!isPlentiful(bytes)) {
+            clients.sampleReaders();
+        }
+    }
+
+    /// Whether a large argument lacks memory while clients are reading large replies.
+    boolean awaitsReaders(long bytes) {
+        return use.freeBytes() < bytes + use.budget().marginBytes()
+                && isConceivable(bytes)
+                && clients.drainingBytes() > 0;
     }
 
     boolean closeClientsFor(long bytes, Priority priority) {

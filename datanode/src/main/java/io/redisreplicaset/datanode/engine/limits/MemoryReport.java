@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine.limits;
 
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.OvertakenWrite;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.engine.port.Environment;
@@ -22,6 +23,15 @@ public final class MemoryReport {
 
     public void refused(Client client, String error) {
         stats.memoryRefusals++;
+        logRefusal(client, error);
+    }
+
+    public void abandoned(Client client) {
+        stats.abandonedWrites++;
+        logRefusal(client, OvertakenWrite.ERROR);
+    }
+
+    private void logRefusal(Client client, String error) {
         if (env.clock().nanos() - nextLogNanos >= 0) {
             nextLogNanos = env.clock().nanos() + LOG_INTERVAL_NANOS;
             env.log().warning("Refused a request of client " + nameOf(client) + ": " + error);

@@ -1,50 +1,154 @@
 package io.redisreplicaset.datanode.engine.limits;
 
+import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.ClientRegistry;
+import io.redisreplicaset.datanode.command.client.Connection;
 import io.redisreplicaset.datanode.command.client.Connection.StopReason;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
-/// Clients whose large argument waits in the socket, because it takes its memory as soon as it starts to arrive.
+/// Clients whose request waits unparsed, on disk or in the socket, because receiving it would take its memory. This
+/// applies to a large argument, and to all but short writes once the heap holds many that wait.
 public final class PausedUploads {
-    private final WriteThrottle throttle;
-    private final ClientRegistry clients;
+    /// Shorter input may always wait on the heap.
+    public static final int MIN_BYTES = 2048;
 
-    /// The clients that are not being read, each with the length of the argument that it is sending.
-    private final Map<Client, Integer> uploads = new LinkedHashMap<>();
+    /// The heap that all clients' requests may take while writes wait for memory.
+    private static final long MAX_HEAP_BYTES = 2 << 20;
 
-    public PausedUploads(WriteThrottle throttle, ClientRegistry clients) {
-        this.clients = clients;
-        this.throttle = throttle;
+    /// One client's share of that. A larger buffer could be refused for the sake of a snapshot.
+    private static final int MAX_CLIENT_HEAP_BYTES = 128 * 1024;
+
+    private static final long MAX_WAIT_FOR_READERS_NANOS = 10_000_000_000L;
+
+    /// A connection's input that has backed up behind a waiting request.
+    public interface Backlog {
+        /// Whether [#poll] can pass input on.
+        boolean isDue();
+
+        /// Runs the requests that may run, and returns whether the backlog remains.
+        boolean poll();
     }
 
-    /// Stops reading from the client if its large argument must wait for a snapshot or for defragmentation.
-    ///
-    /// @return whether the argument must wait
+    private final MemoryUse use;
+    private final MemoryPressure pressure;
+    private final WriteThrottle throttle;
+    private final ClientRegistry clients;
+    private final Clock clock;
+
+    /// The paused clients in arrival order, each with the condition under which it keeps waiting.
+    private final Map<Client, BooleanSupplier> uploads = new LinkedHashMap<>();
+
+    private final Set<Backlog> backlogs = new LinkedHashSet<>();
+    private @Nullable Client resuming;
+    private long measuredHeapBytes;
+
+    public PausedUploads(
+            MemoryUse use, MemoryPressure pressure, WriteThrottle throttle, ClientRegistry clients, Clock clock) {
+        this.use = use;
+        this.pressure = pressure;
+        this.clients = clients;
+        this.throttle = throttle;
+        this.clock = clock;
+    }
+
+    /// Pauses the client if its large argument must wait: for a snapshot, for defragmentation, or for other clients to
+    /// read their replies.
     public boolean pauses(Client client, int length) {
-        boolean waits = client.isOrdinary() && throttle.holdsUpload(length);
+        long deadlineNanos = clock.nanos() + (client.equals(resuming) ? 0 : MAX_WAIT_FOR_READERS_NANOS);
+        pressure.findReadersFor(length);
+        return pausesWhile(
+                client,
+                () -> throttle.holdsUpload(length)
+                        || (clock.nanos() - deadlineNanos < 0 && pressure.awaitsReaders(length)));
+    }
+
+    /// Pauses the client if its write of at least `bytes` would be held, and the heap has no space for that.
+    public boolean pausesWrite(Client client, long bytes) {
+        return uploads.containsKey(client) || pausesWhile(client, () -> isCrowdedFor(bytes));
+    }
+
+    /// Like [#isCrowded], but also counts the heap that requests have taken in this event-loop iteration.
+    public boolean measuresCrowded() {
+        long heapBytes = clients.queryBufferBudget().takenBytes();
+        if (Math.abs(heapBytes - measuredHeapBytes) > MAX_HEAP_BYTES) {
+            measuredHeapBytes = heapBytes;
+            use.measure();
+        }
+        return isCrowded();
+    }
+
+    /// Whether waiting input should stay off the heap.
+    public boolean isCrowded() {
+        return isCrowdedFor(SharedBytes.MIN_BYTES);
+    }
+
+    /// How much input may wait on the heap behind one client's held request.
+    public int maxBytesAhead() {
+        return throttle.wouldHold(Connection.MAX_BYTES_AHEAD) ? MAX_CLIENT_HEAP_BYTES : Connection.MAX_BYTES_AHEAD;
+    }
+
+    private boolean isCrowdedFor(long bytes) {
+        long heapBytes = clients.queryBufferBudget().takenBytes();
+        return heapBytes > MAX_HEAP_BYTES
+                && (throttle.wouldHold(bytes) || (use.spareBytes() < heapBytes && clients.waitForStream()));
+    }
+
+    private boolean pausesWhile(Client client, BooleanSupplier mustWait) {
+        boolean waits = client.isOrdinary() && mustWait.getAsBoolean();
         if (waits) {
-            uploads.put(client, length);
+            uploads.put(client, mustWait);
             clients.beginsToWait(client);
             client.connection().readMore(false, StopReason.NO_MEMORY);
         }
         return waits;
     }
 
-    /// Resumes the uploads that need not wait any longer.
-    public void resume(Clock clock) {
-        if (uploads.isEmpty()) {
+    /// Copies waiting input to disk; null if there is no space. It leaves half of the clients' allowance to replies.
+    public @Nullable SharedBytes spill(byte[] bytes, int offset, int length) {
+        return use.spill().bytes() < use.budget().limitBytes() / 2 ? use.spill().store(bytes, offset, length) : null;
+    }
+
+    public void add(Backlog backlog) {
+        backlogs.add(backlog);
+    }
+
+    /// Whether [#resume] has work to do.
+    public boolean isDue() {
+        return !backlogs.isEmpty()
+                && (backlogs.stream().anyMatch(Backlog::isDue)
+                        || !uploads.values().stream().allMatch(BooleanSupplier::getAsBoolean));
+    }
+
+    /// Runs the input that need not wait any longer. Each client takes its memory before the next one is checked.
+    public void resume() {
+        if (uploads.isEmpty() && backlogs.isEmpty()) {
             return;
         }
-        for (Client client : List.copyOf(uploads.keySet())) {
-            client.interacted(clock.unixMillis()); // it is neither idle nor stalled
-            if (client.isClosing() || !throttle.holdsUpload(uploads.getOrDefault(client, 0))) {
-                uploads.remove(client);
-                client.connection().readMore(true, StopReason.NO_MEMORY);
+        for (Backlog backlog : List.copyOf(backlogs)) {
+            if (!backlog.poll()) {
+                backlogs.remove(backlog);
             }
+        }
+        new LinkedHashMap<>(uploads).forEach(this::resumeIfDue);
+    }
+
+    private void resumeIfDue(Client client, BooleanSupplier mustWait) {
+        client.interacted(clock.unixMillis()); // it is neither idle nor stalled
+        if (client.isClosing() || clients.find(client.id()) == null) {
+            uploads.remove(client);
+        } else if (!mustWait.getAsBoolean()) {
+            uploads.remove(client);
+            resuming = client;
+            client.connection().readMore(true, StopReason.NO_MEMORY);
+            resuming = null;
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.redisreplicaset.datanode.engine.limits;
 
-import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.engine.port.AcceptedSocket;
 import java.util.Comparator;
 import java.util.List;
@@ -38,8 +37,8 @@ public final class SocketBudget {
     private static final int MAX_UNSENT_BYTES = 4 << 20;
 
     private record Share(AcceptedSocket socket, long bytes) {
-        boolean isNoEvict() {
-            return socket.client().filter(Client::isNoEvict).isPresent();
+        int rank() {
+            return socket.client().map(ClientEviction::rank).orElse(0);
         }
     }
 
@@ -182,7 +181,7 @@ public final class SocketBudget {
                 .filter(socket -> socket.client().map(ClientEviction::mayClose).orElse(true))
                 .map(socket -> new Share(socket, Math.max(socket.kernelBytes(), socket.refillBytes())))
                 .filter(share -> share.bytes > 0)
-                .sorted(Comparator.comparing(Share::isNoEvict).thenComparingLong(share -> -share.bytes))
+                .sorted(Comparator.comparingInt(Share::rank).thenComparingLong(share -> -share.bytes))
                 .toList();
         // The cgroup's total also includes replication, for which no client should be closed.
         long excess = Math.min(

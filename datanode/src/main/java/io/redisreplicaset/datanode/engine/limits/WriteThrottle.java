@@ -115,6 +115,12 @@ public final class WriteThrottle {
                 || (isReclaiming() && waitsForReclaim(request.argumentBytes()));
     }
 
+    /// Whether a write of this size would wait. Unlike [#holds], this records no delay.
+    boolean wouldHold(long bytes) {
+        return (memory.hasSnapshot() && snapshot != null && !snapshot.admits(bytes, use.spareBytes()))
+                || (isReclaiming() && use.spareBytes() < bytes);
+    }
+
     private static long bytesToStore(Client client, Request request) {
         Transaction transaction = client.transaction();
         if (transaction != null) {

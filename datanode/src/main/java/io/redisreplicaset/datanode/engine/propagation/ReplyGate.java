@@ -63,6 +63,7 @@ public final class ReplyGate {
 
     private final Deque<Held> queue = new ArrayDeque<>();
     private final List<Held> unstamped = new ArrayList<>();
+    private final AnnouncementBatches batches = new AnnouncementBatches(this::announceNow);
     private long heldBytes;
     private boolean isOn;
     private long committedOffset;
@@ -80,6 +81,7 @@ public final class ReplyGate {
 
     /// Sets whether client output waits until a quorum has acknowledged the writes that it depends on.
     public void on(boolean enabled) {
+        endBurst();
         isOn = enabled;
         release();
     }
@@ -142,6 +144,7 @@ public final class ReplyGate {
     ///
     /// @param touchedData whether any of the requests read or wrote keys
     public void pass(Client client, RespWriter replies, boolean touchedData, long offset, long nowNanos) {
+        batches.flush(client);
         if (replies.length() == 0) {
             return;
         }
@@ -168,6 +171,7 @@ public final class ReplyGate {
     /// Sends a message that need not wait for replica acks, such as a MONITOR line. It still queues behind the
     /// client's earlier output.
     public void deliver(Client client, RespWriter message) {
+        batches.flush(client);
         if (client.heldBytes() == 0) {
             client.connection().send(message);
             return;
@@ -179,6 +183,15 @@ public final class ReplyGate {
     /// Sends a Pub/Sub message, keyspace event or invalidation. If writes need a quorum, the message first waits
     /// until a quorum has the write that caused it.
     public void announce(Client client, RespWriter message) {
+        batches.add(client, message);
+    }
+
+    /// Must be called after work that may have made announcements, and before [#stamp].
+    public void endBurst() {
+        batches.endBurst();
+    }
+
+    private void announceNow(Client client, RespWriter message) {
         if (!holdsAnnouncementsFor(client)) {
             deliver(client, message);
         } else if (!client.isClosing()) {
@@ -322,6 +335,7 @@ public final class ReplyGate {
     ///
     /// @param streamOffset the current replication offset
     public Map<Client, HeldAnnouncements> transferable(long streamOffset) {
+        endBurst();
         Set<Client> awaitingReplies = clientsWith(held -> held.isDataReply);
         Map<Client, HeldAnnouncements> byClient = new HashMap<>();
         for (Held held : queue) {
@@ -339,6 +353,7 @@ public final class ReplyGate {
 
     /// Discards the held replies of a disconnected client.
     public void forget(Client client) {
+        batches.forget(client);
         if (client.heldBytes() > 0) {
             forget(Set.of(client));
         }
@@ -367,12 +382,14 @@ public final class ReplyGate {
 
     /// Disconnects all clients with held replies, because this master was demoted and their outcome is unknown.
     public void dropAll() {
+        endBurst();
         drop(clientsWith(_ -> true));
     }
 
     /// Disconnects all clients whose Pub/Sub messages still wait for a quorum. After a full sync, the replication
     /// offsets that they wait for no longer apply.
     public void dropAnnouncements() {
+        endBurst();
         drop(clientsWith(held -> held.hasAnnouncement));
         awaitedOffset = 0;
     }

@@ -13,11 +13,7 @@ import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.Connection;
 import io.redisreplicaset.datanode.command.client.Connection.StopReason;
-import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Sessions;
-import io.redisreplicaset.datanode.resp.RequestParser;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
 import io.redisreplicaset.datanode.transport.SharedReadBuffer;
@@ -26,6 +22,7 @@ import io.redisreplicaset.datanode.transport.socket.ConnectionAddresses;
 import io.redisreplicaset.datanode.transport.socket.ReadSwitch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -34,20 +31,19 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
 
     private final Sessions sessions;
     private final MainEventLoop mainLoop;
-    private final RequestParser parser =
-            new RequestParser(SharedBytes.Source.of(this::allocateArgument, this::pausesUpload));
-    private final QueryBuffer pending;
-    private final RequestRunner runner;
+    private final ClientInput input;
     private final OutputBufferLimiter outputGuard;
     private final SessionHandoff handoff;
     private final JoinedMessages messages = new JoinedMessages();
     private final ReadSwitch readSwitch = new ReadSwitch();
     private final AtomicLong sharedOutput = new AtomicLong();
+    private final AtomicLong spilledOutput = new AtomicLong();
 
     private @Nullable ChannelHandlerContext context;
     private @Nullable Client client;
     private @Nullable Runnable afterFlush;
 
+    private long totalOutputBytes;
     private long lastReadNumber;
     private boolean isReading;
     private boolean isUnflushed;
@@ -64,9 +60,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         this.sessions = sessions;
         this.handoff = handoff;
         this.mainLoop = mainLoop;
-        this.pending = new QueryBuffer(
-                sessions.clients().queryBufferBudget(), mainLoop.queryBufferPool(), parser, this::mayBuffer);
-        this.runner = new RequestRunner(sessions, mainLoop, parser, this::isClosing);
+        this.input = new ClientInput(this, sessions, mainLoop);
         this.outputGuard = new OutputBufferLimiter(sessions);
     }
 
@@ -90,32 +84,13 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf bytes = (ByteBuf) message;
         try {
-            int count = bytes.readableBytes();
-            sessions.stats().netInputBytes += count;
+            sessions.stats().netInputBytes += bytes.readableBytes();
             sessions.stats().readsProcessed++;
             if (client == null || isClosing || client.isClosing()) {
                 return;
             }
             isReading = true;
-            while (parser.isDiverting() && count > 0) {
-                count -= pending.divert(bytes, mainLoop.scratch());
-            }
-            int unrunBytes = pending.length() + count;
-            if (pending.length() == 0 && count <= mainLoop.scratch().length) {
-                byte[] scratch = mainLoop.scratch();
-                bytes.readBytes(scratch, 0, count);
-                int used = waits(client) ? 0 : runRequests(client, scratch, count);
-                if (!isClosing) {
-                    pending.keep(scratch, used, count);
-                }
-            } else {
-                pending.append(bytes, count);
-                if (!isClosing && !waits(client)) {
-                    runPending(client);
-                }
-            }
-            enforceQueryBufferLimit(client);
-            if (pending.length() == unrunBytes
+            if (input.receive(client, bytes)
                     && !isOnIoThread
                     && ctx.channel().config().getRecvByteBufAllocator() instanceof SharedReadBuffer buffer) {
                 buffer.readOn();
@@ -150,75 +125,19 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         }
     }
 
-    /// Whether new requests must be buffered, because the client is blocked or its script is still running. Pausing
-    /// reads is not enough: input may already be on its way, and Netty reads all remaining input on a disconnect.
-    private boolean waits(Client activeClient) {
-        return activeClient.isBlocked() || readSwitch.isOffFor(StopReason.LONG_SCRIPT);
+    boolean runsLongScript() {
+        return readSwitch.isOffFor(StopReason.LONG_SCRIPT);
     }
 
-    /// Executes the requests in `buffer[0, to)`.
-    ///
-    /// @return the number of bytes consumed
-    private int runRequests(Client activeClient, byte[] buffer, int to) {
-        int used = runner.run(activeClient, buffer, to);
+    void endOfBurst(Client activeClient) {
         handoff.endOfBurst(context, activeClient);
-        return used;
-    }
-
-    private void runPending(Client activeClient) {
-        pending.drop(runRequests(activeClient, pending.bytes(), pending.length()));
-    }
-
-    private @Nullable SharedBytes allocateArgument(int length) {
-        return sessions.reservations().allocateArgument(length);
-    }
-
-    private boolean pausesUpload(int length) {
-        return client != null && sessions.uploads().pauses(client, length);
-    }
-
-    private boolean mayBuffer(long size, boolean isSmall) {
-        QueryBufferBudget inputBudget = sessions.clients().queryBufferBudget();
-        boolean isUnauthenticated = client != null && !client.isAuthenticated();
-        if ((isSmall ? inputBudget.hasForSmall(size) : inputBudget.has(size))
-                && (!isUnauthenticated || inputBudget.hasForUnauthenticated(size))) {
-            return true;
-        }
-        if (client != null && !isClosing) {
-            sessions.memoryReport().closed(client, pending.length() + size);
-            if (client.heldBytes() == 0 && !waits(client)) {
-                sendError(ErrorReply.noMemory("the rest of this request").text());
-                context().flush();
-            }
-        }
-        close();
-        return false;
-    }
-
-    private void enforceQueryBufferLimit(Client activeClient) {
-        pending.countArguments();
-        // This node delays a client's requests while its earlier replies are pending. The backlog is not the client's
-        // fault, so allow extra bytes beyond `client-query-buffer-limit`.
-        int excusedBytes = activeClient.waitsForReplies() ? MAX_BYTES_AHEAD : 0;
-        if (inputBytes() - excusedBytes > sessions.settings().getLong(Directives.CLIENT_QUERY_BUFFER_BYTES)) {
-            sessions.stats().queryLimitDisconnections++;
-            sessions.log("Closing client that reached max query buffer length: id=" + activeClient.id() + " addr="
-                    + remoteAddress);
-            close();
-        } else if (activeClient.isBlocked() && pending.length() > MAX_BYTES_AHEAD) {
-            readMore(false, StopReason.SENT_AHEAD);
-        }
     }
 
     @Override
     public void resume() {
         readMore(true, StopReason.SENT_AHEAD);
-        Client activeClient = client;
-        if (activeClient != null
-                && pending.length() > 0
-                && !isClosing
-                && !readSwitch.isOffFor(StopReason.LONG_SCRIPT)) {
-            runPending(activeClient);
+        if (client != null) {
+            input.runPending(client);
         }
         if (readSwitch.hasEnded()) {
             // The client has closed its sending side. `flush` is what closes such a connection, so schedule it even if
@@ -229,7 +148,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        if (readSwitch.isOffFor(StopReason.LONG_SCRIPT)) {
+        if (runsLongScript()) {
             // The client's script is still running, so postpone the cleanup until it ends. The script may be inside a
             // MULTI that subscribes afterwards, and that subscription would never be removed.
             isGone = true;
@@ -242,7 +161,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
             sessions.disconnected(activeClient);
         }
         isClosing = true;
-        pending.clear();
+        input.clear();
     }
 
     @Override
@@ -293,10 +212,24 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         return isClosing;
     }
 
-    /// Large values are sent straight from the keyspace, without a copy. This adjusts the count of such bytes that
-    /// are still unsent. Thread-safe, because I/O threads call it when they release a buffer.
-    void countSharedOutput(int bytes) {
-        sharedOutput.addAndGet(bytes);
+    /// Adjusts the count of unsent bytes that refer to `source`. Thread-safe, because I/O threads call it when they
+    /// release a buffer.
+    void countOutput(SharedBytes source, int bytes) {
+        if (!source.isChunk()) {
+            sharedOutput.addAndGet(bytes);
+        } else if (source.isOnDisk()) {
+            spilledOutput.addAndGet(bytes);
+        }
+    }
+
+    @Override
+    public long spilledOutputBytes() {
+        return spilledOutput.get();
+    }
+
+    @Override
+    public long totalOutputBytes() {
+        return totalOutputBytes;
     }
 
     @Override
@@ -322,9 +255,10 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     ByteBuf copyToBuffer(byte[] bytes, int offset, int size) {
         try {
             return context().alloc().directBuffer(size, size).writeBytes(bytes, offset, size);
-        } catch (OutOfMemoryError full) {
-            sessions.log("Closing client addr=" + remoteAddress + ": out of buffer memory for a reply of " + size
-                    + " bytes: " + full.getMessage());
+        } catch (OutOfMemoryError _) {
+            if (client != null && !isClosing) {
+                sessions.memoryReport().closed(client, pendingBytes() + size);
+            }
             close();
             return Unpooled.EMPTY_BUFFER;
         }
@@ -335,6 +269,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
             piece.release();
             return;
         }
+        totalOutputBytes += piece.readableBytes();
         if (isUnflushed
                 && piece.readableBytes() < Chunks.MIN_OFF_HEAP_BYTES
                 && client != null
@@ -372,9 +307,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         Client activeClient = client;
         if (activeClient != null && !isClosing) {
             sessions.receive(activeClient, state);
-            pending.append(unrun, unrun.readableBytes());
-            resume();
-            enforceQueryBufferLimit(activeClient);
+            input.append(activeClient, unrun);
         }
         unrun.release();
     }
@@ -389,16 +322,17 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         if (isClosing || readSwitch.hasEnded() || !handoff.canHandOff()) {
             return false;
         }
-        ByteBuf input = pending.asReceived();
-        if (input == null) {
+        ByteBuf received = input.asReceived();
+        if (received == null) {
             return false;
         }
         ChannelHandlerContext ctx = context();
-        ByteBuf unrun = Unpooled.wrappedBuffer(Unpooled.wrappedBuffer(waitingRequest), input);
+        ByteBuf unrun = Unpooled.wrappedBuffer(Unpooled.wrappedBuffer(waitingRequest), received);
+        List<ByteBuf> readAhead = input.takeReadAhead();
         leaveBatch(ctx);
         channelInactive(ctx);
         context = null;
-        handoff.handOff(ctx, state, unrun);
+        handoff.handOff(ctx, state, unrun, readAhead);
         return true;
     }
 
@@ -423,7 +357,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         }
     }
 
-    private void markUnflushed() {
+    void markUnflushed() {
         if (!isUnflushed) {
             isUnflushed = true;
             mainLoop.flushLater(this);
@@ -451,7 +385,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         if (!readSwitch.hasEnded() || activeClient.waitsForEndOfIteration()) {
             return;
         }
-        boolean isAnswered = (!waits(activeClient) || activeClient.blockReason() instanceof BlockReason.ForKeys)
+        boolean isAnswered = (input.isDone(activeClient) || activeClient.blockReason() instanceof BlockReason.ForKeys)
                 && activeClient.heldBytes() == 0;
         if (isAnswered && (isProxied || pendingBytes() > 0)) {
             closeAfterFlush();
@@ -471,15 +405,13 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         };
     }
 
-    /// A proxy closes its sending side to drain, and still relays the replies.
     @Override
     public boolean hasInputEnded() {
-        return !isProxied
-                && (readSwitch.hasEnded()
-                        || (context != null
-                                && ClientSocket.of(channel())
-                                        .filter(ClientSocket::hasPeerClosed)
-                                        .isPresent()));
+        return readSwitch.hasEnded()
+                || (context != null
+                        && ClientSocket.of(channel())
+                                .filter(ClientSocket::hasPeerClosed)
+                                .isPresent());
     }
 
     @Override
@@ -499,35 +431,37 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
 
     @Override
     public int inputBytes() {
-        return pending.receivedBytes();
+        return input.residentBytes();
     }
 
     @Override
     public void discardInput() {
-        pending.clear();
+        input.clear();
     }
 
     @Override
     public int parsedInputBytes() {
-        return parser.parsedBytes();
+        return input.parsedBytes();
     }
 
     @Override
     public int freeInputBytes() {
-        return pending.bytes().length - pending.length() + parser.unfilledOffHeapBytes();
+        return input.freeBytes();
     }
 
     @Override
     public void readMore(boolean enabled, StopReason why) {
         ChannelHandlerContext ctx = context;
-        if (ctx != null) {
+        if (why == StopReason.NO_MEMORY && client != null) {
+            input.setPaused(client, !enabled);
+        } else if (ctx != null) {
             readSwitch.setReading(ctx.channel(), enabled, why);
         }
         if (enabled && why == StopReason.LONG_SCRIPT) {
             mainLoop.tasks().execute(() -> {
                 if (isGone) {
                     channelInactive(context());
-                } else if (client != null && !client.isClosing() && !waits(client)) {
+                } else if (client != null && !client.isClosing() && !client.isBlocked() && !runsLongScript()) {
                     resume();
                 }
             });

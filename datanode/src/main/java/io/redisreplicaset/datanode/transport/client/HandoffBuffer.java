@@ -8,12 +8,13 @@ import io.redisreplicaset.datanode.transport.MainEventLoop;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 
 /// Holds a client's connection state and unexecuted requests while the client is being moved to a new master. This
 /// memory counts against the limit for query buffers, [QueryBufferBudget].
 public final class HandoffBuffer {
     private final QueryBufferBudget budget;
-    private final Deque<byte[]> chunks = new ArrayDeque<>();
+    private final Deque<ByteBuf> chunks = new ArrayDeque<>();
     private byte[] state = {};
     private long requestBytes;
 
@@ -65,11 +66,17 @@ public final class HandoffBuffer {
         while (fits && bytes.isReadable()) {
             byte[] piece = new byte[Math.min(bytes.readableBytes(), MainEventLoop.READ_BYTES)];
             bytes.readBytes(piece);
-            chunks.add(piece);
+            chunks.add(Unpooled.wrappedBuffer(piece));
             count(piece.length);
         }
         bytes.release();
         return fits;
+    }
+
+    /// Takes over the pieces of a [ReadAhead]. Those on disk stay there.
+    void adopt(List<ByteBuf> pieces) {
+        chunks.addAll(pieces);
+        pieces.forEach(piece -> count(ReadAhead.heapBytesOf(piece)));
     }
 
     /// Moves the contents of `earlier` into this buffer. Its requests go first, and its copy of the client's
@@ -78,25 +85,27 @@ public final class HandoffBuffer {
         earlier.chunks.reversed().forEach(chunks::addFirst);
         count(earlier.requestBytes);
         state(earlier.state);
+        earlier.chunks.clear();
         earlier.clear();
     }
 
-    /// Removes and returns the first chunk of request bytes, at most the size of one socket read.
+    /// Removes and returns the first chunk of request bytes.
     public ByteBuf nextChunk() {
-        byte[] piece = chunks.remove();
-        count(-piece.length);
-        return Unpooled.wrappedBuffer(piece);
+        ByteBuf piece = chunks.remove();
+        count(-ReadAhead.heapBytesOf(piece));
+        return piece;
     }
 
     /// Removes and returns all buffered request bytes.
     public ByteBuf allChunks() {
-        ByteBuf all = Unpooled.wrappedBuffer(chunks.toArray(byte[][]::new));
+        ByteBuf all = Unpooled.wrappedBuffer(chunks.toArray(ByteBuf[]::new));
         chunks.clear();
         count(-requestBytes);
         return all;
     }
 
     public void clear() {
+        chunks.forEach(ByteBuf::release);
         chunks.clear();
         count(-requestBytes);
         dropState();

@@ -69,10 +69,8 @@ final class PreparedOutput implements ByteSink, Connection.Outgoing {
         }
         for (int left = bytes.length(); left > 0; left -= pieceBytes) {
             int count = Math.min(left, pieceBytes);
-            int ofDataSet = bytes.isChunk() ? 0 : count;
-            session.countSharedOutput(ofDataSet);
-            buffers.add(
-                    bytes.retainedByteBuf(bytes.length() - left, count, () -> session.countSharedOutput(-ofDataSet)));
+            session.countOutput(bytes, count);
+            buffers.add(bytes.retainedByteBuf(bytes.length() - left, count, () -> session.countOutput(bytes, -count)));
         }
     }
 

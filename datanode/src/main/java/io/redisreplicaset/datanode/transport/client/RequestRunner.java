@@ -5,6 +5,7 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.Sessions;
+import io.redisreplicaset.datanode.engine.limits.PausedUploads;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RequestBatch;
 import io.redisreplicaset.datanode.resp.RequestParser;
@@ -16,6 +17,7 @@ import java.util.function.BooleanSupplier;
 ///
 /// Most requests are parsed in a [RequestBatch]. The others go through the connection's [RequestParser].
 final class RequestRunner {
+    private final Sessions sessions;
     private final Engine engine;
     private final Settings settings;
     private final MainEventLoop mainLoop;
@@ -26,6 +28,7 @@ final class RequestRunner {
     private int at;
 
     RequestRunner(Sessions sessions, MainEventLoop mainLoop, RequestParser parser, BooleanSupplier isClosing) {
+        this.sessions = sessions;
         this.engine = sessions.engine();
         this.settings = sessions.settings();
         this.mainLoop = mainLoop;
@@ -40,12 +43,14 @@ final class RequestRunner {
         engine.beginBurst(client);
         RequestBatch batch = mainLoop.borrowBatch();
         at = 0;
+        boolean isCrowded = sessions.uploads().measuresCrowded();
         try {
             boolean shouldContinue = true;
             while (shouldContinue && at < to) {
-                boolean isBatched =
-                        client.isAuthenticated() && parser.parsedBytes() == 0 && batch.parse(buffer, at, to);
-                shouldContinue = isBatched ? runBatch(client, batch) : parseAndRun(client, buffer, to);
+                boolean isNew = client.isAuthenticated() && parser.parsedBytes() == 0;
+                boolean isBatched = isNew && !isCrowded && batch.parse(buffer, at, to);
+                shouldContinue =
+                        isBatched ? runBatch(client, batch) : parseAndRun(client, buffer, to, isNew && isCrowded);
             }
         } catch (RespProtocolException malformed) {
             engine.protocolError(client, String.valueOf(malformed.getMessage()));
@@ -73,15 +78,31 @@ final class RequestRunner {
         return true;
     }
 
-    private boolean parseAndRun(Client client, byte[] buffer, int to) {
+    private boolean parseAndRun(Client client, byte[] buffer, int to, boolean mayPause) {
         parser.limits(settings.getLong(Directives.PROTO_MAX_BULK_BYTES), client.isAuthenticated());
-        if (!parser.parse(buffer, at, to)) {
+        boolean isComplete = parser.parse(buffer, at, to);
+        if (mayPause && pausesWrite(client, buffer, to, isComplete)) {
+            parser.reset();
+            return false;
+        }
+        if (!isComplete) {
             return false;
         }
         at += parser.consumed();
         boolean shouldContinue = execute(client, parser.request());
         parser.releaseRequest();
         return shouldContinue;
+    }
+
+    /// Whether the request at [#at] must wait unparsed.
+    private boolean pausesWrite(Client client, byte[] buffer, int to, boolean isComplete) {
+        long bytes = isComplete ? parser.consumed() : to - at + parser.bytesMissing(to - at);
+        int arguments = isComplete ? parser.request().count() : parser.parsedArguments();
+        return bytes >= PausedUploads.MIN_BYTES
+                && arguments > 0
+                && !parser.isDiverting()
+                && sessions.mayWrite(isComplete ? parser.request() : Request.of(parser.parsedName(buffer, at)))
+                && sessions.uploads().pausesWrite(client, bytes);
     }
 
     /// Returns whether the client's next request may run.

@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.engine.Sessions;
 import io.redisreplicaset.datanode.transport.socket.ChannelActions;
+import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -81,10 +82,12 @@ public final class SessionHandoff {
     }
 
     /// Detaches the client's connection from its local session, so that the client can continue on the new master.
-    /// Releases the buffer `unexecuted`, which holds the requests that have not run yet.
-    void handOff(ChannelHandlerContext ctx, byte[] state, ByteBuf unexecuted) {
+    /// Releases the buffer `unexecuted`, which holds the requests that have not run yet, and `readAhead` behind it.
+    void handOff(ChannelHandlerContext ctx, byte[] state, ByteBuf unexecuted, List<ByteBuf> readAhead) {
         HandoffBuffer buffer = new HandoffBuffer(sessions.clients().queryBufferBudget());
-        if (!buffer.add(unexecuted)
+        boolean fits = buffer.add(unexecuted);
+        buffer.adopt(readAhead);
+        if (!fits
                 || !buffer.addState(Unpooled.wrappedBuffer(state))
                 || !ctx.channel().isActive()) {
             buffer.clear();

@@ -44,6 +44,10 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
         GONE
     }
 
+    /// The master cannot distinguish the half-close of a drain from the client's own, after which it may refuse a held
+    /// write. So a drain waits this long for an outstanding reply first.
+    private static final long MAX_DRAIN_DELAY_NANOS = 1_000_000_000;
+
     private final MasterPort port;
     private final Sessions sessions;
 
@@ -62,7 +66,9 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
     private long waitingSinceNanos;
     private long returningSinceNanos;
     private boolean requestsHaveEnded;
+    private long requestsEndedNanos;
     private boolean clientHasEnded;
+    private boolean awaitsReply;
 
     /// Whether the master runs an older release that lacks `REPLICASET CARRY`. The client is still forwarded to it,
     /// but cannot be moved to the new master in a switchover.
@@ -138,7 +144,11 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
 
     private void applyClosePolicy(MasterRoute route, long nowNanos) {
         switch (closePolicy.at(nowNanos, port.isShuttingDown(), route.leadsAwayFrom(link().master()))) {
-            case FORWARDING -> {}
+            case FORWARDING -> {
+                if (requestsHaveEnded) {
+                    sendBuffered();
+                }
+            }
             case DRAINING -> stop();
             case CLOSING -> end();
         }
@@ -262,10 +272,14 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
             pass(buffered.nextChunk());
         }
         open.flush();
-        if (requestsHaveEnded && !buffered.hasRequests()) {
+        if (requestsHaveEnded && !buffered.hasRequests() && !delaysHalfClose()) {
             open.endOfRequests();
         }
         readMore(state == State.PASSING && !buffered.hasRequests() && open.takesMore() && closePolicy.isForwarding());
+    }
+
+    private boolean delaysHalfClose() {
+        return awaitsReply && !clientHasEnded && port.mainLoop().nanos() - requestsEndedNanos < MAX_DRAIN_DELAY_NANOS;
     }
 
     /// Called when the master rejects a client that this node wants to forward to it. Most errors are retried,
@@ -289,6 +303,7 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
         boolean isKept = switch (kind) {
             case REPLIES -> {
                 closePolicy.onReply();
+                awaitsReply = false;
                 ChannelActions.write(context(), bytes);
                 yield true;
             }
@@ -375,6 +390,7 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
 
     private void pass(ByteBuf bytes) {
         closePolicy.onRequest();
+        awaitsReply = true;
         link().send(bytes);
     }
 
@@ -427,9 +443,10 @@ public final class ProxiedClient extends ChannelInboundHandlerAdapter implements
     private void endRequests() {
         if (!requestsHaveEnded) {
             requestsHaveEnded = true;
-            if (state == State.PASSING) {
-                sendBuffered();
-            }
+            requestsEndedNanos = port.mainLoop().nanos();
+        }
+        if (state == State.PASSING) {
+            sendBuffered();
         }
     }
 

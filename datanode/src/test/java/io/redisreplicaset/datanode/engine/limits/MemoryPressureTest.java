@@ -103,10 +103,45 @@ final class MemoryPressureTest {
     void a_client_with_unread_replies_is_evicted_for_a_large_write() {
         liveBytes = 60 * MIB;
         large.connection.pendingBytes = 24 * MIB;
+        assertThat(node.sessions.uploads().pauses(writer.client(), 20 * MIB)).isTrue();
+        node.advanceTime(1100);
+        assertThat(writer.connection.isRead()).isTrue();
 
         assertThat(node.core.memoryLimits().reservations().allocateArgument(20 * MIB))
                 .isNotNull();
         assertThat(large.isDisconnected()).isTrue();
+    }
+
+    @Test
+    void a_large_write_waits_a_limited_time_for_a_client_that_keeps_reading_and_does_not_evict_it() {
+        liveBytes = 60 * MIB;
+        large.connection.pendingBytes = 24 * MIB;
+        boolean waits = node.sessions.uploads().pauses(writer.client(), 20 * MIB);
+        for (int second = 1; second <= 11; second++) {
+            large.connection.pendingBytes -= 1000;
+            node.advanceTime(1000);
+        }
+
+        assertThat(node.sessions.reservations().allocateArgument(20 * MIB)).isNull();
+        assertThat(large.isDisconnected()).isFalse();
+        assertThat(waits).isTrue();
+        assertThat(writer.connection.isRead()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LPOP q, 0", "PING, 19"})
+    void a_client_is_evicted_later_if_it_is_owed_the_reply_of_a_write_or_its_output_is_on_disk(
+            String request, long spilledMib) {
+        large.send(request);
+        large.connection.pendingBytes = 20 * MIB;
+        large.connection.spilledOutputBytes = spilledMib * MIB;
+        small.connection.pendingBytes = 10 * MIB;
+        liveBytes = 68 * MIB;
+
+        node.advanceTime(1);
+
+        assertThat(small.isDisconnected()).isTrue();
+        assertThat(large.isDisconnected()).isFalse();
     }
 
     @Test
@@ -242,8 +277,9 @@ final class MemoryPressureTest {
         node.sessions.pressure().reclaimForSnapshot();
         assertThat(large.isDisconnected()).isFalse();
 
+        node.advanceTime(100);
         liveBytes = 63 * MIB;
-        node.advanceTime(1);
+        node.advanceTime(1100);
         assertThat(large.isDisconnected()).isFalse();
         node.sessions.pressure().reclaimForSnapshot();
         assertThat(large.isDisconnected()).isTrue();

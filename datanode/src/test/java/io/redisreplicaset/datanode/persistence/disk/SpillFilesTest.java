@@ -34,6 +34,7 @@ final class SpillFilesTest {
                 .toList();
         assertThat(files.bytes()).isEqualTo(12 << 20);
         assertThat(directory).isEmptyDirectory();
+        assertThat(chunks).allMatch(chunk -> chunk.slice(1, 10).isOnDisk());
 
         for (int i = 0; i < chunks.size(); i++) {
             assertThat(chunks.get(i).asByteBuffer()).isEqualTo(ByteBuffer.wrap(content(i)));

@@ -1,0 +1,254 @@
+package io.redisreplicaset.datanode.transport.client;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.AbstractByteBufAllocator;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.redisreplicaset.datanode.buffer.CountingMemory;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.Sessions;
+import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
+import io.redisreplicaset.datanode.transport.TransportKind;
+import io.redisreplicaset.datanode.transport.tls.TlsPolicy;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Sessions of a data node whose snapshot has no memory left for writes.
+final class ClientSessionTest {
+    private static final int MIB = 1 << 20;
+
+    private final EngineUnderTest node = new EngineUnderTest();
+    private final Memory memory = node.core.dataset().keyspace().memory();
+    private final ClientUnderTest other = node.client();
+    private final CountingMemory disk = new CountingMemory();
+    private final MainEventLoop loop =
+            new MainEventLoop(TransportKind.NIO, node.clock, new TlsPolicy(new Settings(), (_, _) -> {}));
+    private final List<Peer> peers = new ArrayList<>();
+
+    /// A client whose input, and the FIN behind it, arrive only while the session reads.
+    private final class Peer implements SessionHandoff.Proxy {
+        final ClientSession session =
+                new ClientSession(node.sessions, loop, SessionHandoff.ofMasterPort(node.sessions, this));
+        final EmbeddedChannel channel = new EmbeddedChannel(session);
+        final ByteBuf unsent = Unpooled.buffer();
+        final ByteBuf forwarded = Unpooled.buffer();
+        boolean sendsFin;
+
+        Peer send(String... words) {
+            RespWriter request = new RespWriter();
+            request.request(Request.of(words));
+            unsent.writeBytes(request.toBytes());
+            return this;
+        }
+
+        void transmit() {
+            while (channel.isOpen() && channel.config().isAutoRead() && unsent.isReadable()) {
+                channel.writeInbound(
+                        unsent.readRetainedSlice(Math.min(unsent.readableBytes(), MainEventLoop.READ_BYTES)));
+            }
+            if (sendsFin && !unsent.isReadable()) {
+                sendsFin = false;
+                channel.pipeline().fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
+            }
+            session.flush();
+        }
+
+        String received() {
+            StringBuilder text = new StringBuilder();
+            for (ByteBuf piece = channel.readOutbound(); piece != null; piece = channel.readOutbound()) {
+                text.append(piece.toString(US_ASCII));
+                piece.release();
+            }
+            return text.toString();
+        }
+
+        @Override
+        public void forward(Sessions sessions, ChannelHandlerContext ctx, HandoffBuffer buffer) {
+            ByteBuf all = buffer.allChunks();
+            forwarded.writeBytes(all);
+            all.release();
+        }
+
+        @Override
+        public void sendBack(ChannelHandlerContext ctx, HandoffBuffer buffer) {
+            throw new AssertionError("no other data node forwards this client");
+        }
+    }
+
+    @BeforeEach
+    void beginSnapshot() {
+        node.core.memoryLimits().use().spill(disk::store);
+        node.leaveFree(7 * MIB);
+        memory.beginSnapshot(50L * MIB);
+        node.core.memoryLimits().writeThrottle().snapshotBegan(node.clock.nanos());
+    }
+
+    @AfterEach
+    void closingFreesAllBuffers() {
+        peers.forEach(peer -> peer.channel.finishAndReleaseAll());
+        loop.close();
+        assertThat(disk.liveBytes).isZero();
+    }
+
+    private Peer connect() {
+        Peer peer = new Peer();
+        peers.add(peer);
+        return peer;
+    }
+
+    private void run() {
+        for (int i = 0; i < 30; i++) {
+            peers.forEach(Peer::transmit);
+            node.advanceTime(10);
+        }
+    }
+
+    private void finish() {
+        memory.endSnapshot();
+        node.core.memoryLimits().use().process(() -> 0);
+        run();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 3, 1", "false, 1500000, 2", "true, 1500000, 2", "false, 100000, 30"})
+    void an_abandoned_pipeline_does_not_replace_a_later_write(boolean isProxied, int size, int writes) {
+        Peer impatient = connect();
+        if (isProxied) {
+            impatient.session.markProxied();
+        }
+        for (int i = 0; i < writes; i++) {
+            impatient.send("SET", "page", "o".repeat(size));
+        }
+        impatient.sendsFin = true;
+        run();
+        node.core.memoryLimits().writeThrottle().ignoreSnapshot();
+        assertThat(other.send("SET page new")).isEqualTo("+OK");
+
+        finish();
+
+        assertThat(other.send("GETRANGE page 0 2")).contains("new");
+        assertThat(impatient.received()).startsWith("-ERR this write and later commands did not run");
+        assertThat(other.send("INFO stats")).contains("abandoned_writes:1");
+        assertThat(node.logged).anyMatch(line -> line.contains("did not run"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 1500000, 8", "true, 1500000, 2", "false, 1000, 3000", "true, 1000, 3000"})
+    void a_half_closed_pipeline_that_waited_runs_in_order(boolean isDiskFull, int size, int writes) {
+        disk.isFull = isDiskFull;
+        Peer client = connect();
+        StringBuilder expected = new StringBuilder();
+        for (int i = 0; i < writes; i++) {
+            client.send("SET", "k", "x".repeat(size + i % 9)).send("STRLEN", "k");
+            expected.append("+OK\r\n:").append(size + i % 9).append("\r\n");
+        }
+        client.sendsFin = true;
+        run();
+        assertThat(disk.liveBytes).isLessThan(9 * MIB);
+
+        finish();
+
+        assertThat(client.received()).isEqualTo(expected.toString());
+        assertThat(client.channel.isOpen()).isFalse();
+        assertThat(node.sessions.clients().queryBufferBudget().takenBytes()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100000, 1", "50000, 1", "1000, 100"})
+    void many_writers_wait_outside_the_heap_while_reads_go_on(int size, int writes) {
+        for (int i = 0; i < 100; i++) {
+            Peer writer = connect();
+            for (int each = 0; each < writes; each++) {
+                writer.send("SET", "k", "x".repeat(size));
+            }
+        }
+        List<Peer> writers = List.copyOf(peers);
+        Peer reader = connect().send("EXISTS", "k".repeat(5000));
+        run();
+        assertThat(node.sessions.clients().queryBufferBudget().takenBytes()).isLessThan(3 * MIB);
+        assertThat(reader.received()).isEqualTo(":0\r\n");
+
+        finish();
+
+        assertThat(writers).extracting(Peer::received).containsOnly("+OK\r\n".repeat(writes));
+    }
+
+    @Test
+    void a_switchover_forwards_the_input_that_was_read_ahead() {
+        Peer client = connect().send("SET", "k", "x".repeat(2 * MIB)).send("GET", "k");
+        ByteBuf sent = client.unsent.copy();
+        run();
+
+        assertThat(client.session.handOff(new byte[0], ByteBuffer.allocate(0))).isTrue();
+
+        assertThat(client.forwarded).isEqualTo(sent);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_burst_of_short_messages_goes_to_disk_and_stays_in_order(boolean waitsForQuorum) {
+        for (int i = 0; i < 50; i++) {
+            connect().send("SUBSCRIBE", "c").transmit();
+        }
+        peers.forEach(Peer::received);
+        node.core.writePath().replyGate().on(waitsForQuorum);
+        StringBuilder expected = new StringBuilder();
+        other.send("MULTI");
+        for (int i = 0; i < 160; i++) {
+            String text = i + "x".repeat(i == 100 ? 3000 : 1000);
+            other.send("PUBLISH", "c", text);
+            expected.append("*3\r\n$7\r\nmessage\r\n$1\r\nc\r\n$" + text.length() + "\r\n" + text + "\r\n");
+        }
+        other.send("EXEC");
+        assertThat(disk.liveBytes).isGreaterThan(3 * MIB);
+
+        node.core.writePath().replyGate().on(false);
+        run();
+
+        assertThat(peers).extracting(Peer::received).containsOnly(expected.toString());
+    }
+
+    @Test
+    void a_close_for_lack_of_a_network_buffer_is_counted() {
+        Peer client = connect().send("PING");
+        client.channel.config().setAllocator(new AbstractByteBufAllocator() {
+            @Override
+            protected ByteBuf newHeapBuffer(int initialCapacity, int maxCapacity) {
+                return UnpooledByteBufAllocator.DEFAULT.heapBuffer(initialCapacity, maxCapacity);
+            }
+
+            @Override
+            protected ByteBuf newDirectBuffer(int initialCapacity, int maxCapacity) {
+                throw new OutOfMemoryError("no direct memory");
+            }
+
+            @Override
+            public boolean isDirectBufferPooled() {
+                return false;
+            }
+        });
+
+        client.transmit();
+
+        assertThat(client.channel.isOpen()).isFalse();
+        assertThat(node.sessions.stats().evictedClients).isOne();
+    }
+}
