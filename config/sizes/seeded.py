@@ -70,7 +70,7 @@ KINDS: dict[str, Callable[[Draw], Work]] = {
     "sort-store": lambda draw: _sort_store(draw.many("list", "set", "zset")),
     "dump": lambda draw: transfers.dump_and_restore(draw.many(*COLLECTIONS)),
     "dump-element": lambda draw: transfers.dump_and_restore(draw.split(1, *TYPES)),
-    "reload": lambda draw: transfers.reload(draw.split(draw.rng.choice((1, 2, 10)), *TYPES)),
+    "full-sync": lambda draw: transfers.full_sync(draw.split(draw.rng.choice((1, 2, 10)), *TYPES)),
     "migrate": lambda draw: transfers.migrate(draw.many(*COLLECTIONS)),
     "migrate-element": lambda draw: transfers.migrate(draw.split(1, *TYPES)),
 }

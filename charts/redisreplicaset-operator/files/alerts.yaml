@@ -157,6 +157,14 @@ groups:
         annotations:
           summary: "{{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} has closed connections because of their buffers."
           runbook_url: RUNBOOK.md#rrsclientsclosed
+      - alert: RrsWritesAbandoned
+        expr: |-
+          sum by (namespace, redisreplicaset_io_set) (increase(rrs_node_abandoned_writes_total[10m])) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} has delayed writes until their clients gave up."
+          runbook_url: RUNBOOK.md#rrswritesabandoned
       - alert: RrsPartialWrite
         expr: |-
           sum by (namespace, redisreplicaset_io_set) (increase(rrs_node_memory_partial_requests_total[10m])) > 0

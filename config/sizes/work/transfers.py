@@ -1,10 +1,13 @@
-"""DUMP, RESTORE, MIGRATE and reloads. The payloads of the two servers differ, so the restored data is compared."""
+"""DUMP, RESTORE, MIGRATE and full syncs. The payloads of the two servers differ, so the loaded data is compared."""
 
+from bench.memory_bench.client import Client
 from bench.memory_bench.soak_load import content
 from lib.resp import frame
+from lib.waiting import retry_until
 
 from ..case import Target, Work, step
 from ..data import Data
+from ..replies import exchange
 
 
 def dump_and_restore(data: Data) -> Work:
@@ -17,12 +20,19 @@ def dump_and_restore(data: Data) -> Work:
     return Work(f"DUMP and RESTORE of {data}", run, data, data.count * data.size)
 
 
-def reload(data: Data) -> Work:
-    def run(target: Target) -> None:
-        target.call("the reload", ["DEBUG", "RELOAD"])
-        target.send("reading it back", frame(data.read()), unordered=data.unordered)
+def full_sync(data: Data) -> Work:
+    """The new replica is an empty pod of the same size."""
 
-    return Work(f"a snapshot with {data} is saved and loaded", run, data)
+    def run(target: Target) -> None:
+        target.allowed_full_syncs += 1
+        with target.another() as deployment:
+            replica = deployment.master()
+            replica.call("REPLICAOF", target.master.address.host, target.master.address.port)
+            retry_until("the full sync", lambda: replica.info()["master_link_status"] == "up", seconds=target.timeout)
+            with Client(replica.address, target.timeout) as client:
+                target.record("the new replica's data", exchange([client], frame(data.read()), data.unordered))
+
+    return Work(f"a full sync of {data}", run, data)
 
 
 def migrate(data: Data) -> Work:

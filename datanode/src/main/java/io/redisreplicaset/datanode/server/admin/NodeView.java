@@ -62,6 +62,7 @@ record NodeView(
             long limitRefusals,
             long partialRequests,
             long rolledBackRequests,
+            long abandonedWrites,
             long bufferLimitDisconnections,
             long spilledBytes) {}
 
