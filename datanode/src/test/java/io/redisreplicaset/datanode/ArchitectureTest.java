@@ -1,6 +1,5 @@
 package io.redisreplicaset.datanode;
 
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -243,8 +242,7 @@ final class ArchitectureTest extends ArchitectureRules {
 
     @Test
     void engine_subpackages_import_only_lower_layers() {
-        assertThat(forbiddenBy(ENGINE_MAY_IMPORT, this::enginePackage))
-                .isEmpty();
+        assertThat(forbiddenBy(ENGINE_MAY_IMPORT, this::enginePackage)).isEmpty();
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.redisreplicaset.datanode.command;
 
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.memory.Memory;
 
 /// Reserves the Java heap that one command needs for its temporary results and for the commands that it replicates.
 /// A command that finds no memory is refused.

@@ -1,6 +1,5 @@
 package io.redisreplicaset.datanode.command;
 
-import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.resp.Request;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.structure;
 
-import org.jspecify.annotations.Nullable;
 import io.redisreplicaset.datanode.memory.DataReader;
 import io.redisreplicaset.datanode.memory.LittleEndian;
+import org.jspecify.annotations.Nullable;
 
 /// SipHash-1-3 with a secret chosen at startup, so that clients cannot craft colliding keys. Main thread only.
 ///
@@ -46,30 +46,30 @@ public final class KeyHash {
         long v3 = secret1 ^ 0x7465646279746573L;
         int at = offset;
         for (int done = 0; done < length; ) {
-        int count = length;
-        if (source != null) {
-            count = Math.min(length - done, bytes.length);
-            source.copyOut(position + done, bytes, 0, count);
-            at = 0;
+            int count = length;
+            if (source != null) {
+                count = Math.min(length - done, bytes.length);
+                source.copyOut(position + done, bytes, 0, count);
+                at = 0;
+            }
+            done += count;
+            int fullWordsEnd = at + (count & ~7);
+            for (; at < fullWordsEnd; at += 8) {
+                long word = LittleEndian.getLong(bytes, at);
+                v3 ^= word;
+                v0 += v1;
+                v1 = Long.rotateLeft(v1, 13) ^ v0;
+                v0 = Long.rotateLeft(v0, 32);
+                v2 += v3;
+                v3 = Long.rotateLeft(v3, 16) ^ v2;
+                v0 += v3;
+                v3 = Long.rotateLeft(v3, 21) ^ v0;
+                v2 += v1;
+                v1 = Long.rotateLeft(v1, 17) ^ v2;
+                v2 = Long.rotateLeft(v2, 32);
+                v0 ^= word;
+            }
         }
-        done += count;
-        int fullWordsEnd = at + (count & ~7);
-        for (; at < fullWordsEnd; at += 8) {
-            long word = LittleEndian.getLong(bytes, at);
-            v3 ^= word;
-            v0 += v1;
-            v1 = Long.rotateLeft(v1, 13) ^ v0;
-            v0 = Long.rotateLeft(v0, 32);
-            v2 += v3;
-            v3 = Long.rotateLeft(v3, 16) ^ v2;
-            v0 += v3;
-            v3 = Long.rotateLeft(v3, 21) ^ v0;
-            v2 += v1;
-            v1 = Long.rotateLeft(v1, 17) ^ v2;
-            v2 = Long.rotateLeft(v2, 32);
-            v0 ^= word;
-        }
-}
         long last = (long) length << 56;
         for (int i = 0; i < (length & 7); i++) {
             last |= (bytes[at + i] & 0xFFL) << (8 * i);

@@ -2,10 +2,10 @@ package io.redisreplicaset.datanode.structure;
 
 import io.redisreplicaset.datanode.memory.DataReader;
 import io.redisreplicaset.datanode.memory.Memory;
-import java.util.ArrayList;
-import java.util.List;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /// A batch of encoded elements, to be inserted into a [Listpack] in one operation.
 ///

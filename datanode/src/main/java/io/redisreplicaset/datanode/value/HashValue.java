@@ -101,7 +101,8 @@ public final class HashValue extends CollectionValue {
     /// Returns the field's expiry as Unix time in milliseconds, [#NO_TTL] if it has no TTL, or [#NO_FIELD].
     public long time(byte[] field, int offset, int length) {
         if (!hasTtls()) {
-            boolean exists = isListpack() ? get(field, offset, length) != null : table().find(field, offset, length) != 0;
+            boolean exists =
+                    isListpack() ? get(field, offset, length) != null : table().find(field, offset, length) != 0;
             return exists ? NO_TTL : NO_FIELD;
         }
         long time = new ExpiringFields(this).time(field, offset, length);

@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.command.client;
 
-import io.redisreplicaset.datanode.command.spec.ElementSize;
 import io.redisreplicaset.datanode.buffer.BufferMemory;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.command.spec.ElementSize;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.resp.Request;
 import java.util.ArrayList;

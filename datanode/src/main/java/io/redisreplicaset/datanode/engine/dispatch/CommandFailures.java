@@ -26,7 +26,8 @@ public final class CommandFailures {
 
     private static final String ROLLED_BACK =
             "OOM the script or transaction ran out of memory, and the set is failing over"
-                    + " to discard all its writes. They remain only if that failover fails. Do less at once, or raise " + ErrorReply.MEMORY_LIMIT;
+                    + " to discard all its writes. They remain only if that failover fails. Do less at once, or raise "
+                    + ErrorReply.MEMORY_LIMIT;
 
     private final ServerContext node;
     private final AtomicWork work;

@@ -1,13 +1,12 @@
 package io.redisreplicaset.datanode.engine.dispatch;
 
-import io.redisreplicaset.datanode.command.spec.ElementSize;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.Transaction;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.command.spec.ElementSize;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.engine.limits.AtomicWork;
 import io.redisreplicaset.datanode.engine.limits.Reservations;
@@ -15,8 +14,6 @@ import io.redisreplicaset.datanode.engine.propagation.Propagation;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.keyspace.Strings;
 import io.redisreplicaset.datanode.resp.Request;
-import java.util.Set;
-import java.util.stream.IntStream;
 
 /// Reserves the memory that a request needs because of the size of its arguments, before its command runs.
 final class RequestMemory {
@@ -62,7 +59,7 @@ final class RequestMemory {
                         && !reservations.reserveHeap(transaction.heapBytesToRun()))
                 || (transaction.addedBytes() > SharedBytes.MIN_BYTES
                         && !reservations.mayAddAtomically(transaction.addedBytes()))
- || !mayStoreElement(transaction.largestElementBytes(), transaction.addedBytes())) {
+                || !mayStoreElement(transaction.largestElementBytes(), transaction.addedBytes())) {
             throw ErrorReply.noMemory("this transaction");
         }
     }
@@ -121,7 +118,22 @@ final class RequestMemory {
     private static long heapForCopies(CommandSpec spec, Request request) {
         long all = request.argumentBytes() + (long) request.count() * ARGUMENT_BYTES;
         return switch (spec.name()) {
-            case "set", "mset", "msetnx", "append", "hset", "hmset", "sadd", "zadd", "lpush", "rpush", "lpushx", "rpushx", "lset", "xadd", "srem", "zrem" -> 0;
+            case "set",
+                    "mset",
+                    "msetnx",
+                    "append",
+                    "hset",
+                    "hmset",
+                    "sadd",
+                    "zadd",
+                    "lpush",
+                    "rpush",
+                    "lpushx",
+                    "rpushx",
+                    "lset",
+                    "xadd",
+                    "srem",
+                    "zrem" -> 0;
             default -> all + (spec.has(CommandFlag.PUBSUB) ? request.argumentBytes() : ElementSize.of(spec, request));
         };
     }

@@ -1,7 +1,5 @@
 package io.redisreplicaset.datanode.engine.limits;
 
-import io.redisreplicaset.datanode.memory.Memory;
-
 /// The limits derived from the memory of the container or the machine.
 ///
 /// ```

@@ -1,6 +1,5 @@
 package io.redisreplicaset.datanode.engine.replica;
 
-import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.netty.buffer.Unpooled;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
@@ -10,6 +9,7 @@ import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.state.Functions;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
+import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.persistence.disk.BackgroundSnapshotFile;
 import io.redisreplicaset.datanode.persistence.disk.BackgroundSnapshotReader;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;

@@ -102,8 +102,8 @@ final class RdbKeyspaceLoader implements RdbVisitor {
     @Override
     public void reserveHeap(long bytes) {
         if (builder != null) {
- builder.forgetLastElement();
-}
+            builder.forgetLastElement();
+        }
         target.memory().reserveHeapForLoad(bytes);
     }
 

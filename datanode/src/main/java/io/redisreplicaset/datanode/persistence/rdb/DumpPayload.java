@@ -6,7 +6,6 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// The serialized value that DUMP returns and RESTORE accepts.
@@ -147,8 +146,7 @@ public final class DumpPayload {
     ///
     /// @param maxElementBytes the maximum length of a string or element
     /// @throws RdbFormatException if the value is corrupt or unsupported; the visitor may have received part of it
-    public static void read(ByteBuffer payload, long maxElementBytes, RdbVisitor visitor)
-            throws RdbFormatException {
+    public static void read(ByteBuffer payload, long maxElementBytes, RdbVisitor visitor) throws RdbFormatException {
         int end = payload.limit() - FOOTER_BYTES;
         if (end <= 0) {
             throw new RdbFormatException(0, "a type", "the end");

@@ -216,7 +216,7 @@ public final class Admin implements EventLoopTask {
                 diagnostics.stats().memoryRefusals,
                 diagnostics.stats().partialRequests,
                 diagnostics.stats().rolledBackRequests,
- diagnostics.stats().abandonedWrites,
+                diagnostics.stats().abandonedWrites,
                 diagnostics.stats().queryLimitDisconnections + diagnostics.stats().outputLimitDisconnections,
                 memoryUse.spill().bytes());
     }

@@ -125,7 +125,10 @@ final class NodeMetrics {
                 "rrs.node.memory.partial.requests",
                 "Scripts and transactions that ran out of memory, and ran only in part.",
                 NodeView.Memory::partialRequests);
-        memory.counter("rrs.node.abandoned.writes", "Writes that did not run because their client stopped sending while they waited.", NodeView.Memory::abandonedWrites);
+        memory.counter(
+                "rrs.node.abandoned.writes",
+                "Writes that did not run because their client stopped sending while they waited.",
+                NodeView.Memory::abandonedWrites);
         memory.counter(
                 "rrs.node.memory.rollbacks",
                 "Scripts and transactions that ran out of memory, and were discarded by a failover.",

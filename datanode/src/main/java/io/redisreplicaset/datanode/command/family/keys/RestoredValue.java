@@ -28,8 +28,8 @@ final class RestoredValue implements RdbVisitor {
     @Override
     public void reserveHeap(long bytes) {
         if (elements != null) {
- elements.forgetLastElement();
-}
+            elements.forgetLastElement();
+        }
         new HeapBudget(in).take(bytes);
     }
 

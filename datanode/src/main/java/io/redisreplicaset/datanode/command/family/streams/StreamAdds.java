@@ -135,7 +135,8 @@ final class StreamAdds {
             in.event(KeyspaceEvents.STREAM, "xtrim", 1);
         }
         if (options.generatesId() || options.needsRewrite()) {
-            in.propagateWithHead(options.toDeterministicCommand(options.generatesId() ? name : null, stream), options.idAt() + 1);
+            in.propagateWithHead(
+                    options.toDeterministicCommand(options.generatesId() ? name : null, stream), options.idAt() + 1);
         }
     }
 

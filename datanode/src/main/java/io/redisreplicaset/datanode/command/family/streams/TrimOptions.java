@@ -6,8 +6,6 @@ import io.redisreplicaset.datanode.text.DecimalText;
 import io.redisreplicaset.datanode.value.StreamId;
 import io.redisreplicaset.datanode.value.StreamTrim;
 import io.redisreplicaset.datanode.value.StreamValue;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
