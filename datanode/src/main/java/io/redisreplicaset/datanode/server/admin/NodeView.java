@@ -108,7 +108,7 @@ record NodeView(
                 new Service("starting", "the node is starting", true, false),
                 new Member(0, 0, false),
                 new Keys(0, 0, 0, 0),
-                new Memory(0, 0, 0, false, 0, 0, 0, 0, 0, 0, 0, 0),
+                new Memory(0, 0, 0, false, 0, 0, 0, 0, 0, 0, 0, 0, 0),
                 new Traffic(0, 0, 0, 0, 0, 0),
                 new Replication(0, 0, -1, 0, 0, 0, FullSyncLog.Totals.NONE, BacklogReport.NONE),
                 Source.NONE,
