@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.value;
 
 import io.redisreplicaset.datanode.memory.DataReader;
+import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -91,5 +92,10 @@ public final class StreamEntries {
 
     public void forEachField(Visitor visitor) {
         node().forEachField(entry, visitor);
+    }
+
+    /// Like [#forEachField], without copying.
+    public void forEachStoredField(BiConsumer<StoredBytes, StoredBytes> visitor) {
+        node().forEachStoredField(entry, visitor);
     }
 }

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.value;
 
 import io.redisreplicaset.datanode.memory.DataReader;
 import io.redisreplicaset.datanode.structure.ListpackReader;
+import java.util.function.BiConsumer;
 
 /// A stream node: consecutive entries in one listpack, byte-compatible with Redis. Ids are deltas from the node's base
 /// id. An entry with the same field names as the first omits them. Deleted entries are only flagged.
@@ -126,12 +127,26 @@ public final class StreamNode {
     }
 
     void forEachField(int entry, StreamEntries.Visitor visitor) {
+        visitFields(entry, (fieldAt, valueAt) -> visitor.field(reader.bytes(fieldAt), reader.bytes(valueAt)));
+    }
+
+    void forEachStoredField(int entry, BiConsumer<StoredBytes, StoredBytes> visitor) {
+        visitFields(
+                entry,
+                (fieldAt, valueAt) -> visitor.accept(StoredBytes.of(reader, fieldAt), StoredBytes.of(reader, valueAt)));
+    }
+
+    private interface OffsetVisitor {
+        void field(int fieldAt, int valueAt);
+    }
+
+    private void visitFields(int entry, OffsetVisitor visitor) {
         boolean isShort = hasFirstFields(entry);
         int count = fieldsOf(entry);
         int fieldAt = isShort ? fieldsAt : skip(entry, HEAD + 1L);
         int valueAt = isShort ? skip(entry, HEAD) : reader.next(fieldAt);
         for (int i = 0; i < count; i++) {
-            visitor.field(reader.bytes(fieldAt), reader.bytes(valueAt));
+            visitor.field(fieldAt, valueAt);
             fieldAt = reader.next(isShort ? fieldAt : valueAt);
             valueAt = reader.next(isShort ? valueAt : fieldAt);
         }

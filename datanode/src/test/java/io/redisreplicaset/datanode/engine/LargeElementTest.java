@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
+import io.redisreplicaset.datanode.persistence.aof.CommandWriter;
 import io.redisreplicaset.datanode.resp.Request;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +31,7 @@ final class LargeElementTest {
                 "HSET k f LARGE",
                 "HSET k LARGE v",
                 "XADD k * a 1 f LARGE b 2",
+                "XADD k IDMPAUTO producer * f LARGE",
                 "XADD k MAXLEN ~ 5 * LARGE v");
     }
 
@@ -73,6 +76,25 @@ final class LargeElementTest {
         assertThat(node.digest()).isEqualTo(digest);
     }
 
+    @ParameterizedTest
+    @MethodSource("writes")
+    void an_element_is_rewritten_as_a_command_in_pieces(String write) {
+        client.send(words(write));
+        CommandWriter writer = new CommandWriter();
+        writer.entry(Objects.requireNonNull(
+                node.core.dataset().keyspace().database(0).find(new byte[] {'k'})));
+
+        StringBuilder written = new StringBuilder();
+        while (writer.hasRest()) {
+            writer.writeRest(1000);
+            assertThat(writer.size()).isLessThan(100_000);
+            written.append(new String(writer.buffer(), 0, writer.size(), StandardCharsets.ISO_8859_1));
+            writer.drained();
+        }
+
+        assertThat(written.indexOf("\r\n$" + BYTES + "\r\n" + LARGE + "\r\n")).isPositive();
+    }
+
     @Test
     void a_stored_member_is_hashed_without_a_copy() {
         client.send(words("ZADD k 1 LARGE 2 oddLARGE 3 small"));
@@ -106,7 +128,7 @@ final class LargeElementTest {
 
     @Test
     void a_transaction_whose_element_could_not_be_read_again_is_refused_before_its_first_write() {
-        long limit = 256 << 20;
+        long limit = 258 << 20;
         long load = BYTES / 4 * 7;
         node.core.memoryLimits().use().budget(new MemoryBudget(limit, true, limit, load, load, load, load));
         client.sendPipeline("SET small 1", "MULTI", "DEL small", "HSET k f " + LARGE);

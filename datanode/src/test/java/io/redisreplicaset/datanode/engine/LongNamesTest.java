@@ -83,12 +83,12 @@ final class LongNamesTest {
     }
 
     @Test
-    void a_key_above_the_length_limit_breaks_a_script_that_has_written() {
+    void a_key_above_the_length_limit_is_an_ordinary_error_in_a_script() {
         client.send("EVAL", "redis.call('INCR', 'n') redis.call('SET', 'y' .. ARGV[1], 1)", "0", LONGEST);
         node.runIteration();
 
-        assertThat(client.received()).contains("ran only in part");
-        assertThat(client.send("INFO stats")).contains("oom_refused_requests:1", "oom_partial_requests:1");
+        assertThat(client.received()).contains("key length is limited to");
+        assertThat(client.send("INFO stats")).contains("oom_refused_requests:1", "oom_partial_requests:0");
     }
 
     @Test

@@ -146,7 +146,7 @@ final class SmallPodIT {
         String element = "x".repeat(6_000_000);
 
         assertReplicated(client -> {
-            assertThat(client.callText("XADD", "stream", "1-1", "field", element.repeat(4)))
+            assertThat(client.callText("XADD", "stream", "1-1", "field", element.repeat(8)))
                     .startsWith("-OOM there is no memory for a request");
             assertThat(client.callText("XADD", "stream", "1-1", "field", element))
                     .isEqualTo("1-1");

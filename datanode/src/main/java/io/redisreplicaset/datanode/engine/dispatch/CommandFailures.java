@@ -129,11 +129,11 @@ public final class CommandFailures {
         }
     }
 
-    /// Records that a script's command was rejected before it ran.
+    /// Records that a script's command was rejected before it ran. A name that is too long is an ordinary script
+    /// error, because bad input must not cause a failover.
     void refuseInScript(Client caller, ErrorReply refused) {
         if (refused.lacksMemory()) {
             report.refused(caller, refused.text());
-            work.lackedMemory();
         }
     }
 

@@ -49,6 +49,7 @@ public final class PausedUploads {
     private final Set<Backlog> backlogs = new LinkedHashSet<>();
     private @Nullable Client resuming;
     private long measuredHeapBytes;
+    private boolean isHeapFull;
 
     public PausedUploads(
             MemoryUse use, MemoryPressure pressure, WriteThrottle throttle, ClientRegistry clients, Clock clock) {
@@ -97,8 +98,9 @@ public final class PausedUploads {
 
     private boolean isCrowdedFor(long bytes) {
         long heapBytes = clients.queryBufferBudget().takenBytes();
-        return heapBytes > MAX_HEAP_BYTES
-                && (throttle.wouldHold(bytes) || (use.spareBytes() < heapBytes && clients.waitForStream()));
+        // With one threshold, moving a client's input to disk would end its own pause.
+        isHeapFull = heapBytes > (isHeapFull ? MAX_HEAP_BYTES / 2 : MAX_HEAP_BYTES);
+        return isHeapFull && (throttle.wouldHold(bytes) || (use.spareBytes() < heapBytes && clients.waitForStream()));
     }
 
     private boolean pausesWhile(Client client, BooleanSupplier mustWait) {

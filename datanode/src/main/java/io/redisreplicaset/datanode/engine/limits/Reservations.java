@@ -153,7 +153,7 @@ public final class Reservations implements BufferMemory, Memory.Guard {
     @Override
     public boolean affordsHeapForLoad(long bytes) {
         use.process().expectGarbage(); // the previous element
-        return reserveHeap(bytes, Priority.ATOMIC);
+        return reserveHeap(bytes, isLoading.getAsBoolean() ? Priority.ATOMIC : Priority.CLIENT);
     }
 
     // ---- The heap

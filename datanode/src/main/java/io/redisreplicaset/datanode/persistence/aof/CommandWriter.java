@@ -8,6 +8,7 @@ import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.FloatText;
 import io.redisreplicaset.datanode.value.ElementIterator;
 import io.redisreplicaset.datanode.value.HashValue;
+import io.redisreplicaset.datanode.value.StoredBytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -22,6 +23,7 @@ public final class CommandWriter implements KeyWriter {
     private static final int COMMAND_BYTES = 1024 * 1024;
 
     private final RespWriter out;
+    private final PendingCommands pending;
     private final boolean keepsDeletedPending;
     private int database = -1;
 
@@ -40,6 +42,7 @@ public final class CommandWriter implements KeyWriter {
     /// @param keepsDeletedPending whether a stream keeps the pending entries whose messages were deleted
     public CommandWriter(RespWriter out, boolean keepsDeletedPending) {
         this.out = out;
+        this.pending = new PendingCommands(out);
         this.keepsDeletedPending = keepsDeletedPending;
     }
 
@@ -72,13 +75,18 @@ public final class CommandWriter implements KeyWriter {
         stringBytesWritten = 0;
         rest = switch (key.encoding()) {
             case INT, EMBSTR, RAW -> () -> writeChunk(key.string());
-            case SHORT_LIST, LIST -> elements("RPUSH", key, iterator -> List.of(iterator.element()));
-            case NUMBER_SET, SHORT_SET, SET -> elements("SADD", key, iterator -> List.of(iterator.element()));
+            case SHORT_LIST, LIST -> elements("RPUSH", key, iterator -> List.of(iterator.storedElement()));
+            case NUMBER_SET, SHORT_SET, SET -> elements("SADD", key, iterator -> List.of(iterator.storedElement()));
             case SHORT_SORTED_SET, SORTED_SET ->
-                elements("ZADD", key, iterator -> List.of(FloatText.bytes(iterator.score()), iterator.element()));
-            case SHORT_HASH, HASH -> elements("HSET", key, iterator -> List.of(iterator.element(), iterator.value()));
+                elements(
+                        "ZADD",
+                        key,
+                        iterator -> List.of(
+                                new StoredBytes.OnHeap(FloatText.bytes(iterator.score())), iterator.storedElement()));
+            case SHORT_HASH, HASH ->
+                elements("HSET", key, iterator -> List.of(iterator.storedElement(), iterator.storedValue()));
             case SHORT_EXPIRING_HASH, EXPIRING_HASH -> expiringFields(key.elements());
-            case STREAM -> new StreamRebuild(name, key.stream(), out, keepsDeletedPending)::writeNext;
+            case STREAM -> new StreamRebuild(name, key.stream(), out, pending, keepsDeletedPending)::writeNext;
         };
     }
 
@@ -90,21 +98,22 @@ public final class CommandWriter implements KeyWriter {
         return stringBytesWritten < string.length();
     }
 
-    private BooleanSupplier elements(String command, StoredKey key, Function<ElementIterator, List<byte[]>> wordsOf) {
+    private BooleanSupplier elements(
+            String command, StoredKey key, Function<ElementIterator, List<StoredBytes>> wordsOf) {
         ElementIterator iterator = key.elements();
         return () -> {
-            List<byte[]> words = new ArrayList<>(List.of(Ascii.bytes(command), name));
+            List<Object> words = new ArrayList<>(List.of(command, name));
             boolean isFull = false;
             long bytes = 0;
             for (int count = 1; !isFull && iterator.next(); count++) {
-                for (byte[] word : wordsOf.apply(iterator)) {
+                for (StoredBytes word : wordsOf.apply(iterator)) {
                     words.add(word);
-                    bytes += word.length;
+                    bytes += word.length();
                 }
                 isFull = count == ELEMENTS_PER_COMMAND || bytes >= COMMAND_BYTES;
             }
             if (words.size() > 2) {
-                out.request(words.toArray(byte[][]::new));
+                pending.add(words);
             }
             return isFull;
         };
@@ -115,10 +124,10 @@ public final class CommandWriter implements KeyWriter {
             if (!fields.next()) {
                 return false;
             }
-            byte[] field = fields.element();
-            write(out, "HSET", name, field, fields.value());
+            StoredBytes field = fields.storedElement();
+            pending.add(List.of("HSET", name, field, fields.storedValue()));
             if (fields.time() != HashValue.NO_TTL) {
-                write(out, "HPEXPIREAT", name, fields.time(), "FIELDS", 1, field);
+                pending.add(List.of("HPEXPIREAT", name, fields.time(), "FIELDS", 1, field));
             }
             return true;
         };
@@ -126,17 +135,18 @@ public final class CommandWriter implements KeyWriter {
 
     @Override
     public boolean hasRest() {
-        return rest != null;
+        return rest != null || !pending.isEmpty();
     }
 
     @Override
     public void writeRest(int maxBytes) {
-        if (rest != null && !rest.getAsBoolean()) {
+        if (pending.isEmpty() && rest != null && !rest.getAsBoolean()) {
             rest = null;
             if (expireAtMillis != StoredKey.NO_EXPIRY) {
-                write(out, "PEXPIREAT", name, expireAtMillis);
+                pending.add(List.of("PEXPIREAT", name, expireAtMillis));
             }
         }
+        pending.write(maxBytes);
     }
 
     /// Writes one command as a RESP array.
@@ -145,8 +155,12 @@ public final class CommandWriter implements KeyWriter {
     public static void write(RespWriter to, Object... words) {
         to.array(words.length);
         for (Object word : words) {
-            to.bulk(word instanceof byte[] bytes ? bytes : Ascii.bytes(word.toString()));
+            to.bulk(bytesOf(word));
         }
+    }
+
+    static byte[] bytesOf(Object word) {
+        return word instanceof byte[] bytes ? bytes : Ascii.bytes(word.toString());
     }
 
     @Override

@@ -24,6 +24,7 @@ final class StreamRebuild {
     private final byte[] key;
     private final StreamReader stream;
     private final RespWriter out;
+    private final PendingCommands adds;
     private final StreamEntries entries;
     private final Iterator<GroupReader> groups;
     private final Iterator<IdempotencyRecord> idempotency;
@@ -38,10 +39,12 @@ final class StreamRebuild {
     private Iterator<ConsumerReader> consumers = Collections.emptyIterator();
     private Iterator<PendingEntry> pending = Collections.emptyIterator();
 
-    StreamRebuild(byte[] key, StreamReader stream, RespWriter out, boolean keepsDeletedPending) {
+    /// @param adds gets each entry's XADD, and must be written before the next [#writeNext]
+    StreamRebuild(byte[] key, StreamReader stream, RespWriter out, PendingCommands adds, boolean keepsDeletedPending) {
         this.key = key;
         this.stream = stream;
         this.out = out;
+        this.adds = adds;
         this.entries = stream.entries();
         this.groups = stream.groups();
         this.idempotency = IdempotencyRecord.allOf(stream);
@@ -109,8 +112,8 @@ final class StreamRebuild {
         }
         if (hasEntry) {
             List<Object> words = new ArrayList<>(List.of("XADD", key, entries.id()));
-            entries.forEachField((field, value) -> Collections.addAll(words, field, value));
-            write(out, words.toArray());
+            entries.forEachStoredField((field, value) -> Collections.addAll(words, field, value));
+            adds.add(words);
             hasEntry = entries.next();
             return;
         }

@@ -187,10 +187,15 @@ final class ClientInput implements PausedUploads.Backlog {
         }
     }
 
-    /// A wait for output does not count: it ends when the query buffer is full.
+    /// A wait for output does not count: it ends when the query buffer is full. A wait for the AOF or a replica
+    /// counts only if memory is short, because it delays all writers alike, and the disk may be its cause.
     private boolean isSlowed(Client client) {
         HoldReason reason = client.holdReason();
-        return isPaused || (reason != null && reason.isFlowControl() && reason != HoldReason.OUTPUT);
+        return isPaused
+                || (reason != null
+                        && reason.isFlowControl()
+                        && reason != HoldReason.OUTPUT
+                        && (reason == HoldReason.MEMORY || reason == HoldReason.LARGE_WRITE || uploads.isCrowded()));
     }
 
     private boolean isQueryBufferFull() {

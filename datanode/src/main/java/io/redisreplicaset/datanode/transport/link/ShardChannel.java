@@ -10,11 +10,15 @@ import io.redisreplicaset.datanode.transport.MainEventLoop;
 import io.redisreplicaset.datanode.transport.MemberConnection;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.Optional;
 
 /// A [ShardLink] over a socket. It uses TLS if replication does.
 public final class ShardChannel extends MemberConnection implements ShardLink {
+    /// The most bytes that RESP adds to an argument, or to the array around them.
+    private static final long FRAME_BYTES = 16;
+
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
@@ -48,6 +52,11 @@ public final class ShardChannel extends MemberConnection implements ShardLink {
         }
         expectReply();
         int before = unsent.length();
+        // Growing in steps would double the buffer of a large PUBLISH.
+        unsent.reserve(Arrays.stream(arguments)
+                        .mapToLong(each -> each.length + FRAME_BYTES)
+                        .sum()
+                + FRAME_BYTES);
         unsent.request(arguments);
         unansweredSizes.addLast(unsent.length() - before);
         unansweredBytes += unsent.length() - before;

@@ -60,7 +60,7 @@ final class UpstreamFollowerTest {
 
     @Test
     void a_replicated_element_whose_copies_would_exceed_the_memory_limit_closes_the_link() {
-        sendElement(synced(), 12, 34);
+        sendElement(synced(), 12, 22);
 
         assertThat(node.ask("LLEN l")).isEqualTo(":0");
         assertThat(node.ask("INFO replication")).contains("master_link_status:down");

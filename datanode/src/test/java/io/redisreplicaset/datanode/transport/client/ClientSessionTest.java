@@ -171,6 +171,25 @@ final class ClientSessionTest {
         assertThat(node.sessions.clients().queryBufferBudget().takenBytes()).isZero();
     }
 
+    @Test
+    void paused_input_goes_to_disk_only_once() {
+        int[] stores = {0};
+        node.core.memoryLimits().use().spill((bytes, offset, length) -> {
+            stores[0]++;
+            return disk.store(bytes, offset, length);
+        });
+        for (int i = 0; i < 200; i++) {
+            connect().send("SET", "k", "x".repeat(16_000));
+        }
+        run();
+        int before = stores[0];
+
+        peers.getFirst().channel.finishAndReleaseAll(); // the heap is now just below its threshold
+        run();
+
+        assertThat(stores[0]).isEqualTo(before).isPositive();
+    }
+
     @ParameterizedTest
     @CsvSource({"100000, 1", "50000, 1", "1000, 100"})
     void many_writers_wait_outside_the_heap_while_reads_go_on(int size, int writes) {

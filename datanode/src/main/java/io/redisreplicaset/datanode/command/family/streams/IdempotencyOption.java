@@ -61,12 +61,12 @@ record IdempotencyOption(int at, boolean isAutomatic) {
         long xorLow = 0;
         long xorHigh = 0;
         for (int field = fieldsAt; field < request.count(); field += 2) {
-            byte[] pair = littleEndian(request.length(field) + Long.BYTES + request.length(field + 1))
-                    .put(request.view(field))
+            HashValue128 hash = Hashing.xxh3_128()
+                    .hashStream()
+                    .putBytes(request.buffer(), request.offset(field), request.length(field))
                     .putLong(request.length(field))
-                    .put(request.view(field + 1))
-                    .array();
-            HashValue128 hash = Hashing.xxh3_128().hashBytesTo128Bits(pair);
+                    .putBytes(request.buffer(), request.offset(field + 1), request.length(field + 1))
+                    .get();
             sumLow += hash.getLeastSignificantBits();
             sumHigh += hash.getMostSignificantBits();
             xorLow ^= hash.getLeastSignificantBits();

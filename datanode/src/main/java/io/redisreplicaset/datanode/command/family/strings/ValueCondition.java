@@ -5,7 +5,7 @@ import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.keyspace.StoredString;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.Ascii;
-import java.util.Arrays;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +42,8 @@ enum ValueCondition {
     }
 
     private static boolean isEqual(Invocation in, StoredString value, int index) {
-        return value.length() == in.request().length(index) && Arrays.equals(value.bytes(), in.bytes(index));
+        return value.length() == in.request().length(index)
+                && ByteBuffer.wrap(value.bytes()).equals(in.request().view(index));
     }
 
     private static boolean hasDigest(Invocation in, StoredString value, int index) {
