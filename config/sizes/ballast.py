@@ -35,8 +35,8 @@ def used_bytes(info: dict[str, str]) -> int:
 def fill(target: Target, level: float) -> int:
     """Adds keys until `level` bytes are in use or a key is evicted, and returns their count."""
     client = connect(target)
-    blocks = 0
-    while used_bytes(info := client.info("memory", "stats")) < level and info["evicted_keys"] == "0":
+    blocks, evicted = 0, client.info("stats")["evicted_keys"]
+    while used_bytes(info := client.info("memory", "stats")) < level and info["evicted_keys"] == evicted:
         # Half of the distance, so that the allocator's overhead cannot overshoot the level.
         count = int(min(MAX_BLOCKS_PER_WAIT, (level - used_bytes(info)) / (2 * BLOCK_KEYS * VALUE_BYTES))) or 1
         exchange([client], b"".join(map(block, range(blocks, blocks + count))) + frame(["WAIT", 1, 0]))

@@ -9,7 +9,7 @@ from contextlib import suppress
 
 from bench.memory_bench.client import Client, Failure
 from bench.memory_bench.workers import Workers
-from lib.resp import frame
+from lib.resp import Refused, frame
 from lib.waiting import wait_for
 
 from .. import ballast
@@ -18,25 +18,26 @@ from ..data import Data, noise
 from ..replies import END_REQUEST, exchange, read_all
 
 CLIENT_TIMEOUT_SECONDS = 0.5
-SNAPSHOT_SECONDS = 8
-PAGES = 12
+PAGES = 24
 SLOW_READ_BYTES, SLOW_READ_PAUSE_SECONDS = 50_000, 0.05
 # Wide enough for a busy machine. Throttled writes take a second per megabyte.
 MAX_SLOWDOWN, SLOWDOWN_SLACK_SECONDS = 4, 10
 
 
 def abandoned_writes(size: int, writes: int = 1) -> Work:
+    """Does not slow the snapshots with rdb-key-save-delay, because no write waits for such a snapshot."""
+
     def run(target: Target) -> None:
         control, writer = target.connect(), ballast.connect(target)
         keys = writer.call("DBSIZE")
         blocks = itertools.cycle(range(keys // ballast.BLOCK_KEYS))
         pages, stale = [f"page:{number}" for number in range(PAGES)], noise(size)
-        control.call("CONFIG", "SET", "rdb-key-save-delay", SNAPSHOT_SECONDS * 1_000_000 // keys)
-        control.call("BGSAVE")
         clients = control.info()["connected_clients"]
         with Workers() as workers:
             workers.repeat("writer", lambda: workers.write(writer, ballast.block(next(blocks)), ballast.BLOCK_KEYS))
             for page in pages:
+                with suppress(Refused):  # The last snapshot may still be running.
+                    control.call("BGSAVE")
                 time.sleep(CLIENT_TIMEOUT_SECONDS / 2)
                 with target.connect() as impatient, suppress(TimeoutError):
                     impatient.socket.settimeout(CLIENT_TIMEOUT_SECONDS)
@@ -44,7 +45,6 @@ def abandoned_writes(size: int, writes: int = 1) -> Work:
                     for _ in range(writes):
                         impatient.read()
                 control.call("SET", page, "new")
-            control.call("CONFIG", "SET", "rdb-key-save-delay", 0)
         wait_for("the snapshot to end", lambda: control.info()["rdb_bgsave_in_progress"] == "0")
         wait_for("the abandoned connections to close", lambda: int(control.info()["connected_clients"]) <= int(clients))
         target.record("acknowledged writes replaced", sum(control.call("GET", page) != b"new" for page in pages))
@@ -60,11 +60,9 @@ def many_writers(clients: int, size: int, rounds: int) -> Work:
         def write(number: int, writer: Client) -> list[object]:
             return [writer.call("SET", number % PAGES, value, "EX", ballast.TTL_SECONDS) for _ in range(rounds)]
 
-        control.call("CONFIG", "SET", "rdb-key-save-delay", SNAPSHOT_SECONDS * 1_000_000 // control.call("DBSIZE"))
         control.call("BGSAVE")
         with ThreadPoolExecutor(clients) as pool:
             target.record("SET", set(itertools.chain(*pool.map(write, range(clients), writers))))
-        control.call("CONFIG", "SET", "rdb-key-save-delay", 0)
         wait_for("the snapshot to end", lambda: control.info()["rdb_bgsave_in_progress"] == "0")
         target.record("aborted snapshots", control.info().get("snapshot_aborts_memory", "0"))
 
