@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// Delays writes while ongoing work will free the memory that they need: eviction, defragmentation, or a snapshot
 /// ([SnapshotThrottle]). Reads continue. Without such work, a write either fits or is rejected.
 public final class WriteThrottle {
-    /// A large element is briefly in memory this often: as received, three times on the heap, and as stored.
+    /// A large element can be in memory this often: as received, on the heap, as stored, for replicas and the AOF.
     private static final int ELEMENT_COPIES = 5;
 
     private final MemoryUse use;
