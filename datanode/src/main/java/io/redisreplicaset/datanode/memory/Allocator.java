@@ -380,6 +380,13 @@ final class Allocator {
         rings = none;
     }
 
+    /// Treats a large allocation that the running snapshot cannot reach like a new one, so that freeing it returns its
+    /// memory at once.
+    void excludeFromSnapshot(int reference) {
+        int span = spanOf(reference);
+        use(span, Spans.spansOf(table.count(span)), SpanTable.RUN);
+    }
+
     void endSnapshot() {
         for (int ring = 0; ring < rings.length; ring++) {
             rings[ring] = table.join(rings[ring], older[ring]);

@@ -494,7 +494,9 @@ public class Memory implements DataReader, AutoCloseable {
         isSnapshotRunning = true;
         isRetry = ranOutOfBudget;
         ranOutOfBudget = false;
-        return copyOnWrite.begin(budget, unitShift);
+        SnapshotView view = copyOnWrite.begin(budget, unitShift);
+        shared.forEachDetached(allocator::excludeFromSnapshot);
+        return view;
     }
 
     /// Ends the running snapshot, whether its view was read to the end or not.

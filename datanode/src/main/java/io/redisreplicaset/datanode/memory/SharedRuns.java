@@ -59,6 +59,14 @@ final class SharedRuns {
         detachedBytes += (isDetached ? 1 : -1) * allocator.sizeOf(reference);
     }
 
+    void forEachDetached(IntConsumer action) {
+        byReference.forEach((reference, run) -> {
+            if (run.isDetached) {
+                action.accept(reference);
+            }
+        });
+    }
+
     /// Updates the reference counts of values that I/O buffers have released. Calls `free` for each value that no
     /// buffer or key uses any more.
     void collect(IntConsumer free) {
