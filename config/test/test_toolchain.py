@@ -66,11 +66,11 @@ class OnBareMachine(unittest.TestCase):
     def set_platform(self, system: str, machine: str) -> None:
         write_program(self.bin / "uname", f'if [ "$1" = -s ]; then echo {system}; else echo {machine}; fi')
 
-    def expect(self, exit_code: int, command: str) -> str:
+    def expect(self, exit_code: int, command: str, **variables: str) -> str:
         script, *arguments = command.split()
-        environment = {"HOME": str(self.home), "PATH": str(self.bin)}
+        environment = {"HOME": str(self.home), "PATH": str(self.bin), **variables}
         result = subprocess.run(
-            [self.home / script, *arguments], env=environment, capture_output=True, text=True, check=False
+            [script, *arguments], cwd=self.home, env=environment, capture_output=True, text=True, check=False
         )
         self.assertEqual(result.returncode, exit_code, result.stderr)
         return result.stdout + result.stderr
@@ -102,7 +102,7 @@ class DownloadTest(OnBareMachine):
         self.offer("maven", "any")
         self.expect(1, "toolchain/fetch --check jdk maven")
         self.expect(0, "toolchain/fetch jdk maven")
-        self.assertEqual(self.expect(0, "jdk25"), f"{self.cache}/jdk\n")
+        self.assertEqual(self.expect(0, "./jdk25"), f"{self.cache}/jdk\n")
         self.assertTrue((self.cache / "bin/mvn").exists())
         self.assertEqual(self.expect(0, "toolchain/fetch jdk maven"), "")
 
@@ -128,7 +128,7 @@ class DownloadTest(OnBareMachine):
         write_jdk(self.home / "jdk", java="exit 127")
         self.offer("jdk", "Linux-x86_64")
         self.assertIn("does not run on this machine", self.expect(1, "toolchain/fetch jdk"))
-        self.expect(1, "jdk25")
+        self.expect(1, "./jdk25")
 
     def test_a_platform_without_a_download_is_named(self) -> None:
         self.set_platform("FreeBSD", "amd64")
@@ -139,7 +139,7 @@ class ToolsTest(OnBareMachine):
     def test_a_jdk_behind_a_shim_on_the_path_is_found(self) -> None:
         write_jdk(self.home / "elsewhere")
         write_program(self.bin / "java", 'echo "    java.home = $HOME/elsewhere" >&2')
-        self.assertEqual(self.expect(0, "jdk25"), f"{self.home}/elsewhere\n")
+        self.assertEqual(self.expect(0, "./jdk25"), f"{self.home}/elsewhere\n")
 
     def test_a_user_without_root_gets_one_command_for_all_packages(self) -> None:
         write_program(self.bin / "apt-get", ': >"$HOME/ran"')
@@ -156,6 +156,9 @@ class ToolsTest(OnBareMachine):
         write_program(self.bin / "apt-get", 'case $* in install*python3) ln -s id "$HOME/bin/python3" ;; esac')
         self.expect(0, "toolchain/fetch python")
         self.assertIn("still missing or too old after apt-get: redis", self.expect(1, "toolchain/fetch redis"))
+
+    def test_a_relative_cache_directory_is_refused(self) -> None:
+        self.assertIn("absolute path, got 'tools'", self.expect(1, "toolchain/fetch jdk", RRS_TOOLCHAIN_HOME="tools"))
 
     def test_an_unknown_tool_is_refused(self) -> None:
         for script in ("fetch", "download", "packages"):

@@ -11,6 +11,8 @@ fail() {
   exit 1
 }
 
+[[ $cache == /* ]] || fail "RRS_TOOLCHAIN_HOME: expected an absolute path, got '$cache'"
+
 # is_present TOOL: any other name than these is that of a program.
 is_present() {
   hash -r
