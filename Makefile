@@ -49,7 +49,7 @@ build: toolchain ## Build both modules and the two launchers, without tests.
 	@touch $(BUILT)
 
 # The build output for `make run`, rebuilt when a source file is newer.
-$(BUILT): $(SOURCES)
+$(BUILT): $(SOURCES) | toolchain
 	@echo 'Building; the first time fetches the libraries and takes a minute or two.'
 	@$(MAKE) -s build TOOLS='$(TOOLS)'
 

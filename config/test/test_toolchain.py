@@ -13,7 +13,7 @@ from http.server import HTTPServer, SimpleHTTPRequestHandler
 from pathlib import Path
 
 TOOLCHAIN = Path(__file__).resolve().parents[1] / "toolchain"
-BASE_PROGRAMS = "awk bash curl dirname grep gzip ln mkdir mktemp mv rm sed sha256sum shasum tar".split()
+BASE_PROGRAMS = "awk bash curl dirname find grep gzip ln make mkdir mktemp mv rm sed sha256sum shasum tar".split()
 
 
 def write_program(path: Path, body: str = "") -> None:
@@ -95,6 +95,15 @@ class DownloadTest(OnBareMachine):
             print(tool, platform, checksum, f"http://127.0.0.1:{self.server.server_port}/{archive.name}", file=pins)
         return archive
 
+    def prepare_built_checkout(self) -> None:
+        write_jdk(self.home / "jdk")
+        self.offer("jdk", "Linux-x86_64")
+        write_program(self.bin / "mvn", "exit 1")
+        shutil.copy(TOOLCHAIN.parents[1] / "Makefile", self.home)
+        (self.home / "config").symlink_to(".")
+        write_program(self.home / "operator/target/dist/bin/rrs", 'echo "started with $JAVA25_HOME"')
+        (self.home / "operator/target/dist/built").touch()
+
     def test_the_jdk_and_maven_are_downloaded_once(self) -> None:
         write_jdk(self.home / "jdk")
         write_program(self.home / "maven/bin/mvn")
@@ -129,6 +138,10 @@ class DownloadTest(OnBareMachine):
         self.offer("jdk", "Linux-x86_64")
         self.assertIn("does not run on this machine", self.expect(1, "toolchain/fetch jdk"))
         self.expect(1, "./jdk25")
+
+    def test_make_run_fetches_a_missing_jdk_without_rebuilding(self) -> None:
+        self.prepare_built_checkout()
+        self.assertIn(f"started with {self.cache}/jdk", self.expect(0, "make run"))
 
     def test_a_platform_without_a_download_is_named(self) -> None:
         self.set_platform("FreeBSD", "amd64")
