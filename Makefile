@@ -5,6 +5,9 @@ SHELL := /bin/bash
 # config/toolchain/fetch links the tools that this machine lacked here.
 export PATH := $(or $(RRS_TOOLCHAIN_HOME),$(HOME)/.cache/rrs-toolchain)/bin:$(PATH)
 
+# CDPATH makes `cd` print its target, which breaks the scripts that look up their own directory.
+unexport CDPATH
+
 # Without these options JDK 25 prints warnings about Maven's own libraries.
 MAVEN_JVM := --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED
 MVN := JAVA_HOME="$$(config/jdk25)" MAVEN_OPTS="$(MAVEN_JVM) $$MAVEN_OPTS" mvn -B -ntp

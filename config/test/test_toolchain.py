@@ -143,6 +143,10 @@ class DownloadTest(OnBareMachine):
         self.prepare_built_checkout()
         self.assertIn(f"started with {self.cache}/jdk", self.expect(0, "make run"))
 
+    def test_make_run_works_with_an_exported_cdpath(self) -> None:
+        self.prepare_built_checkout()
+        self.expect(0, "make run", CDPATH=".")
+
     def test_a_platform_without_a_download_is_named(self) -> None:
         self.set_platform("FreeBSD", "amd64")
         self.assertRegex(self.expect(1, "toolchain/fetch jdk"), "FreeBSD-amd64.*JAVA25_HOME")
