@@ -147,6 +147,16 @@ class DownloadTest(OnBareMachine):
         self.prepare_built_checkout()
         self.expect(0, "make run", CDPATH=".")
 
+    def test_a_damaged_download_is_named_with_the_remedy(self) -> None:
+        write_jdk(self.home / "jdk")
+        self.offer("jdk", "Linux-x86_64")
+        for name in ("release", "bin/java"):
+            self.expect(0, "toolchain/fetch jdk")
+            home = (self.cache / "jdk").readlink()
+            (home / name).unlink()
+            self.assertIn(f"delete {home} and", self.expect(1, "toolchain/fetch jdk"))
+            shutil.rmtree(home)
+
     def test_a_platform_without_a_download_is_named(self) -> None:
         self.set_platform("FreeBSD", "amd64")
         self.assertRegex(self.expect(1, "toolchain/fetch jdk"), "FreeBSD-amd64.*JAVA25_HOME")
