@@ -187,6 +187,13 @@ class ToolsTest(OnBareMachine):
     def test_a_relative_cache_directory_is_refused(self) -> None:
         self.assertIn("absolute path, got 'tools'", self.expect(1, "toolchain/fetch jdk", RRS_TOOLCHAIN_HOME="tools"))
 
+    @unittest.skipUnless(shutil.which("flock"), "no flock")
+    def test_an_installation_by_micromamba_excludes_a_concurrent_one(self) -> None:
+        (self.bin / "flock").symlink_to(shutil.which("flock"))
+        require_lock = f'mkdir -p "$7/bin"; flock -n "{self.cache}/lock" id && exit 1'
+        write_program(self.bin / "micromamba", f'{require_lock}; ln -s "$HOME/bin/id" "$7/bin/mvn"')
+        self.expect(0, "toolchain/fetch maven")
+
     def test_an_unknown_tool_is_refused(self) -> None:
         for script in ("fetch", "download", "packages"):
             self.assertIn("got 'gradle'", self.expect(1, f"toolchain/{script} gradle"))
