@@ -189,6 +189,18 @@ class RecordTest(unittest.TestCase):
             with self.subTest(line), self.assertRaisesRegex(RecordError, ":1 is invalid"):
                 Record(self.project)
 
+    def test_the_results_of_two_branches_merge(self) -> None:
+        for attributes in (HERE.parent / "release").glob(".gitattributes"):
+            shutil.copy(attributes, self.project / "config/release")
+        self.commit("README.md")
+        base = self.git("rev-parse", "HEAD").strip()
+        for part in ("torture", "latency"):
+            self.git("checkout", "-b", part, base)
+            self.run_long(part)
+            self.commit()
+        self.git("merge", "--no-edit", "torture")
+        self.assertEqual(self.passed(), {"torture", "latency"})
+
     def test_make_release_requires_every_part(self) -> None:
         shutil.copytree(HERE, self.project / "config/test", dirs_exist_ok=True)
         self.write("config/release/build", "#!/bin/sh\necho released\n").chmod(0o755)
