@@ -37,6 +37,10 @@ class RecordError(Exception):
     """The record cannot be read, or cannot describe this checkout or run."""
 
 
+class DamagedRecordError(RecordError):
+    """A line of the record is invalid."""
+
+
 @dataclass(frozen=True)
 class Entry:
     tree: str
@@ -89,7 +93,7 @@ def _read(path: Path) -> list[Entry]:
         try:
             entries.append(Entry(**json.loads(line)))
         except (TypeError, ValueError) as error:
-            raise RecordError(f"{FILE}:{number} is invalid: fix or delete that line ({error})") from error
+            raise DamagedRecordError(f"{FILE}:{number} is invalid: fix or delete that line ({error})") from error
     return entries
 
 

@@ -201,6 +201,12 @@ class RecordTest(unittest.TestCase):
         self.git("merge", "--no-edit", "torture")
         self.assertEqual(self.passed(), {"torture", "latency"})
 
+    def test_a_damaged_record_stops_the_run_before_any_part(self) -> None:
+        self.write(FILE, "<<<<<<< HEAD\n")
+        with self.assertRaisesRegex(SystemExit, ":1 is invalid"):
+            self.run_long("long --resume")
+        self.assertEqual(self.seeds, {})
+
     def test_make_release_requires_every_part(self) -> None:
         shutil.copytree(HERE, self.project / "config/test", dirs_exist_ok=True)
         self.write("config/release/build", "#!/bin/sh\necho released\n").chmod(0o755)
