@@ -30,6 +30,7 @@ public final class CommandBuilder {
     private @Nullable Function<Request, KeyUse> keyUseByOptions;
     private int elementAt;
     private IntPredicate offHeapAt = _ -> false;
+    private boolean copiesArguments = true;
     private Channels channels = Channels.NONE;
     private @Nullable Set<Category> categories;
     private @Nullable Declaration declaration;
@@ -97,6 +98,12 @@ public final class CommandBuilder {
 
     public CommandBuilder largeValues(IntPredicate at) {
         offHeapAt = at;
+        return this;
+    }
+
+    /// Declares that the command makes no heap copy of its arguments, so that no memory is reserved for one.
+    public CommandBuilder readsArgumentsInPlace() {
+        copiesArguments = false;
         return this;
     }
 
@@ -251,6 +258,7 @@ public final class CommandBuilder {
                         categories == null ? usual : categories,
                         channels,
                         offHeapAt,
+                        copiesArguments,
                         keyUseByOptions,
                         new CommandDocs(
                                 since,

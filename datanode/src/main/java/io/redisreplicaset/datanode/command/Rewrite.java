@@ -11,7 +11,7 @@ public final class Rewrite {
     private final byte[][] arguments;
     private final @Nullable Request lender;
 
-    /// What to add to the index of a borrowed argument to find it in the request.
+    /// A borrowed argument's index in the request, minus its index here.
     private final int shift;
 
     private final int borrowedFrom;

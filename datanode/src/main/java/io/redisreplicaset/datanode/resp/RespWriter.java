@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Encodes RESP2 or RESP3 replies into a [RespBuffer].
 public final class RespWriter extends RespBuffer {
+    /// The most bytes that RESP adds to an argument, or to the array around them.
+    private static final int MAX_FRAME_BYTES = 16;
+
     private static final int MAX_HEADER_BYTES = 32;
     private static final int LARGEST_CACHED_LENGTH = 512;
     private static final byte[][] BULK_HEADERS = headers('$');
@@ -324,6 +327,11 @@ public final class RespWriter extends RespBuffer {
                 bulk(large);
             }
         }
+    }
+
+    /// An upper bound for the encoded size of a request.
+    public static long maxRequestBytes(int argumentCount, long argumentBytes) {
+        return argumentBytes + (argumentCount + 1L) * MAX_FRAME_BYTES;
     }
 
     private void cachedHeader(char type, byte[][] cache, int count) {

@@ -15,9 +15,6 @@ final class RequestQueue {
     /// Below this size, a request is always copied into a block.
     private static final int BLOCK_BYTES = 128 * 1024;
 
-    /// The most bytes that RESP adds to an argument, or to the array around them.
-    private static final int FRAME_BYTES = 16;
-
     private sealed interface Part {}
 
     /// Whole requests.
@@ -44,7 +41,7 @@ final class RequestQueue {
     void add(Request request) {
         long bytes = request.rawLength() > 0
                 ? request.rawLength()
-                : request.argumentBytes() + (request.count() + 1L) * FRAME_BYTES;
+                : RespWriter.maxRequestBytes(request.count(), request.argumentBytes());
         if (open.length() > 0 && open.length() + bytes > BLOCK_BYTES) {
             addBlock(open.buffer(), 0, open.length());
             clearOpen();

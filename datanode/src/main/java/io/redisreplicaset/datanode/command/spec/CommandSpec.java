@@ -41,6 +41,7 @@ public final class CommandSpec {
             Set<Category> categories,
             Channels channels,
             IntPredicate offHeapAt,
+            boolean copiesArguments,
             @Nullable Function<Request, KeyUse> keyUseByOptions,
             CommandDocs docs) {}
 
@@ -129,6 +130,11 @@ public final class CommandSpec {
         return IntStream.range(0, request.count())
                 .filter(i -> request.offHeap(i) != null)
                 .allMatch(details.offHeapAt());
+    }
+
+    /// Whether the command may hold a heap copy of all its arguments.
+    public boolean copiesArguments() {
+        return details.copiesArguments();
     }
 
     public int flagBits() {

@@ -108,9 +108,7 @@ public final class CommandFailures {
     ///
     /// @param spec null for an unknown command
     void refuse(Client client, @Nullable CommandSpec spec, ErrorReply refused, RespWriter reply, int replyMark) {
-        if (refused.lacksMemory()) {
-            report.refused(client, refused.text());
-        }
+        reportIfLacksMemory(client, refused);
         if (spec != null) {
             spec.stats().rejected();
         }
@@ -129,11 +127,10 @@ public final class CommandFailures {
         }
     }
 
-    /// Records that a script's command was rejected before it ran. A name that is too long is an ordinary script
-    /// error, because bad input must not cause a failover.
-    void refuseInScript(Client caller, ErrorReply refused) {
-        if (refused.lacksMemory()) {
-            report.refused(caller, refused.text());
+    /// Logs and counts a refusal for memory. Unlike [#fail], this does not stop a running script.
+    void reportIfLacksMemory(Client client, ErrorReply error) {
+        if (error.lacksMemory()) {
+            report.refused(client, error.text());
         }
     }
 
@@ -164,9 +161,7 @@ public final class CommandFailures {
 
     /// Fails a command that has started: the error replaces any output after `replyMark`.
     void fail(Invocation in, int replyMark, ErrorReply failure) {
-        if (failure.lacksMemory()) {
-            report.refused(in.client(), failure.text());
-        }
+        reportIfLacksMemory(in.client(), failure);
         // A request that is served during a long script is no part of that script's work.
         boolean stopsWork = failure.lacksMemory()
                 && (in.isInTransaction() || !node.scripts().isBusy());

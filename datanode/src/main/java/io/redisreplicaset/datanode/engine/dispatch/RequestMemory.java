@@ -114,28 +114,12 @@ final class RequestMemory {
         return elementBytes < SharedBytes.MIN_BYTES || reservations.mayStoreElement(elementBytes, addedBytes);
     }
 
-    /// The common commands store their arguments without a copy. Others may hold a copy of all their arguments.
     private static long heapForCopies(CommandSpec spec, Request request) {
+        if (!spec.copiesArguments()) {
+            return 0;
+        }
         long all = request.argumentBytes() + (long) request.count() * ARGUMENT_BYTES;
-        return switch (spec.name()) {
-            case "set",
-                    "mset",
-                    "msetnx",
-                    "append",
-                    "hset",
-                    "hmset",
-                    "sadd",
-                    "zadd",
-                    "lpush",
-                    "rpush",
-                    "lpushx",
-                    "rpushx",
-                    "lset",
-                    "xadd",
-                    "srem",
-                    "zrem" -> 0;
-            default -> all + (spec.has(CommandFlag.PUBSUB) ? request.argumentBytes() : ElementSize.of(spec, request));
-        };
+        return all + (spec.has(CommandFlag.PUBSUB) ? request.argumentBytes() : ElementSize.of(spec, request));
     }
 
     private boolean reserveData(Request request) {

@@ -138,7 +138,8 @@ final class ScriptRun implements ScriptHost {
             requireAllowed(spec, request);
         } catch (ErrorReply refused) {
             spec.stats().rejected();
-            dispatcher.failures().refuseInScript(caller, refused);
+            // A name that is too long stays an ordinary script error: bad input must not cause a failover.
+            dispatcher.failures().reportIfLacksMemory(caller, refused);
             throw refused(refused.text());
         }
         if (!hasWritten && spec.has(CommandFlag.WRITE)) {

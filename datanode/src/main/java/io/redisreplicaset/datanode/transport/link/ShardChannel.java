@@ -16,9 +16,6 @@ import java.util.Optional;
 
 /// A [ShardLink] over a socket. It uses TLS if replication does.
 public final class ShardChannel extends MemberConnection implements ShardLink {
-    /// The most bytes that RESP adds to an argument, or to the array around them.
-    private static final long FRAME_BYTES = 16;
-
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
@@ -53,10 +50,9 @@ public final class ShardChannel extends MemberConnection implements ShardLink {
         expectReply();
         int before = unsent.length();
         // Growing in steps would double the buffer of a large PUBLISH.
-        unsent.reserve(Arrays.stream(arguments)
-                        .mapToLong(each -> each.length + FRAME_BYTES)
-                        .sum()
-                + FRAME_BYTES);
+        long argumentBytes =
+                Arrays.stream(arguments).mapToLong(each -> each.length).sum();
+        unsent.reserve(RespWriter.maxRequestBytes(arguments.length, argumentBytes));
         unsent.request(arguments);
         unansweredSizes.addLast(unsent.length() - before);
         unansweredBytes += unsent.length() - before;

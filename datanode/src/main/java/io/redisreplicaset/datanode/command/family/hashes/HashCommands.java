@@ -39,6 +39,7 @@ public final class HashCommands {
                 .arguments("key data(field value)...")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
+                .readsArgumentsInPlace()
                 .key(KeyUse.UPDATES)
                 .prefetchesElement(2)
                 .runs(in -> in.reply().integer(setAll(in))));
@@ -47,6 +48,7 @@ public final class HashCommands {
                 .complexity("O(N)")
                 .deprecated("4.0.0", "HSET")
                 .flags(WRITE, DENYOOM, FAST)
+                .readsArgumentsInPlace()
                 .key(KeyUse.UPDATES)
                 .prefetchesElement(2)
                 .runs(in -> {

@@ -27,24 +27,28 @@ public final class ListCommands {
                 .arguments("key element...")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
+                .readsArgumentsInPlace()
                 .key(KeyUse.ADDS)
                 .runs(pushing(true, false)));
         table.add(define(CommandGroup.LIST, "rpush", -3, "1.0.0", "Adds elements to the tail of a list.")
                 .arguments("key element...")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
+                .readsArgumentsInPlace()
                 .key(KeyUse.ADDS)
                 .runs(pushing(false, false)));
         table.add(define(CommandGroup.LIST, "lpushx", -3, "2.2.0", "Adds elements to the head of an existing list.")
                 .arguments("key element...")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
+                .readsArgumentsInPlace()
                 .key(KeyUse.ADDS)
                 .runs(pushing(true, true)));
         table.add(define(CommandGroup.LIST, "rpushx", -3, "2.2.0", "Adds elements to the tail of an existing list.")
                 .arguments("key element...")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
+                .readsArgumentsInPlace()
                 .key(KeyUse.ADDS)
                 .runs(pushing(false, true)));
         table.add(define(CommandGroup.LIST, "llen", 2, "1.0.0", "Counts the elements of a list.")
@@ -72,6 +76,7 @@ public final class ListCommands {
                 .arguments("key index:integer element")
                 .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
+                .readsArgumentsInPlace()
                 .key(KeyUse.UPDATES)
                 .runs(ListCommands::replace));
         table.add(

@@ -29,6 +29,7 @@ public final class SetCommands {
                 .arguments("key member...")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
+                .readsArgumentsInPlace()
                 .key(KeyUse.ADDS)
                 .prefetchesElement(2)
                 .runs(SetCommands::add));
@@ -36,6 +37,7 @@ public final class SetCommands {
                 .arguments("key member...")
                 .complexity("O(N)")
                 .flags(WRITE, FAST, FREES_MEMORY)
+                .readsArgumentsInPlace()
                 .key(KeyUse.REMOVES)
                 .prefetchesElement(2)
                 .runs(SetCommands::remove));

@@ -37,6 +37,7 @@ public final class SortedSetCommands {
                 .arguments("key member...")
                 .complexity("O(M*log(N))")
                 .flags(WRITE, FAST, FREES_MEMORY)
+                .readsArgumentsInPlace()
                 .key(KeyUse.REMOVES)
                 .prefetchesElement(2)
                 .runs(SortedSetCommands::remove));

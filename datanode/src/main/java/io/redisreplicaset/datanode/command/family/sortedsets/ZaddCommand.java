@@ -33,6 +33,7 @@ final class ZaddCommand {
                         """)
                 .complexity("O(log(N))")
                 .flags(WRITE, DENYOOM, FAST)
+                .readsArgumentsInPlace()
                 .key(KeyUse.UPDATES)
                 .prefetchesElement(-1)
                 .runs(ZaddCommand::add));

@@ -40,6 +40,7 @@ final class StreamAdds {
                 .complexity("O(1)")
                 .hints("nondeterministic_output")
                 .flags(WRITE, DENYOOM, FAST)
+                .readsArgumentsInPlace()
                 .key(KeyUse.UPDATES)
                 .runs(StreamAdds::add));
         table.add(define(CommandGroup.STREAM, "xtrim", -4, "5.0.0", "Removes the oldest entries of a stream.")

@@ -52,6 +52,7 @@ public final class StringCommands {
                         """)
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM)
+                .readsArgumentsInPlace()
                 .key(KeyUse.READS_AND_UPDATES)
                 .keyUseBy(SetCommand::keyUse)
                 .largeValue(2)
@@ -119,6 +120,7 @@ public final class StringCommands {
                 .arguments("key value")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
+                .readsArgumentsInPlace()
                 .key(KeyUse.ADDS)
                 .largeValue(2)
                 .runs(StringCommands::append));
@@ -154,6 +156,7 @@ public final class StringCommands {
                 .complexity("O(N)")
                 .hints("request_policy:multi_shard", "response_policy:all_succeeded")
                 .flags(WRITE, DENYOOM)
+                .readsArgumentsInPlace()
                 .keys(new KeySpec.Range(1, -1, 2, KeyUse.OVERWRITES))
                 .largeValues(index -> index % 2 == 0)
                 .runs(StringCommands::mSet));
@@ -166,6 +169,7 @@ public final class StringCommands {
                 .arguments("data(key value)...")
                 .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
+                .readsArgumentsInPlace()
                 .keys(new KeySpec.Range(1, -1, 2, KeyUse.CREATES))
                 .largeValues(index -> index % 2 == 0)
                 .runs(StringCommands::mSetNx));
