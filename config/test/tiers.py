@@ -192,10 +192,9 @@ def redis_suite() -> None:
         step(directory, "compat", [*IN_PODS, *command], COMPAT_MISSING_TOOL)
 
 
-def fuzz() -> None:
-    """The same commands in each run; `make fuzz` draws others."""
+def fuzz(seed: str) -> None:
     with reporting("fuzz") as directory:
-        command = ["config/compat/fuzz", "--commands", "20000", "--seed", "1", "--reports", str(directory / "fuzz")]
+        command = ["config/compat/fuzz", "--commands", "20000", "--seed", seed, "--reports", str(directory / "fuzz")]
         step(directory, "fuzz", command, COMPAT_MISSING_TOOL)
 
 
@@ -210,7 +209,7 @@ def frameworks() -> None:
     with reporting("frameworks") as directory:
         check(directory, "checker", [sys.executable, "-B", "-m", "unittest", "discover", "-qbs", FRAMEWORKS])
         options = ["--switchovers", "3", "--kills", "1", "--timeout", "15"]
-        command = ["env", "RRS_NODE_JAVA_OPTS=-XX:TieredStopAtLevel=1", f"{FRAMEWORKS}/run", *options]
+        command = ["env", f"RRS_NODE_JAVA_OPTS={short_lived_options()}", f"{FRAMEWORKS}/run", *options]
         check(directory, "frameworks", [*IN_PODS, *command], MISSING_TOOL)
 
 

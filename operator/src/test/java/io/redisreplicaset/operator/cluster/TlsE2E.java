@@ -14,8 +14,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
@@ -67,10 +67,7 @@ final class TlsE2E {
     }
 
     @Test
-    @EnabledIfSystemProperty(
-            named = "rrs.e2e.migration",
-            matches = "true",
-            disabledReason = "six rolling updates take three minutes: config/bench/cluster runs it")
+    @Tag("long")
     void a_running_replica_set_enables_and_disables_tls_and_survives_the_loss_of_its_secret()
             throws IOException, InterruptedException {
         UserSet set = CLUSTER.set("moving").apply("{" + QUORUM + "}").awaitRunning(3);

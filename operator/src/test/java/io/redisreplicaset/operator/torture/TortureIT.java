@@ -10,12 +10,13 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The short torture run of `make test-all`: fixed seeds, in Quorum and Async mode. `make torture` is the long run.
+/// The short torture run of `make test-all`, in Quorum and Async mode. `make torture` is the long run.
 @Tag("exclusive")
 final class TortureIT {
     @Test
     void sets_under_faults_keep_all_acknowledged_writes() throws IOException, InterruptedException {
-        Run run = torture("--seed", "1001", "--schedules", "4", "--lanes", "2", "--shrink", "0", "--porcupine");
+        String seed = Long.toString(1000 + Long.getLong("sim.first", 1));
+        Run run = torture("--seed", seed, "--schedules", "4", "--lanes", "2", "--shrink", "0", "--porcupine");
 
         assertThat(run.code()).as(run.output()).isZero();
         assertThat(run.output()).contains("4 schedules", " 0 failed");
