@@ -60,11 +60,15 @@ def many_writers(clients: int, size: int, rounds: int) -> Work:
         def write(number: int, writer: Client) -> list[object]:
             return [writer.call("SET", number % PAGES, value, "EX", ballast.TTL_SECONDS) for _ in range(rounds)]
 
+        def aborts() -> int:
+            return int(control.info().get("snapshot_aborts_memory", 0))
+
+        earlier_aborts = aborts()
         control.call("BGSAVE")
         with ThreadPoolExecutor(clients) as pool:
             target.record("SET", set(itertools.chain(*pool.map(write, range(clients), writers))))
         wait_for("the snapshot to end", lambda: control.info()["rdb_bgsave_in_progress"] == "0")
-        target.record("aborted snapshots", control.info().get("snapshot_aborts_memory", "0"))
+        target.record("aborted snapshots", aborts() - earlier_aborts)
 
     return Work(f"{clients:,} clients each send {rounds} x SET of {size:,} bytes during BGSAVE", run)
 
