@@ -16,6 +16,7 @@ import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.replication.master.SendPacer.Occasion;
 import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.resp.RespProtocolException;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.function.Consumer;
 
@@ -142,7 +143,9 @@ public final class Engine implements ParkedClients.Service {
     }
 
     /// Replies to malformed input with a protocol error, and disconnects the client.
-    public void protocolError(Client client, String reason) {
+    public void protocolError(Client client, RespProtocolException error) {
+        error.exceededLimit().ifPresent(limit -> memoryLimits.report().refused(client, limit));
+        String reason = String.valueOf(error.getMessage());
         env.log()
                 .verbose("Protocol error (" + reason + ") from client: id=" + client.id() + " addr="
                         + client.connection().remoteAddress());

@@ -165,6 +165,7 @@ public final class EngineCore {
         Reservations reservations =
                 new Reservations(use, pressure, throttle, chunks, keyspace.memory(), JavaHeap.OF_PROCESS);
         MemoryReport report = new MemoryReport(env, stats);
+        writePath.replyGate().onTimeout(report::quorumTimedOut);
         return new MemoryLimits(
                 use,
                 pressure,

@@ -306,6 +306,11 @@ public final class RequestParser {
             throw new RespProtocolException("invalid bulk length");
         }
         long length = DecimalText.parse(buffer, from, lineEnd - from);
+        if (length > maxBulkBytes && isAuthenticated) {
+            throw new RespProtocolException(
+                    "invalid bulk length",
+                    "an argument of " + length + " bytes exceeds proto-max-bulk-len (" + maxBulkBytes + ")");
+        }
         if (length < 0 || length > maxBulkBytes) {
             throw new RespProtocolException("invalid bulk length");
         }

@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.acl.InternalUser;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.engine.port.WritePauseReason;
 import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.resp.RespProtocolException;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -19,7 +20,7 @@ final class EngineTest {
     @Test
     void a_protocol_error_is_sent_and_closes_the_connection() {
         node.engine.beginBurst(client.client());
-        node.engine.protocolError(client.client(), "invalid multibulk length");
+        node.engine.protocolError(client.client(), new RespProtocolException("invalid multibulk length"));
         node.engine.endBurst(client.client());
 
         assertThat(client.received()).isEqualTo("-ERR Protocol error: invalid multibulk length");

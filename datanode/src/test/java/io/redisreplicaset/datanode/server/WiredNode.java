@@ -32,7 +32,9 @@ import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
@@ -54,6 +56,7 @@ public final class WiredNode {
     private final ManualDiskWorker disk = new ManualDiskWorker();
     private final ManualSnapshotExecutor snapshotExecutor = new ManualSnapshotExecutor(_ -> {});
     private final Queue<Runnable> mainThreadTasks = new ArrayDeque<>();
+    private final Map<Connection, Long> sentBytes = new HashMap<>();
     private final RealParts parts;
 
     private record RealParts(Replication replication, Snapshots snapshots, Optional<ReplicaSetMember> member) {}
@@ -115,7 +118,7 @@ public final class WiredNode {
                 new Replication.Ports(
                         history,
                         upstreams,
-                        Output::new,
+                        connection -> new Output(connection, sentBytes),
                         scheduler,
                         loads,
                         files,
@@ -305,9 +308,14 @@ public final class WiredNode {
         engine.clock.advanceMillis(millis);
     }
 
+    /// Simulates that the kernel has taken more of a replica's output.
+    public void countAsSent(ClientUnderTest replica, long bytes) {
+        sentBytes.merge(replica.connection, bytes, Long::sum);
+    }
+
     /// Sends the snapshot and the replication stream over the same connection as the replies, as a socket would. A
     /// test stalls a replica by giving its connection pending bytes.
-    private record Output(Connection connection) implements ReplicaOutput {
+    private record Output(Connection connection, Map<Connection, Long> sent) implements ReplicaOutput {
         @Override
         public boolean canTakeMore() {
             return connection.pendingBytes() == 0;
@@ -329,7 +337,7 @@ public final class WiredNode {
 
         @Override
         public long sentBytes() {
-            return 0;
+            return sent.getOrDefault(connection, 0L);
         }
 
         @Override

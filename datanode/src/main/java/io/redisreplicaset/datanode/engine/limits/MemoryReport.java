@@ -6,10 +6,12 @@ import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.engine.port.Environment;
 
-/// Logs and counts what a lack of memory has cost: refused requests, closed clients and broken atomic work.
+/// Logs and counts what limits and flow control have cost: refused requests, closed clients and broken atomic work.
 public final class MemoryReport {
     /// Clients retry refused requests, so those are logged at most this often.
     private static final long LOG_INTERVAL_NANOS = 1_000_000_000;
+
+    private static final String REFUSED = "Refused a request of client ";
 
     private final Environment env;
     private final NodeStats stats;
@@ -23,18 +25,23 @@ public final class MemoryReport {
 
     public void refused(Client client, String error) {
         stats.memoryRefusals++;
-        logRefusal(client, error);
+        logRateLimited(REFUSED, client, error);
     }
 
     public void abandoned(Client client) {
         stats.abandonedWrites++;
-        logRefusal(client, OvertakenWrite.ERROR);
+        logRateLimited(REFUSED, client, OvertakenWrite.ERROR);
     }
 
-    private void logRefusal(Client client, String error) {
+    public void quorumTimedOut(Client client, String error) {
+        stats.failedWith(error);
+        logRateLimited("Closing client ", client, error);
+    }
+
+    private void logRateLimited(String action, Client client, String error) {
         if (env.clock().nanos() - nextLogNanos >= 0) {
             nextLogNanos = env.clock().nanos() + LOG_INTERVAL_NANOS;
-            env.log().warning("Refused a request of client " + nameOf(client) + ": " + error);
+            env.log().warning(action + nameOf(client) + ": " + error);
         }
     }
 

@@ -167,8 +167,18 @@ public final class ReplicaPeer {
         return output.pendingBytes() + (held == null ? 0 : held.memoryBytes());
     }
 
-    boolean isOverLimit(OutputLimitWatch.Limits limits, long nowNanos) {
-        return outputLimit.isExceeded(heldBytes(), limits, nowNanos);
+    boolean isOverLimit(OutputLimitWatch.Limits limits, long exemptBytes, long nowNanos) {
+        return outputLimit.isExceeded(heldBytes() - exemptBytes, limits, nowNanos);
+    }
+
+    /// Whether the replica has received more of a large write since the last call of [#due], and that write makes up
+    /// most of its lag. It can acknowledge nothing until the write is complete.
+    boolean isReceiving(long writeBytes) {
+        return reader != null
+                && attachedSession().isOnline()
+                && !output.canTakeMore()
+                && output.sentBytes() != sentBytesSeen
+                && reader.lagBytes() < 2 * writeBytes;
     }
 
     /// Returns whether a keepalive is due or the replica has timed out.

@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.OutputLimits;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.port.BusyLimits;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
@@ -296,8 +297,10 @@ public final class ReplicaRegistry {
     public void tick(long nowNanos) {
         Settings settings = env.settings();
         long timeoutNanos = settings.getLong(Directives.REPL_TIMEOUT_SECONDS) * NANOS_PER_SECOND;
-        OutputLimitWatch.Limits limits = limits(settings, maxHeldBytes());
         for (ReplicaPeer peer : List.copyOf(attached)) {
+            if (peer.hello != null && peer.isReceiving(writePath.stream().largestWriteBytes())) {
+                writePath.replyGate().extendTimeouts(BusyLimits.of(settings).maxAckDelayNanos(), nowNanos);
+            }
             switch (peer.due(timeoutNanos, nowNanos)) {
                 case NOTHING -> {}
                 case SEND_KEEPALIVE -> peer.client().connection().send(EMPTY_LINE, 0, EMPTY_LINE.length);
@@ -318,10 +321,22 @@ public final class ReplicaRegistry {
                         .warning("Disconnecting replica " + peer.name() + ": the disk backlog no longer has offset "
                                 + reader.nextOffset());
                 drop(peer);
-            } else if (peer.isOverLimit(peer.holdsWriters ? limits.withoutSoft() : limits, nowNanos)) {
+            } else if (isOverLimit(peer, nowNanos)) {
                 dropOverLimit(peer);
             }
         }
+    }
+
+    /// The largest write does not count, because it enters the stream at once, however fast the replica is. The
+    /// exception is an outside replica under a limit that the user has chosen, which works as in Redis.
+    private boolean isOverLimit(ReplicaPeer peer, long nowNanos) {
+        OutputLimits.Limit configured =
+                env.settings().get(Directives.OUTPUT_LIMITS).replica();
+        boolean isDefault =
+                configured.equals(Directives.OUTPUT_LIMITS.defaultValue().replica());
+        long exemptBytes = peer.hello != null || isDefault ? writePath.stream().largestWriteBytes() : 0;
+        OutputLimitWatch.Limits limits = limits(env.settings(), maxHeldBytes() - exemptBytes);
+        return peer.isOverLimit(peer.holdsWriters ? limits.withoutSoft() : limits, exemptBytes, nowNanos);
     }
 
     /// Disconnects replicas that exceed the output buffer limit, before more replication data is buffered. The

@@ -54,10 +54,8 @@ final class MemberBusy implements ScriptMember, BusyClock.Listener {
         }
     }
 
-    /// Extends the timeout of replies that wait for replica acks, by up to twice the time limit of a command. It is
-    /// doubled because a slow command runs first on the master and then on the replicas.
     void extendReplyTimeouts(long nowNanos) {
-        replyGate.extendTimeouts(MILLISECONDS.toNanos(2 * limits.busyMillis()), nowNanos);
+        replyGate.extendTimeouts(limits.maxAckDelayNanos(), nowNanos);
     }
 
     void duringScript(long nowNanos) {

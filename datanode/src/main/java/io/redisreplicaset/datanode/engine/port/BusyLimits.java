@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.engine.port;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /// The time limits for long commands, and the rules for killing a script. Has no side effects.
 ///
@@ -57,6 +58,12 @@ public record BusyLimits(long busyMillis, long detectionMillis) {
         return new BusyLimits(
                 settings.getLong(Directives.REPLICASET_BUSY_MILLIS),
                 settings.getLong(Directives.REPLICASET_DETECTION_MILLIS));
+    }
+
+    /// The longest extension of a reply's wait for replica acks. It is twice the time limit of a command, because a
+    /// slow command runs first on the master and then on the replicas.
+    public long maxAckDelayNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(2 * busyMillis);
     }
 
     /// How long a script runs before it first pauses to let heartbeats through. A master needs those heartbeats to

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -35,10 +36,8 @@ public final class ReplyGate {
     /// may still be running.
     private static final long UNSTAMPED = Long.MAX_VALUE;
 
-    private static final byte[] NO_QUORUM =
-            ("-NOQUORUM not enough voters acked in time; the outcome of what was sent on this"
-                            + " connection and not answered is unknown\r\n")
-                    .getBytes(java.nio.charset.StandardCharsets.US_ASCII);
+    private static final String NO_QUORUM = "NOQUORUM not enough voters acked in time; the outcome of what was sent on"
+            + " this connection and not answered is unknown";
 
     private static final class Held {
         final Client client;
@@ -64,6 +63,7 @@ public final class ReplyGate {
     private final Deque<Held> queue = new ArrayDeque<>();
     private final List<Held> unstamped = new ArrayList<>();
     private final AnnouncementBatches batches = new AnnouncementBatches(this::announceNow);
+    private BiConsumer<Client, String> timeoutListener = (_, _) -> {};
     private long heldBytes;
     private boolean isOn;
     private long committedOffset;
@@ -94,6 +94,11 @@ public final class ReplyGate {
         timeoutNanos = millis * 1_000_000;
     }
 
+    /// @param listener gets each client that [#expire] disconnects, and the error
+    public void onTimeout(BiConsumer<Client, String> listener) {
+        timeoutListener = listener;
+    }
+
     /// Gives a new master until `deadlineNanos` to get its first quorum of acks. Waiting replies do not time out
     /// meanwhile, because the replicas must reconnect and may need a full sync.
     void awaitFirstCommitUntil(long deadlineNanos) {
@@ -101,7 +106,7 @@ public final class ReplyGate {
     }
 
     /// Restarts the timeout of all replies that wait for replica acks. Used when a long command, here or on another
-    /// node, delays those acks.
+    /// node, or the transfer of a large write delays those acks.
     ///
     /// @param maxNanos the maximum extension of any reply's timeout
     public void extendTimeouts(long maxNanos, long nowNanos) {
@@ -319,8 +324,9 @@ public final class ReplyGate {
         for (Client client : overdue) {
             client.closeAfterReply();
             if (awaitingReplies.contains(client)) {
-                client.connection().send(NO_QUORUM, 0, NO_QUORUM.length);
+                client.connection().sendError(NO_QUORUM);
             }
+            timeoutListener.accept(client, NO_QUORUM);
             client.connection().closeAfterFlush();
         }
         release();

@@ -53,7 +53,7 @@ final class RequestRunner {
                         isBatched ? runBatch(client, batch) : parseAndRun(client, buffer, to, isNew && isCrowded);
             }
         } catch (RespProtocolException malformed) {
-            engine.protocolError(client, String.valueOf(malformed.getMessage()));
+            engine.protocolError(client, malformed);
             at = to;
         }
         engine.prefetcher().forgetHashes();

@@ -107,6 +107,49 @@ final class BackPressureTest {
     }
 
     @Test
+    void one_write_above_the_output_buffer_limit_disconnects_no_member() {
+        stall(toSecond, true);
+        stall(toThird, true);
+
+        writer.send("SET", "large", "x".repeat(3 * LIMIT_BYTES));
+        master.advance(1000);
+
+        assertThat(master.info("connected_slaves")).isEqualTo("2");
+    }
+
+    @Test
+    void a_large_write_does_not_time_out_while_a_replica_is_receiving_it() {
+        receiveLargeWriteSlowly();
+
+        stall(toSecond, false);
+        links.carryAll();
+
+        assertThat(writer.received()).isEqualTo("+OK");
+    }
+
+    @Test
+    void a_large_write_times_out_and_is_counted_once_no_replica_is_receiving_it() {
+        receiveLargeWriteSlowly();
+
+        master.advance(5200);
+
+        assertThat(writer.received()).startsWith("-NOQUORUM");
+        assertThat(master.ask("INFO errorstats")).contains("errorstat_NOQUORUM:count=1");
+    }
+
+    /// Lets the second data node take longer than the quorum timeout for a part of a write.
+    private void receiveLargeWriteSlowly() {
+        master.ask("CONFIG", "SET", "client-output-buffer-limit", "replica 8mb 0 0");
+        stall(toSecond, true);
+        stall(toThird, true);
+        writer.send("SET", "large", "x".repeat(3 * LIMIT_BYTES));
+        for (int second = 0; second < 8; second++) {
+            master.countAsSent(toSecond.atUpstream(), 100_000);
+            master.advance(1000);
+        }
+    }
+
+    @Test
     void one_replica_that_stalls_briefly_is_not_dropped() {
         stall(toThird, true);
         for (int i = 0; i < 2000 / STEP_MILLIS; i++) {

@@ -22,6 +22,7 @@ import io.redisreplicaset.datanode.transport.MainEventLoop;
 import io.redisreplicaset.datanode.transport.TransportKind;
 import io.redisreplicaset.datanode.transport.tls.TlsPolicy;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -169,6 +170,17 @@ final class ClientSessionTest {
         assertThat(client.received()).isEqualTo(expected.toString());
         assertThat(client.channel.isOpen()).isFalse();
         assertThat(node.sessions.clients().queryBufferBudget().takenBytes()).isZero();
+    }
+
+    @Test
+    void an_argument_above_proto_max_bulk_len_gets_the_error_of_redis_and_is_counted() {
+        Peer client = new Peer();
+        client.unsent.writeCharSequence("*2\r\n$4\r\nECHO\r\n$600000000\r\n", StandardCharsets.US_ASCII);
+
+        client.transmit();
+
+        assertThat(client.received()).startsWith("-ERR Protocol error: invalid bulk length");
+        assertThat(other.send("INFO stats")).contains("oom_refused_requests:1");
     }
 
     @Test
