@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class ClientInput implements PausedUploads.Backlog {
     /// How far a client is read ahead once it has waited for [#LONG_WAIT_NANOS]. After a shorter wait it gets replies,
     /// to which a closed socket answers with a reset.
-    private static final int MAX_READ_AHEAD_BYTES = 8 << 20;
+    private static final int LATE_READ_AHEAD_BYTES = 8 << 20;
 
     private static final long LONG_WAIT_NANOS = 100_000_000;
 
@@ -51,6 +51,9 @@ final class ClientInput implements PausedUploads.Backlog {
     private boolean isBackedUp;
 
     private long waitingSinceNanos;
+
+    /// The length of the large argument that waits for memory; 0 if none does.
+    private int pausedArgumentBytes;
 
     ClientInput(ClientSession session, Sessions sessions, MainEventLoop mainLoop) {
         this.session = session;
@@ -135,7 +138,9 @@ final class ClientInput implements PausedUploads.Backlog {
 
     private boolean pausesUpload(int length) {
         Client client = session.client();
-        return client != null && uploads.pauses(client, length);
+        boolean pauses = client != null && uploads.pauses(client, length);
+        pausedArgumentBytes = pauses ? length : 0;
+        return pauses;
     }
 
     void setPaused(Client client, boolean value) {
@@ -225,7 +230,9 @@ final class ClientInput implements PausedUploads.Backlog {
 
     private void limitReading(Client client) {
         int earlyBytes = uploads.isCrowded() ? EARLY_READ_AHEAD_BYTES : 0;
-        int maxBytes = mainLoop.nanos() - waitingSinceNanos >= LONG_WAIT_NANOS ? MAX_READ_AHEAD_BYTES : earlyBytes;
+        // The close of a client with a larger write lies behind that argument and the rest of its request.
+        long lateBytes = Math.max(LATE_READ_AHEAD_BYTES, 2L * pausedArgumentBytes);
+        long maxBytes = mainLoop.nanos() - waitingSinceNanos >= LONG_WAIT_NANOS ? lateBytes : earlyBytes;
         session.readMore(!isBackedUp || (isSlowed(client) && ahead.takesMore(maxBytes)), StopReason.BACKED_UP);
     }
 

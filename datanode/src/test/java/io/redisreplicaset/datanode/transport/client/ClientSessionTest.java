@@ -129,7 +129,7 @@ final class ClientSessionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, 3, 1", "false, 1500000, 2", "true, 1500000, 2", "false, 100000, 30"})
+    @CsvSource({"true, 3, 1", "false, 1500000, 2", "true, 1500000, 2", "false, 100000, 30", "false, 12000000, 1"})
     void an_abandoned_pipeline_does_not_replace_a_later_write(boolean isProxied, int size, int writes) {
         Peer impatient = connect();
         if (isProxied) {
@@ -174,7 +174,7 @@ final class ClientSessionTest {
 
     @Test
     void an_argument_above_proto_max_bulk_len_gets_the_error_of_redis_and_is_counted() {
-        Peer client = new Peer();
+        Peer client = connect();
         client.unsent.writeCharSequence("*2\r\n$4\r\nECHO\r\n$600000000\r\n", StandardCharsets.US_ASCII);
 
         client.transmit();
