@@ -144,7 +144,7 @@ public final class Engine implements ParkedClients.Service {
 
     /// Replies to malformed input with a protocol error, and disconnects the client.
     public void protocolError(Client client, RespProtocolException error) {
-        error.exceededLimit().ifPresent(limit -> memoryLimits.report().refused(client, limit));
+        error.limitViolation().ifPresent(cause -> memoryLimits.report().refused(client, cause));
         String reason = String.valueOf(error.getMessage());
         env.log()
                 .verbose("Protocol error (" + reason + ") from client: id=" + client.id() + " addr="

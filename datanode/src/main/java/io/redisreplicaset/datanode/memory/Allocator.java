@@ -198,7 +198,7 @@ final class Allocator {
         return slot;
     }
 
-    /// Whether this span (64 KiB slab) was already in use when the running snapshot began. If so, the snapshot may
+    /// Whether this span (64 KiB slab) held keys or values when the running snapshot began. If so, the snapshot may
     /// still read it.
     private boolean isOlder(int span) {
         return copyOnWrite.running() != 0 && table.snapshot(span) != copyOnWrite.running();
@@ -380,7 +380,7 @@ final class Allocator {
         rings = none;
     }
 
-    /// Treats a large allocation that the running snapshot cannot reach like a new one, so that freeing it returns its
+    /// Marks a large allocation as unreachable for the snapshot that has just begun, so that freeing it returns its
     /// memory at once.
     void excludeFromSnapshot(int reference) {
         int span = spanOf(reference);

@@ -143,8 +143,8 @@ final class CopyOnWriteBlocks {
         return true;
     }
 
-    /// Exempts `length` spans (64 KiB slabs) from copy-on-write. They were free when the snapshot began, so it
-    /// never reads them.
+    /// Exempts `length` spans (64 KiB slabs) from copy-on-write. They were free or detached when the snapshot began,
+    /// so it never reads them.
     void markUnreachable(int firstSpan, int length) {
         long first = (long) firstSpan << (Spans.SHIFT - SHIFT);
         long end = first + ((long) length << (Spans.SHIFT - SHIFT));

@@ -53,7 +53,8 @@ public final class SnapshotView implements DataReader {
         }
         int image = (int) entry;
         if (image == 0) {
-            throw new IllegalStateException("the snapshot references address " + at + ", which was free when it began");
+            throw new IllegalStateException(
+                    "the snapshot references address " + at + ", which was free or detached when it began");
         }
         VarHandle.acquireFence(); // (5) the entry first, then what it leads to
         return ((long) image << CopyOnWriteBlocks.SHIFT) + (at & CopyOnWriteBlocks.SIZE - 1);

@@ -118,6 +118,11 @@ public final class PausedUploads {
         return use.spill().bytes() < use.budget().limitBytes() / 2 ? use.spill().store(bytes, offset, length) : null;
     }
 
+    /// Large arguments get half of the disk space of [#spill], so that a few of them cannot crowd out other clients.
+    public boolean maySpillLargeArgument() {
+        return use.spill().bytes() < use.budget().limitBytes() / 4;
+    }
+
     public void add(Backlog backlog) {
         backlogs.add(backlog);
     }

@@ -169,15 +169,18 @@ public final class ReplicaBackPressure {
         if (peer.hello != null) {
             return !policy.equals("none");
         }
-        long hardBytes = env.settings().get(Directives.OUTPUT_LIMITS).replica().hardBytes();
-        boolean isLowered = hardBytes > 0
-                && hardBytes < Directives.OUTPUT_LIMITS.defaultValue().replica().hardBytes();
         return policy.equals("all")
                 || (policy.equals("auto")
                         && peer.usesPsync()
-                        && !isLowered
+                        && !isOutputLimitLowered()
                         && !isQuorumReplica
                         && (reader.lagBytes() == 0 || peer.throttle.catchUpNanos() < MAX_OUTSIDE_CATCH_UP_NANOS));
+    }
+
+    boolean isOutputLimitLowered() {
+        long hardBytes = env.settings().get(Directives.OUTPUT_LIMITS).replica().hardBytes();
+        return hardBytes > 0
+                && hardBytes < Directives.OUTPUT_LIMITS.defaultValue().replica().hardBytes();
     }
 
     private void recordThrottling(ReplicaPeer peer, long nowNanos) {

@@ -21,6 +21,8 @@ public final class ReplicaPeer {
     /// How long any other backup Job may read nothing. It retries one request to its store for up to 22 minutes.
     private static final long BACKUP_TIMEOUT_NANOS = 3_600_000_000_000L;
 
+    private static final long LARGE_TRANSFER_BYTES = 1 << 20;
+
     private final Client client;
     private final ReplicaOutput output;
     private final OutputLimitWatch outputLimit = new OutputLimitWatch();
@@ -171,14 +173,14 @@ public final class ReplicaPeer {
         return outputLimit.isExceeded(heldBytes() - exemptBytes, limits, nowNanos);
     }
 
-    /// Whether the replica has received more of a large write since the last call of [#due], and that write makes up
-    /// most of its lag. It can acknowledge nothing until the write is complete.
-    boolean isReceiving(long writeBytes) {
+    /// Whether the replica is in the middle of a large transfer of writes after `offset`, and has made progress since
+    /// the last call of [#due]. It cannot acknowledge a write until all of it has arrived.
+    boolean isReceivingBeyond(long offset) {
         return reader != null
                 && attachedSession().isOnline()
-                && !output.canTakeMore()
-                && output.sentBytes() != sentBytesSeen
-                && reader.lagBytes() < 2 * writeBytes;
+                && reader.nextOffset() > offset
+                && reader.lagBytes() + output.pendingBytes() >= LARGE_TRANSFER_BYTES
+                && output.sentBytes() != sentBytesSeen;
     }
 
     /// Returns whether a keepalive is due or the replica has timed out.

@@ -298,7 +298,8 @@ public final class ReplicaRegistry {
         Settings settings = env.settings();
         long timeoutNanos = settings.getLong(Directives.REPL_TIMEOUT_SECONDS) * NANOS_PER_SECOND;
         for (ReplicaPeer peer : List.copyOf(attached)) {
-            if (peer.hello != null && peer.isReceiving(writePath.stream().largestWriteBytes())) {
+            if (peer.hello != null
+                    && peer.isReceivingBeyond(writePath.replyGate().committedOffset())) {
                 writePath.replyGate().extendTimeouts(BusyLimits.of(settings).maxAckDelayNanos(), nowNanos);
             }
             switch (peer.due(timeoutNanos, nowNanos)) {
@@ -328,13 +329,11 @@ public final class ReplicaRegistry {
     }
 
     /// The largest write does not count, because it enters the stream at once, however fast the replica is. The
-    /// exception is an outside replica under a limit that the user has chosen, which works as in Redis.
+    /// exception is an outside replica under a limit that the user has lowered, which works as in Redis.
     private boolean isOverLimit(ReplicaPeer peer, long nowNanos) {
-        OutputLimits.Limit configured =
-                env.settings().get(Directives.OUTPUT_LIMITS).replica();
-        boolean isDefault =
-                configured.equals(Directives.OUTPUT_LIMITS.defaultValue().replica());
-        long exemptBytes = peer.hello != null || isDefault ? writePath.stream().largestWriteBytes() : 0;
+        boolean isExempt = peer.hello != null || !backPressure.isOutputLimitLowered();
+        long exemptBytes = isExempt ? writePath.stream().largestWriteBytes() : 0;
+        // maxHeldBytes already allows for the largest write.
         OutputLimitWatch.Limits limits = limits(env.settings(), maxHeldBytes() - exemptBytes);
         return peer.isOverLimit(peer.holdsWriters ? limits.withoutSoft() : limits, exemptBytes, nowNanos);
     }

@@ -94,7 +94,7 @@ public final class ReplyGate {
         timeoutNanos = millis * 1_000_000;
     }
 
-    /// @param listener gets each client that [#expire] disconnects, and the error
+    /// @param listener gets each client to which [#expire] sends an error, and that error
     public void onTimeout(BiConsumer<Client, String> listener) {
         timeoutListener = listener;
     }
@@ -114,8 +114,7 @@ public final class ReplyGate {
         maxDelayNanos = maxNanos;
     }
 
-    /// The extra time that replies may currently wait for replica acks, because a node is running a long command.
-    /// See [#extendTimeouts].
+    /// The extra time that replies may currently wait for replica acks. See [#extendTimeouts].
     public long extensionNanos(long nowNanos) {
         return nowNanos < delayedUntilNanos ? maxDelayNanos : 0;
     }
@@ -134,6 +133,11 @@ public final class ReplyGate {
     /// The memory used by the held replies of all clients.
     public long heldBytes() {
         return heldBytes;
+    }
+
+    /// The offset up to which replies need not wait for a quorum.
+    public long committedOffset() {
+        return isOn ? committedOffset : Long.MAX_VALUE;
     }
 
     public int heldReplies() {
@@ -325,8 +329,8 @@ public final class ReplyGate {
             client.closeAfterReply();
             if (awaitingReplies.contains(client)) {
                 client.connection().sendError(NO_QUORUM);
+                timeoutListener.accept(client, NO_QUORUM);
             }
-            timeoutListener.accept(client, NO_QUORUM);
             client.connection().closeAfterFlush();
         }
         release();

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// The [ReadAhead] is used only while flow control delays the client. Input that stayed in the socket instead would
 /// hide the client's close, so that its abandoned write would run. It would also take kernel memory.
 final class ClientInput implements PausedUploads.Backlog {
-    /// How far a client is read ahead once it has waited for [#LONG_WAIT_NANOS]. After a shorter wait it gets replies,
-    /// to which a closed socket answers with a reset.
+    /// A client is read ahead at least this far once it has waited for [#LONG_WAIT_NANOS]. After a shorter wait it
+    /// gets replies, to which a closed socket answers with a reset.
     private static final int LATE_READ_AHEAD_BYTES = 8 << 20;
 
     private static final long LONG_WAIT_NANOS = 100_000_000;
@@ -230,10 +230,13 @@ final class ClientInput implements PausedUploads.Backlog {
 
     private void limitReading(Client client) {
         int earlyBytes = uploads.isCrowded() ? EARLY_READ_AHEAD_BYTES : 0;
-        // The close of a client with a larger write lies behind that argument and the rest of its request.
-        long lateBytes = Math.max(LATE_READ_AHEAD_BYTES, 2L * pausedArgumentBytes);
-        long maxBytes = mainLoop.nanos() - waitingSinceNanos >= LONG_WAIT_NANOS ? lateBytes : earlyBytes;
+        long maxBytes = mainLoop.nanos() - waitingSinceNanos >= LONG_WAIT_NANOS ? lateReadAheadBytes() : earlyBytes;
         session.readMore(!isBackedUp || (isSlowed(client) && ahead.takesMore(maxBytes)), StopReason.BACKED_UP);
+    }
+
+    /// The client's close lies behind its paused argument and the rest of that request, which gets as much again.
+    private long lateReadAheadBytes() {
+        return Math.max(LATE_READ_AHEAD_BYTES, uploads.maySpillLargeArgument() ? 2L * pausedArgumentBytes : 0);
     }
 
     @Override
