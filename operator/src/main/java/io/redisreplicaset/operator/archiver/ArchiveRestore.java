@@ -169,7 +169,7 @@ final class ArchiveRestore {
     /// The data node also needs space for the RDB that it saves after the replay.
     private void requireSpace(long baseBytes, long logBytes) throws IOException {
         long needed = 2 * baseBytes + logBytes;
-        long free = Files.getFileStore(directory).getUsableSpace();
+        long free = directory.toFile().getUsableSpace();
         if (free < needed) {
             throw new IOException("the volume needs " + Math.ceilDiv(needed, MEBIBYTE)
                     + " MiB for the base, the log since then and a snapshot, and has " + free / MEBIBYTE

@@ -7,7 +7,6 @@ import java.io.File;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -153,11 +152,7 @@ public final class SegmentFiles implements SegmentStore {
     private boolean isMemory(Path data) {
         if (!data.equals(inspected)) {
             inspected = data;
-            try {
-                isMemory = Files.getFileStore(data).type().equals("tmpfs");
-            } catch (IOException unknownMount) {
-                isMemory = false;
-            }
+            isMemory = Tmpfs.contains(data);
         }
         return isMemory;
     }

@@ -8,7 +8,6 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -88,11 +87,13 @@ public final class SpillFiles implements Spill {
     }
 
     private void requireSpace(Path data, long moreBytes) throws IOException {
-        FileStore volume = Files.getFileStore(data);
-        if (volume.type().equals("tmpfs")) {
+        if (!Files.isDirectory(data)) {
+            throw new IOException(data + " is not a directory");
+        }
+        if (Tmpfs.contains(data)) {
             throw new IOException(data + " is in memory");
         }
-        if (volume.getUsableSpace() < moreBytes + MARGIN_BYTES) {
+        if (data.toFile().getUsableSpace() < moreBytes + MARGIN_BYTES) {
             throw new IOException("the volume of " + data + " is nearly full");
         }
         long max = maxDirectoryBytes.getAsLong();
