@@ -170,7 +170,7 @@ public final class EngineCore {
                 use,
                 pressure,
                 throttle,
-                new PausedUploads(use, pressure, throttle, clients, env.clock()),
+                new PausedUploads(use, pressure, throttle, writePath.backPressure(), clients, env.clock()),
                 new UpstreamThrottle(throttle, keyspace.memory()),
                 new OutputBufferBudget(writePath.replyGate(), use, reservations, report),
                 reservations,

@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.client.Connection;
 import io.redisreplicaset.datanode.command.client.Connection.StopReason;
 import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.propagation.BackPressure;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,6 +41,7 @@ public final class PausedUploads {
     private final MemoryUse use;
     private final MemoryPressure pressure;
     private final WriteThrottle throttle;
+    private final BackPressure backPressure;
     private final ClientRegistry clients;
     private final Clock clock;
 
@@ -52,23 +54,36 @@ public final class PausedUploads {
     private boolean isHeapFull;
 
     public PausedUploads(
-            MemoryUse use, MemoryPressure pressure, WriteThrottle throttle, ClientRegistry clients, Clock clock) {
+            MemoryUse use,
+            MemoryPressure pressure,
+            WriteThrottle throttle,
+            BackPressure backPressure,
+            ClientRegistry clients,
+            Clock clock) {
         this.use = use;
         this.pressure = pressure;
         this.clients = clients;
         this.throttle = throttle;
+        this.backPressure = backPressure;
         this.clock = clock;
     }
 
-    /// Pauses the client if its large argument must wait: for a snapshot, for defragmentation, or for other clients to
-    /// read their replies.
+    /// Pauses the client if its large argument must wait: for a snapshot, for defragmentation, for a replica, or for
+    /// other clients to read their replies.
     public boolean pauses(Client client, int length) {
         long deadlineNanos = clock.nanos() + (client.equals(resuming) ? 0 : MAX_WAIT_FOR_READERS_NANOS);
         pressure.findReadersFor(length);
         return pausesWhile(
                 client,
                 () -> throttle.holdsUpload(length)
+                        || awaitsReplica(length)
                         || (clock.nanos() - deadlineNanos < 0 && pressure.awaitsReaders(length)));
+    }
+
+    /// A large write can wait throughout a full sync. If it held most of the spare memory meanwhile, small writes would
+    /// have to wait too.
+    private boolean awaitsReplica(int length) {
+        return length > use.spareBytes() / 2 && backPressure.holdsLarge(length);
     }
 
     /// Pauses the client if its write of at least `bytes` would be held, and the heap has no space for that.

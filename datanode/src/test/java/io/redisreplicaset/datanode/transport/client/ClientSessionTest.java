@@ -184,6 +184,22 @@ final class ClientSessionTest {
     }
 
     @Test
+    void a_large_write_that_waits_for_a_full_sync_leaves_the_spare_memory_to_small_writes() {
+        memory.endSnapshot();
+        node.leaveFree(25 * MIB);
+        node.core.writePath().backPressure().limitLarge(0);
+        Peer large = connect().send("SET", "large", "x".repeat(12 * MIB));
+        run();
+        assertThat(memory.detachedBytes()).isZero();
+        assertThat(other.send("SET small v")).isEqualTo("+OK");
+
+        node.core.writePath().backPressure().limitLarge(Long.MAX_VALUE);
+        run();
+
+        assertThat(large.received()).isEqualTo("+OK\r\n");
+    }
+
+    @Test
     void paused_input_goes_to_disk_only_once() {
         int[] stores = {0};
         node.core.memoryLimits().use().spill((bytes, offset, length) -> {
