@@ -145,7 +145,14 @@ public final class EngineWiring {
         // The clients.
         UnblockedClients unblocked = new UnblockedClients();
         ParkedClients parked = new ParkedClients(
-                stats, replyGate, ports.process(), this::engine, unblocked, dispatcher.holdRules(), core.cluster());
+                stats,
+                replyGate,
+                ports.process(),
+                this::engine,
+                unblocked,
+                dispatcher.holdRules(),
+                clients,
+                core.cluster());
         BlockedClients blocked =
                 new BlockedClients(stats, keyspace, writePath, limits, clientState, dispatcher, parked, unblocked);
         WaitingClients waiting = new WaitingClients(parked, blocked, unblocked, new LostSlotClients(node, blocked));

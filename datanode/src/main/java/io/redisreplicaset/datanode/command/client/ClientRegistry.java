@@ -28,9 +28,13 @@ public final class ClientRegistry {
         client.overtaken().beginsToWait(writeRequests);
     }
 
-    /// Records that flow control holds a parsed request.
+    /// Records that a parsed request is held, at first or for a new reason.
     public void held(Client client, HoldReason reason) {
-        beginsToWait(client);
+        // A client that has closed with unread output resets its connection, which drops the request.
+        if (reason.isFlowControl()
+                && (reason != HoldReason.OUTPUT || client.connection().pendingBytes() == 0)) {
+            beginsToWait(client);
+        }
         if (isForStream(reason)) {
             lastHeldForStream = client;
         }
@@ -43,6 +47,11 @@ public final class ClientRegistry {
 
     private static boolean isForStream(@Nullable HoldReason reason) {
         return reason == HoldReason.AOF || reason == HoldReason.REPLICA_LAG;
+    }
+
+    /// Whether the client's next write must wait for [HoldReason#CLOSE_CHECK].
+    public boolean needsCloseCheck(Client client) {
+        return client.overtaken().isUndecided(client.connection(), writeRequests);
     }
 
     /// Counts a write request that is about to run.

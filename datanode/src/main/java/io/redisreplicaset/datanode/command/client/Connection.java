@@ -114,6 +114,11 @@ public interface Connection {
         return false;
     }
 
+    /// Whether the client may have closed during a recent wait, behind input that has not been read yet.
+    default boolean mayHideClose() {
+        return false;
+    }
+
     /// Bytes queued and not yet taken by the kernel.
     long pendingBytes();
 
@@ -152,7 +157,7 @@ public interface Connection {
         return 0;
     }
 
-    /// Resumes reading and executing requests after the client was blocked.
+    /// Resumes reading and executing requests, as far as the client's changed [BlockReason] allows.
     void resume();
 
     /// Closes the connection if its output buffer has exceeded the limit for too long.

@@ -18,6 +18,8 @@ public enum HoldReason {
     OUTPUT(Release.INDIVIDUALLY),
     MEMORY(Release.INDIVIDUALLY),
     LARGE_WRITE(Release.INDIVIDUALLY),
+    /// Other clients wrote while this write waited, and unread input may hide its client's close: see [OvertakenWrite].
+    CLOSE_CHECK(Release.INDIVIDUALLY),
     SCRIPT_START(Release.AT_END_OF_ITERATION);
 
     /// How the end of a hold is detected.
@@ -44,7 +46,7 @@ public enum HoldReason {
     /// Whether the hold only paces clients, where Redis would have run the request at once.
     public boolean isFlowControl() {
         return switch (this) {
-            case AOF, FIRST_COMMIT, REPLICA_LAG, OUTPUT, MEMORY, LARGE_WRITE -> true;
+            case AOF, FIRST_COMMIT, REPLICA_LAG, OUTPUT, MEMORY, LARGE_WRITE, CLOSE_CHECK -> true;
             case CLUSTER,
                     PAUSE_ALL,
                     PAUSE_WRITE,

@@ -22,16 +22,24 @@ public final class OvertakenWrite {
         }
     }
 
+    /// Whether the client's next write is overtaken, and it is not known yet whether the client has stopped sending.
+    public boolean isUndecided(Connection connection, long writes) {
+        return expectedWrites != NOT_WAITING
+                && expectedWrites != writes
+                && connection.mayHideClose()
+                && !connection.hasInputEnded();
+    }
+
     /// Whether the client's write, which is about to run, must be refused.
     public boolean isAbandoned(Connection connection, long writes) {
         endWaitIfSending(connection);
-        // After the end of input the wait is remembered, because the rest of the pipeline has waited too.
-        return expectedWrites != NOT_WAITING && expectedWrites++ != writes;
+        return expectedWrites != NOT_WAITING && expectedWrites++ != writes && connection.hasInputEnded();
     }
 
-    /// Must be called when a request has been answered.
+    /// Must be called when a request has been answered. The wait is remembered if the client has closed or may have,
+    /// because the rest of its pipeline has waited too.
     public void endWaitIfSending(Connection connection) {
-        if (expectedWrites != NOT_WAITING && !connection.hasInputEnded()) {
+        if (expectedWrites != NOT_WAITING && !connection.mayHideClose() && !connection.hasInputEnded()) {
             expectedWrites = NOT_WAITING;
         }
     }

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.clients;
 
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.client.HoldReason;
 import io.redisreplicaset.datanode.command.cluster.ClusterState;
 import io.redisreplicaset.datanode.engine.dispatch.HoldRules;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// Clients whose request waits for a [HoldReason]. Each queue is released in arrival order.
 final class HeldRequests {
     private final HoldRules rules;
+    private final ClientRegistry clients;
     private final ClusterState cluster;
     private final BiConsumer<Client, Request> retry;
     private final Set<Client> together = new LinkedHashSet<>();
@@ -29,8 +31,9 @@ final class HeldRequests {
 
     private long clusterVersion;
 
-    HeldRequests(HoldRules rules, ClusterState cluster, BiConsumer<Client, Request> retry) {
+    HeldRequests(HoldRules rules, ClientRegistry clients, ClusterState cluster, BiConsumer<Client, Request> retry) {
         this.rules = rules;
+        this.clients = clients;
         this.cluster = cluster;
         this.retry = retry;
     }
@@ -109,7 +112,9 @@ final class HeldRequests {
             remove(client);
         }
         if (reason != held.reason()) {
+            clients.held(client, reason);
             client.block(held.withReason(reason));
+            client.connection().resume();
         }
         add(client, reason);
     }

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.clients;
 
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.cluster.ClusterState;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.engine.dispatch.HoldRules;
@@ -44,13 +45,14 @@ public final class ParkedClients {
             Supplier<Service> service,
             UnblockedClients unblocked,
             HoldRules rules,
+            ClientRegistry clients,
             ClusterState cluster) {
         this.stats = stats;
         this.replyGate = replyGate;
         this.process = process;
         this.service = service;
         this.unblocked = unblocked;
-        this.held = new HeldRequests(rules, cluster, this::retry);
+        this.held = new HeldRequests(rules, clients, cluster, this::retry);
     }
 
     /// Registers a client whose request must wait, in the queue for its block reason.

@@ -115,7 +115,7 @@ public final class Dispatcher {
         this.serverClient = serverClient;
         this.memoryLimits = memoryLimits;
         this.scriptYield = new ScriptYield(node.replication(), propagation, this::inSeparateBurst);
-        this.holdRules = new HoldRules(clock, pause, scriptYield, admission, writePath, memoryLimits);
+        this.holdRules = new HoldRules(clock, pause, scriptYield, admission, writePath, memoryLimits, node.clients());
         this.progress = scriptYield.progress();
         this.ownMessages = memoryLimits.newReplies(512);
         this.burst = new Burst();
@@ -211,11 +211,7 @@ public final class Dispatcher {
                     ? holdRules.reasonToHold(client, flags, request, burst.nowMillis, burst.lastNanos)
                     : HoldReason.CLUSTER;
             if (reason != null) {
-                // A client that has closed with unread output resets its connection, which drops the request.
-                if (reason.isFlowControl()
-                        && (reason != HoldReason.OUTPUT || client.connection().pendingBytes() == 0)) {
-                    node.clients().held(client, reason);
-                }
+                node.clients().held(client, reason);
                 QueryBufferBudget queryBudget = node.clients().queryBufferBudget();
                 client.block(new BlockReason.Postponed(queryBudget.keep(request), flags, queryBudget, reason));
                 return;

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.dispatch;
 
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.client.EffectiveFlags;
 import io.redisreplicaset.datanode.command.client.HoldReason;
 import io.redisreplicaset.datanode.command.client.Transaction;
@@ -27,6 +28,7 @@ public final class HoldRules {
     private final Admission admission;
     private final WritePath writePath;
     private final MemoryLimits memoryLimits;
+    private final ClientRegistry clients;
 
     HoldRules(
             Clock clock,
@@ -34,13 +36,15 @@ public final class HoldRules {
             ScriptYield scriptYield,
             Admission admission,
             WritePath writePath,
-            MemoryLimits memoryLimits) {
+            MemoryLimits memoryLimits,
+            ClientRegistry clients) {
         this.clock = clock;
         this.pause = pause;
         this.scriptYield = scriptYield;
         this.admission = admission;
         this.writePath = writePath;
         this.memoryLimits = memoryLimits;
+        this.clients = clients;
     }
 
     /// Returns why a held request must still wait; null if it is released.
@@ -116,6 +120,9 @@ public final class HoldRules {
                 && admission.waitsForReplicas(client, flags)
                 && backPressure.holdsLarge(bytesToReplicate(client, request))) {
             return HoldReason.LARGE_WRITE;
+        }
+        if (mayThrottle && clients.needsCloseCheck(client) && mayWrite(flags)) {
+            return HoldReason.CLOSE_CHECK;
         }
         return !scriptYield.isPossible() && mayYield(client, flags) && !flags.isQueued()
                 ? HoldReason.SCRIPT_START

@@ -133,9 +133,9 @@ public final class PausedUploads {
         return use.spill().bytes() < use.budget().limitBytes() / 2 ? use.spill().store(bytes, offset, length) : null;
     }
 
-    /// Large arguments get half of the disk space of [#spill], so that a few of them cannot crowd out other clients.
-    public boolean maySpillLargeArgument() {
-        return use.spill().bytes() < use.budget().limitBytes() / 4;
+    /// Whether a write of this size would wait for memory or for a replica that is syncing.
+    public boolean wouldDelay(long bytes) {
+        return throttle.wouldHold(bytes) || backPressure.holdsLarge(bytes);
     }
 
     public void add(Backlog backlog) {

@@ -23,13 +23,20 @@ import org.jspecify.annotations.Nullable;
 ///   socket --> ReadAhead (disk) --> QueryBuffer (heap) --> RequestRunner
 /// ```
 /// The [ReadAhead] is used only while flow control delays the client. Input that stayed in the socket instead would
-/// hide the client's close, so that its abandoned write would run. It would also take kernel memory.
+/// hide the client's close, and take kernel memory. If the [CloseWatch] still cannot rule out a close when an overtaken
+/// write is due, that write waits while more is read: see [HoldReason#CLOSE_CHECK].
 final class ClientInput implements PausedUploads.Backlog {
-    /// A client is read ahead at least this far once it has waited for [#LONG_WAIT_NANOS]. After a shorter wait it
-    /// gets replies, to which a closed socket answers with a reset.
+    /// How far a client is read ahead once it has waited for [#LONG_WAIT_NANOS].
     private static final int LATE_READ_AHEAD_BYTES = 8 << 20;
 
     private static final long LONG_WAIT_NANOS = 100_000_000;
+
+    /// A shorter wait reorders writes no more than one event-loop iteration of a busy Redis does.
+    private static final long SHORT_WAIT_NANOS = 10_000_000;
+
+    /// While a snapshot or a full sync delays writes, close checks read no further ahead than this. A client that needs
+    /// more waits for the end of that delay, so that its checks do not fill the disk.
+    private static final int MAX_THROTTLED_CHECK_BYTES = 2 * CloseWatch.MAX_IN_TRANSIT_BYTES;
 
     /// How far a client is read ahead at once if memory is short: the size of its socket's receive buffer.
     private static final int EARLY_READ_AHEAD_BYTES = 256 * 1024;
@@ -44,6 +51,7 @@ final class ClientInput implements PausedUploads.Backlog {
     private final QueryBuffer pending;
     private final ReadAhead ahead;
     private final RequestRunner runner;
+    private final CloseWatch closeWatch = new CloseWatch();
 
     private boolean isPaused;
 
@@ -51,9 +59,6 @@ final class ClientInput implements PausedUploads.Backlog {
     private boolean isBackedUp;
 
     private long waitingSinceNanos;
-
-    /// The length of the large argument that waits for memory; 0 if none does.
-    private int pausedArgumentBytes;
 
     ClientInput(ClientSession session, Sessions sessions, MainEventLoop mainLoop) {
         this.session = session;
@@ -72,6 +77,7 @@ final class ClientInput implements PausedUploads.Backlog {
     ///
     /// @return whether no request has run
     boolean receive(Client client, ByteBuf bytes) {
+        closeWatch.received(bytes.readableBytes());
         if (isBackedUp) {
             ahead.addLast(bytes, mainLoop.scratch());
             enforceLimits(client);
@@ -138,9 +144,7 @@ final class ClientInput implements PausedUploads.Backlog {
 
     private boolean pausesUpload(int length) {
         Client client = session.client();
-        boolean pauses = client != null && uploads.pauses(client, length);
-        pausedArgumentBytes = pauses ? length : 0;
-        return pauses;
+        return client != null && uploads.pauses(client, length);
     }
 
     void setPaused(Client client, boolean value) {
@@ -200,7 +204,7 @@ final class ClientInput implements PausedUploads.Backlog {
                 || (reason != null
                         && reason.isFlowControl()
                         && reason != HoldReason.OUTPUT
-                        && (reason == HoldReason.MEMORY || reason == HoldReason.LARGE_WRITE || uploads.isCrowded()));
+                        && (reason.release() == HoldReason.Release.INDIVIDUALLY || uploads.isCrowded()));
     }
 
     private boolean isQueryBufferFull() {
@@ -229,14 +233,33 @@ final class ClientInput implements PausedUploads.Backlog {
     }
 
     private void limitReading(Client client) {
-        int earlyBytes = uploads.isCrowded() ? EARLY_READ_AHEAD_BYTES : 0;
-        long maxBytes = mainLoop.nanos() - waitingSinceNanos >= LONG_WAIT_NANOS ? lateReadAheadBytes() : earlyBytes;
-        session.readMore(!isBackedUp || (isSlowed(client) && ahead.takesMore(maxBytes)), StopReason.BACKED_UP);
+        long now = mainLoop.nanos();
+        boolean isWaiting = isBackedUp && isSlowed(client);
+        if (isWaiting && hasWaitedUnread(now)) {
+            closeWatch.mayHaveClosed();
+        }
+        boolean reads = !isBackedUp || (isWaiting && readsAhead(client, now));
+        closeWatch.reads(reads, now);
+        session.readMore(reads, StopReason.BACKED_UP);
     }
 
-    /// The client's close lies behind its paused argument and the rest of that request, which gets as much again.
-    private long lateReadAheadBytes() {
-        return Math.max(LATE_READ_AHEAD_BYTES, uploads.maySpillLargeArgument() ? 2L * pausedArgumentBytes : 0);
+    /// Megabytes of earlier input delay a write on Redis too, so only a long wait counts behind them.
+    private boolean hasWaitedUnread(long nowNanos) {
+        long since = nowNanos - (ahead.bytes() < LATE_READ_AHEAD_BYTES ? SHORT_WAIT_NANOS : LONG_WAIT_NANOS);
+        return since - waitingSinceNanos >= 0 && closeWatch.isStoppedSince(since);
+    }
+
+    private boolean readsAhead(Client client, long nowNanos) {
+        if (client.holdReason() == HoldReason.CLOSE_CHECK) {
+            return ahead.takesMore(MAX_THROTTLED_CHECK_BYTES) || !uploads.wouldDelay(CloseWatch.MAX_IN_TRANSIT_BYTES);
+        }
+        int earlyBytes = uploads.isCrowded() ? EARLY_READ_AHEAD_BYTES : 0;
+        return ahead.takesMore(nowNanos - waitingSinceNanos >= LONG_WAIT_NANOS ? LATE_READ_AHEAD_BYTES : earlyBytes);
+    }
+
+    /// See [Connection#mayHideClose].
+    boolean mayHideClose() {
+        return closeWatch.mayHideClose(mainLoop.nanos());
     }
 
     @Override
@@ -255,6 +278,7 @@ final class ClientInput implements PausedUploads.Backlog {
         if (client == null) {
             return false;
         }
+        closeWatch.advance(mainLoop.nanos());
         runAhead(client);
         if (ahead.isEmpty() && isDue()) {
             isBackedUp = false;

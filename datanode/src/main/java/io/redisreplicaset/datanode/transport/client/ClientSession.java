@@ -415,6 +415,11 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     }
 
     @Override
+    public boolean mayHideClose() {
+        return !readSwitch.hasEnded() && input.mayHideClose();
+    }
+
+    @Override
     public void liftSocketLimits() {
         ClientSocket.of(channel()).ifPresent(ClientSocket::uninstall);
     }

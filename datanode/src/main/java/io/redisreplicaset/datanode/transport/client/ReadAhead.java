@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/// A waiting client's unparsed input, which follows its [QueryBuffer]. It is on disk, except for input that had been
-/// read already when the disk refused it.
+/// A waiting client's unparsed input, which follows its [QueryBuffer]. It is on disk, except for what the disk
+/// refuses.
 final class ReadAhead {
     /// A shorter piece counts as this much, which bounds the number of handles on the heap.
     private static final int MIN_PIECE_BYTES = 16 * 1024;
@@ -31,6 +31,10 @@ final class ReadAhead {
 
     boolean isEmpty() {
         return countedBytes == 0;
+    }
+
+    long bytes() {
+        return countedBytes;
     }
 
     boolean takesMore(long maxBytes) {

@@ -60,6 +60,16 @@ final class ClientSessionTest {
             return this;
         }
 
+        Peer sendPages(int size, int count) {
+            int start = unsent.writerIndex();
+            int length = send("SET", "page", "o".repeat(size)).unsent.writerIndex() - start;
+            unsent.ensureWritable(length * (count - 1));
+            for (int i = 1; i < count; i++) {
+                unsent.writeBytes(unsent, start, length);
+            }
+            return this;
+        }
+
         void transmit() {
             while (channel.isOpen() && channel.config().isAutoRead() && unsent.isReadable()) {
                 channel.writeInbound(
@@ -116,7 +126,11 @@ final class ClientSessionTest {
     }
 
     private void run() {
-        for (int i = 0; i < 30; i++) {
+        run(30);
+    }
+
+    private void run(int iterations) {
+        for (int i = 0; i < iterations; i++) {
             peers.forEach(Peer::transmit);
             node.advanceTime(10);
         }
@@ -129,22 +143,116 @@ final class ClientSessionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, 3, 1", "false, 1500000, 2", "true, 1500000, 2", "false, 100000, 30", "false, 12000000, 1"})
-    void an_abandoned_pipeline_does_not_replace_a_later_write(boolean isProxied, int size, int writes) {
-        Peer impatient = connect();
+    @CsvSource({
+        "true, 3, 1, false",
+        "false, 1500000, 2, false",
+        "true, 1500000, 2, false",
+        "false, 100000, 30, false",
+        "false, 12000000, 1, false",
+        "false, 1500000, 20, false",
+        "false, 1000, 20000, false",
+        "false, 1500000, 3, true",
+        "false, 1000, 3000, true"
+    })
+    void an_abandoned_pipeline_does_not_replace_a_later_write(
+            boolean isProxied, int size, int writes, boolean isDiskFull) {
+        disk.isFull = isDiskFull;
+        Peer impatient = connect().sendPages(size, writes);
         if (isProxied) {
             impatient.session.markProxied();
         }
-        for (int i = 0; i < writes; i++) {
-            impatient.send("SET", "page", "o".repeat(size));
-        }
         impatient.sendsFin = true;
         run();
-        node.core.memoryLimits().writeThrottle().ignoreSnapshot();
-        assertThat(other.send("SET page new")).isEqualTo("+OK");
+        overtake();
 
         finish();
 
+        assertAbandoned(impatient);
+    }
+
+    @Test
+    void a_pipeline_that_is_abandoned_during_a_short_wait_does_not_replace_a_later_write() {
+        Peer impatient = connect().sendPages(1_500_000, 4);
+        impatient.sendsFin = true;
+        run(5);
+        overtake();
+
+        finish();
+
+        assertAbandoned(impatient);
+    }
+
+    @Test
+    void a_pipeline_that_waited_for_a_pause_and_then_for_a_full_sync_does_not_replace_a_later_write() {
+        finish();
+        node.core.writePath().backPressure().limitLarge(0);
+        other.send("CLIENT PAUSE 100 WRITE");
+        Peer impatient = connect().sendPages(500_000, 30);
+        impatient.sendsFin = true;
+        run();
+        overtake();
+
+        node.core.writePath().backPressure().limitLarge(Long.MAX_VALUE);
+        run();
+
+        assertAbandoned(impatient);
+    }
+
+    @Test
+    void the_rest_of_an_abandoned_pipeline_does_not_replace_a_write_that_waited_with_it() {
+        Peer impatient = connect().sendPages(1000, 20_000);
+        impatient.sendsFin = true;
+        run();
+        other.send("SET page new");
+
+        finish();
+
+        assertThat(other.received()).isEqualTo("+OK");
+        assertThat(other.send("GETRANGE page 0 2")).contains("new");
+        assertThat(impatient.received()).startsWith("+OK").contains("-ERR this write and later commands did not run");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1500000, 2, false", "1500000, 30, false", "10000, 4500, true"})
+    void an_overtaken_pipeline_runs_whole_if_its_client_stays(int size, int writes, boolean isDiskFull) {
+        disk.isFull = isDiskFull;
+        Peer patient = connect().sendPages(size, writes);
+        run();
+        overtake();
+
+        finish();
+        run(100);
+
+        assertThat(patient.received()).isEqualTo("+OK\r\n".repeat(writes));
+        assertThat(patient.channel.isOpen()).isTrue();
+    }
+
+    @Test
+    void repeated_close_checks_take_bounded_disk_space_during_a_full_sync() {
+        finish();
+        Peer loader = connect().sendPages(500_000, 200);
+        for (int round = 0; round < 8; round++) {
+            node.core.writePath().backPressure().limitLarge(0);
+            run();
+            assertThat(other.send("SET small v")).isEqualTo("+OK");
+            long offset = node.core.writePath().stream().offset();
+            node.core.writePath().backPressure().limitLarge(offset + MIB);
+            run();
+            assertThat(disk.liveBytes).isLessThan(66L * MIB);
+        }
+
+        node.core.writePath().backPressure().limitLarge(Long.MAX_VALUE);
+        run(200);
+
+        assertThat(loader.received()).isEqualTo("+OK\r\n".repeat(200));
+    }
+
+    private void overtake() {
+        node.core.memoryLimits().writeThrottle().ignoreSnapshot();
+        assertThat(other.send("SET page new")).isEqualTo("+OK");
+    }
+
+    private void assertAbandoned(Peer impatient) {
         assertThat(other.send("GETRANGE page 0 2")).contains("new");
         assertThat(impatient.received()).startsWith("-ERR this write and later commands did not run");
         assertThat(other.send("INFO stats")).contains("abandoned_writes:1");
