@@ -37,8 +37,7 @@ public final class SegmentFiles implements SegmentStore {
     private final Set<Long> missing = new HashSet<>();
 
     private @Nullable ByteBuffer buffer;
-    private @Nullable Path inspected;
-    private boolean isMemory;
+    private final Tmpfs tmpfs = new Tmpfs();
 
     /// @param mainThread runs tasks on the main thread and triggers an event-loop iteration
     public SegmentFiles(
@@ -146,15 +145,7 @@ public final class SegmentFiles implements SegmentStore {
                 usable + files.values().stream().mapToLong(SegmentFile::bytes).sum(),
                 others.stream().mapToLong(File::length).sum(),
                 savingBytes,
-                isMemory(data));
-    }
-
-    private boolean isMemory(Path data) {
-        if (!data.equals(inspected)) {
-            inspected = data;
-            isMemory = Tmpfs.contains(data);
-        }
-        return isMemory;
+                tmpfs.contains(data));
     }
 
     private static Stream<File> list(Path directory) {

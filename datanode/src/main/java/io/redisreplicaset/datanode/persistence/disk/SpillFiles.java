@@ -29,6 +29,7 @@ public final class SpillFiles implements Spill {
     private final Supplier<Path> directory;
     private final LongSupplier maxDirectoryBytes;
     private final Consumer<String> log;
+    private final Tmpfs tmpfs = new Tmpfs();
     private @Nullable SpillFile newest;
     private int files;
     private String loggedError = "";
@@ -90,7 +91,7 @@ public final class SpillFiles implements Spill {
         if (!Files.isDirectory(data)) {
             throw new IOException(data + " is not a directory");
         }
-        if (Tmpfs.contains(data)) {
+        if (tmpfs.contains(data)) {
             throw new IOException(data + " is in memory");
         }
         if (data.toFile().getUsableSpace() < moreBytes + MARGIN_BYTES) {
