@@ -173,26 +173,30 @@ public final class ReplicaPeer {
         return outputLimit.isExceeded(heldBytes() - exemptBytes, limits, nowNanos);
     }
 
-    /// Whether the replica is in the middle of a large transfer of writes after `offset`, and has made progress since
-    /// the last call of [#due]. It cannot acknowledge a write until all of it has arrived.
+    /// Records and returns whether the replica has taken output since the last call.
+    boolean sampleProgress(long nowNanos) {
+        long sent = output.sentBytes();
+        boolean hasProgressed = sent != sentBytesSeen;
+        if (hasProgressed) {
+            sentBytesSeen = sent;
+            attachedSession().progressed(nowNanos);
+        }
+        return hasProgressed;
+    }
+
+    /// Whether the replica is in the middle of a large transfer of writes after `offset`. It cannot acknowledge a write
+    /// until all of it has arrived.
     boolean isReceivingBeyond(long offset) {
         return reader != null
                 && attachedSession().isOnline()
                 && reader.nextOffset() > offset
-                && reader.lagBytes() + output.pendingBytes() >= LARGE_TRANSFER_BYTES
-                && output.sentBytes() != sentBytesSeen;
+                && reader.lagBytes() + output.pendingBytes() >= LARGE_TRANSFER_BYTES;
     }
 
     /// Returns whether a keepalive is due or the replica has timed out.
     ReplicaSession.Due due(long timeoutNanos, long nowNanos) {
-        ReplicaSession attached = attachedSession();
-        long sent = output.sentBytes();
-        if (sent != sentBytesSeen) {
-            sentBytesSeen = sent;
-            attached.progressed(nowNanos);
-        }
         long backupNanos = isCut ? CUT_TIMEOUT_NANOS : Math.max(BACKUP_TIMEOUT_NANOS, timeoutNanos);
-        return attached.due(isBackup() ? backupNanos : timeoutNanos, output.pendingBytes() > 0, nowNanos);
+        return attachedSession().due(isBackup() ? backupNanos : timeoutNanos, output.pendingBytes() > 0, nowNanos);
     }
 
     /// Whether this is a backup Job, which reads at the pace of its store. It holds only an RDB file: no replication

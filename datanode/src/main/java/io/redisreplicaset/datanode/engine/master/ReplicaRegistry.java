@@ -298,7 +298,9 @@ public final class ReplicaRegistry {
         Settings settings = env.settings();
         long timeoutNanos = settings.getLong(Directives.REPL_TIMEOUT_SECONDS) * NANOS_PER_SECOND;
         for (ReplicaPeer peer : List.copyOf(attached)) {
-            if (peer.hello != null
+            boolean hasProgressed = peer.sampleProgress(nowNanos);
+            if (hasProgressed
+                    && peer.hello != null
                     && peer.isReceivingBeyond(writePath.replyGate().committedOffset())) {
                 writePath.replyGate().extendTimeouts(BusyLimits.of(settings).maxAckDelayNanos(), nowNanos);
             }
