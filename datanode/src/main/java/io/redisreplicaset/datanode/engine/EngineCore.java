@@ -17,9 +17,9 @@ import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.limits.ChunkAllocator;
+import io.redisreplicaset.datanode.engine.limits.LimitReport;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
-import io.redisreplicaset.datanode.engine.limits.MemoryReport;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.limits.OutputBufferBudget;
 import io.redisreplicaset.datanode.engine.limits.PausedUploads;
@@ -164,7 +164,7 @@ public final class EngineCore {
                 new ChunkAllocator(use, pressure, keyspace, writePath.stream().allocator());
         Reservations reservations =
                 new Reservations(use, pressure, throttle, chunks, keyspace.memory(), JavaHeap.OF_PROCESS);
-        MemoryReport report = new MemoryReport(env, stats);
+        LimitReport report = new LimitReport(env, stats);
         writePath.replyGate().onTimeout(report::quorumTimedOut);
         return new MemoryLimits(
                 use,

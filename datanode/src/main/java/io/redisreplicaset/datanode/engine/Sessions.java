@@ -15,9 +15,9 @@ import io.redisreplicaset.datanode.engine.clients.SerializedSession;
 import io.redisreplicaset.datanode.engine.clients.WaitingClients;
 import io.redisreplicaset.datanode.engine.dispatch.CommandFailures;
 import io.redisreplicaset.datanode.engine.dispatch.Monitors;
+import io.redisreplicaset.datanode.engine.limits.LimitReport;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
-import io.redisreplicaset.datanode.engine.limits.MemoryReport;
 import io.redisreplicaset.datanode.engine.limits.OutputBufferBudget;
 import io.redisreplicaset.datanode.engine.limits.PausedUploads;
 import io.redisreplicaset.datanode.engine.limits.Reservations;
@@ -142,7 +142,7 @@ public final class Sessions {
         return memoryLimits.reservations();
     }
 
-    public MemoryReport memoryReport() {
+    public LimitReport limitReport() {
         return memoryLimits.report();
     }
 

@@ -9,8 +9,8 @@ import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.engine.limits.AtomicWork;
+import io.redisreplicaset.datanode.engine.limits.LimitReport;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
-import io.redisreplicaset.datanode.engine.limits.MemoryReport;
 import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
@@ -31,7 +31,7 @@ public final class CommandFailures {
 
     private final ServerContext node;
     private final AtomicWork work;
-    private final MemoryReport report;
+    private final LimitReport report;
     private Rollback rollback = (_, _) -> false;
 
     /// The most severe failure of a replicated command since [#takeUnapplied]; the first one on a tie.

@@ -28,7 +28,7 @@ public final class ClientEviction implements MemoryPressure.Clients {
     private final NodeStats stats;
     private final ClientRegistry clients;
     private final MemoryUse use;
-    private final MemoryReport report;
+    private final LimitReport report;
     private final Consumer<Client> remover;
     private final ReaderProgress readers = new ReaderProgress();
 

@@ -11,7 +11,7 @@ public record MemoryLimits(
         UpstreamThrottle upstreamThrottle,
         OutputBufferBudget outputBudget,
         Reservations reservations,
-        MemoryReport report) {
+        LimitReport report) {
     /// Creates a writer for replies of any size.
     public RespWriter newReplies(int initialBytes) {
         return new RespWriter(initialBytes, use.bufferLimits().replyBytes(), reservations);

@@ -26,9 +26,9 @@ public final class OutputBufferBudget {
     private final ReplyGate gate;
     private final MemoryUse use;
     private final Reservations reservations;
-    private final MemoryReport report;
+    private final LimitReport report;
 
-    public OutputBufferBudget(ReplyGate gate, MemoryUse use, Reservations reservations, MemoryReport report) {
+    public OutputBufferBudget(ReplyGate gate, MemoryUse use, Reservations reservations, LimitReport report) {
         this.gate = gate;
         this.use = use;
         this.reservations = reservations;

@@ -164,7 +164,7 @@ final class ClientInput implements PausedUploads.Backlog {
             return true;
         }
         if (client != null && !session.isClosing()) {
-            sessions.memoryReport().closed(client, pending.length() + size);
+            sessions.limitReport().closed(client, pending.length() + size);
             if (client.heldBytes() == 0 && !waits(client)) {
                 session.sendError(
                         ErrorReply.noMemory("the rest of this request").text());

@@ -257,7 +257,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
             return context().alloc().directBuffer(size, size).writeBytes(bytes, offset, size);
         } catch (OutOfMemoryError _) {
             if (client != null && !isClosing) {
-                sessions.memoryReport().closed(client, pendingBytes() + size);
+                sessions.limitReport().closed(client, pendingBytes() + size);
             }
             close();
             return Unpooled.EMPTY_BUFFER;

@@ -5,42 +5,50 @@ import io.redisreplicaset.datanode.command.client.OvertakenWrite;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.engine.port.Environment;
+import java.util.EnumMap;
+import java.util.Map;
 
 /// Logs and counts what limits and flow control have cost: refused requests, closed clients and broken atomic work.
-public final class MemoryReport {
-    /// Clients retry refused requests, so those are logged at most this often.
+public final class LimitReport {
+    /// Clients retry refused requests, so each [Event] is logged at most this often.
     private static final long LOG_INTERVAL_NANOS = 1_000_000_000;
 
-    private static final String REFUSED = "Refused a request of client ";
+    private enum Event {
+        REFUSED,
+        ABANDONED,
+        QUORUM_TIMEOUT
+    }
 
     private final Environment env;
     private final NodeStats stats;
-    private long nextLogNanos;
+    private final Map<Event, Long> loggedNanos = new EnumMap<>(Event.class);
 
-    public MemoryReport(Environment env, NodeStats stats) {
+    public LimitReport(Environment env, NodeStats stats) {
         this.env = env;
         this.stats = stats;
-        this.nextLogNanos = env.clock().nanos();
     }
 
     public void refused(Client client, String error) {
         stats.memoryRefusals++;
-        logRateLimited(REFUSED, client, error);
+        logRateLimited(Event.REFUSED, client, error);
     }
 
     public void abandoned(Client client) {
         stats.abandonedWrites++;
-        logRateLimited(REFUSED, client, OvertakenWrite.ERROR);
+        logRateLimited(Event.ABANDONED, client, OvertakenWrite.ERROR);
     }
 
     public void quorumTimedOut(Client client, String error) {
         stats.failedWith(error);
-        logRateLimited("Closing client ", client, error);
+        logRateLimited(Event.QUORUM_TIMEOUT, client, error);
     }
 
-    private void logRateLimited(String action, Client client, String error) {
-        if (env.clock().nanos() - nextLogNanos >= 0) {
-            nextLogNanos = env.clock().nanos() + LOG_INTERVAL_NANOS;
+    private void logRateLimited(Event event, Client client, String error) {
+        long now = env.clock().nanos();
+        Long last = loggedNanos.get(event);
+        if (last == null || now - last >= LOG_INTERVAL_NANOS) {
+            loggedNanos.put(event, now);
+            String action = event == Event.QUORUM_TIMEOUT ? "Closing client " : "Refused a request of client ";
             env.log().warning(action + nameOf(client) + ": " + error);
         }
     }
