@@ -35,6 +35,7 @@ CASES = (
     Case("migrate", transfers.migrate(QUEUE)),
     Case("abandoned-write", waiting.abandoned_writes(1_500_000), fills=("cache",)),
     Case("abandoned-pipeline", waiting.abandoned_writes(1_500_000, writes=2), fills=("cache",)),
+    Case("abandoned-long-pipeline", waiting.abandoned_writes(1_500_000, writes=20), fills=("cache",)),
     Case("many-writers", waiting.many_writers(600, 100_000, 1), fills=("cache",)),
     Case("half-close", waiting.half_closed(20), ("quorum", "aof")),
     Case("slow-sync-reader", waiting.slow_sync_reader(150), BOTH, ("empty",), {"repl-backlog-disk-size": "64mb"}),
