@@ -27,6 +27,7 @@ public final class FakeConnection implements Connection {
     public boolean freesLater;
 
     public boolean hasInputEnded;
+    public boolean mayHideClose;
     public int inputBytes;
     public long sharedOutputBytes;
     public long spilledOutputBytes;
@@ -127,6 +128,11 @@ public final class FakeConnection implements Connection {
     public void close() {
         pendingBytes = freesLater ? pendingBytes : 0;
         isClosed = true;
+    }
+
+    @Override
+    public boolean mayHideClose() {
+        return mayHideClose;
     }
 
     @Override

@@ -256,8 +256,15 @@ public final class Client {
         transaction = null;
     }
 
-    public OvertakenWrite overtaken() {
+    OvertakenWrite overtaken() {
         return overtaken;
+    }
+
+    /// See [OvertakenWrite#endWaitIfSending]. A transaction's wait lasts until EXEC, which is its write.
+    public void endWaitIfSending() {
+        if (transaction() == null) {
+            overtaken.endWaitIfSending(connection());
+        }
     }
 
     /// Whether the client has written since its output was last seen empty.

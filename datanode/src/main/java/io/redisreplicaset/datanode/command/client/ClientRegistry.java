@@ -51,7 +51,15 @@ public final class ClientRegistry {
 
     /// Whether the client's next write must wait for [HoldReason#CLOSE_CHECK].
     public boolean needsCloseCheck(Client client) {
-        return client.overtaken().isUndecided(client.connection(), writeRequests);
+        return client.overtaken().isOvertaken(writeRequests)
+                && client.connection().mayHideClose()
+                && !client.connection().hasInputEnded();
+    }
+
+    /// Whether the client's waiting writes are overtaken, and it has stopped sending or may have.
+    public boolean mayHaveAbandoned(Client client) {
+        return client.overtaken().isOvertaken(writeRequests)
+                && (client.connection().mayHideClose() || client.connection().hasInputEnded());
     }
 
     /// Counts a write request that is about to run.

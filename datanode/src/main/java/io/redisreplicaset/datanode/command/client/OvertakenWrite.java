@@ -22,12 +22,9 @@ public final class OvertakenWrite {
         }
     }
 
-    /// Whether the client's next write is overtaken, and it is not known yet whether the client has stopped sending.
-    public boolean isUndecided(Connection connection, long writes) {
-        return expectedWrites != NOT_WAITING
-                && expectedWrites != writes
-                && connection.mayHideClose()
-                && !connection.hasInputEnded();
+    /// Whether other clients have written since the wait began.
+    public boolean isOvertaken(long writes) {
+        return expectedWrites != NOT_WAITING && expectedWrites != writes;
     }
 
     /// Whether the client's write, which is about to run, must be refused.
@@ -36,7 +33,8 @@ public final class OvertakenWrite {
         return expectedWrites != NOT_WAITING && expectedWrites++ != writes && connection.hasInputEnded();
     }
 
-    /// Must be called when a request has been answered. The wait is remembered if the client has closed or may have,
+    /// Must be called when a request has been answered, or the client has become idle. The wait is remembered if the
+    /// client has closed or may have,
     /// because the rest of its pipeline has waited too.
     public void endWaitIfSending(Connection connection) {
         if (expectedWrites != NOT_WAITING && !connection.mayHideClose() && !connection.hasInputEnded()) {

@@ -60,6 +60,8 @@ public final class ClientHandoff {
                 // Do not move a client whose replies still wait for replica acks. This node is no longer master, so it
                 // cannot confirm those writes.
                 .filter(client -> client.heldBytes() == 0 || held.containsKey(client))
+                // The next master would not know that a write was overtaken here.
+                .filter(client -> !clientState.clients().mayHaveAbandoned(client))
                 // Connections move to the new master a few at a time, so active clients go before idle ones.
                 .sorted(Comparator.comparing(ClientHandoff::isIdle))
                 .toList();

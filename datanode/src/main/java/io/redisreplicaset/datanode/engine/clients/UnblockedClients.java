@@ -20,7 +20,8 @@ public final class UnblockedClients {
     /// Runs the pending requests of the unblocked clients, including any that are unblocked meanwhile.
     public void resumeAll() {
         for (Client next = clients.poll(); next != null; next = clients.poll()) {
-            if (!next.isBlocked() && !next.isClosing()) {
+            // A request that is held again may need its client's input to be read ahead.
+            if ((!next.isBlocked() || next.holdReason() != null) && !next.isClosing()) {
                 next.connection().resume();
             }
         }

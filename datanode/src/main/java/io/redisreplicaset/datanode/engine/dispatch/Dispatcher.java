@@ -250,9 +250,7 @@ public final class Dispatcher {
             memoryLimits.reservations().endRequest();
             node.invalidations().afterCommand(client, spec);
         }
-        if (client.transaction() == null) {
-            client.overtaken().endWaitIfSending(client.connection());
-        }
+        client.endWaitIfSending();
         if (burst.lastNanos - burst.readNanos >= CLOCK_READING_NANOS) {
             readClocks();
         }

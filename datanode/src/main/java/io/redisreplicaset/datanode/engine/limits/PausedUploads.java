@@ -34,7 +34,7 @@ public final class PausedUploads {
         /// Whether [#poll] can pass input on.
         boolean isDue();
 
-        /// Runs the requests that may run, and returns whether the backlog remains.
+        /// Runs the requests that may run, and returns whether it must be called in the next event-loop iteration.
         boolean poll();
     }
 
@@ -49,6 +49,7 @@ public final class PausedUploads {
     private final Map<Client, BooleanSupplier> uploads = new LinkedHashMap<>();
 
     private final Set<Backlog> backlogs = new LinkedHashSet<>();
+    private @Nullable Backlog overdrawn;
     private @Nullable Client resuming;
     private long measuredHeapBytes;
     private boolean isHeapFull;
@@ -133,9 +134,23 @@ public final class PausedUploads {
         return use.spill().bytes() < use.budget().limitBytes() / 2 ? use.spill().store(bytes, offset, length) : null;
     }
 
-    /// Whether a write of this size would wait for memory or for a replica that is syncing.
-    public boolean wouldDelay(long bytes) {
-        return throttle.wouldHold(bytes) || backPressure.holdsLarge(bytes);
+    /// Whether the backlog may read `bytes` beyond its usual bound, into memory if the disk refuses them. Only one may
+    /// at
+    /// a time, and only if writes of that size would run, so that the space is soon free again.
+    public boolean mayOverdraw(Backlog backlog, long bytes) {
+        if (throttle.wouldHold(bytes) || backPressure.holdsLarge(bytes)) {
+            return false;
+        }
+        if (overdrawn == null) {
+            overdrawn = backlog;
+        }
+        return backlog.equals(overdrawn);
+    }
+
+    public void endOverdraft(Backlog backlog) {
+        if (backlog.equals(overdrawn)) {
+            overdrawn = null;
+        }
     }
 
     public void add(Backlog backlog) {
@@ -157,6 +172,7 @@ public final class PausedUploads {
         for (Backlog backlog : List.copyOf(backlogs)) {
             if (!backlog.poll()) {
                 backlogs.remove(backlog);
+                endOverdraft(backlog);
             }
         }
         new LinkedHashMap<>(uploads).forEach(this::resumeIfDue);

@@ -29,14 +29,18 @@ final class ClientInput implements PausedUploads.Backlog {
     /// How far a client is read ahead once it has waited for [#LONG_WAIT_NANOS].
     private static final int LATE_READ_AHEAD_BYTES = 8 << 20;
 
+    /// A shorter delay of all writers reorders their writes no more than a slow command does on Redis.
     private static final long LONG_WAIT_NANOS = 100_000_000;
 
-    /// A shorter wait reorders writes no more than one event-loop iteration of a busy Redis does.
+    /// A shorter delay of one writer reorders writes no more than an event-loop iteration does on Redis.
     private static final long SHORT_WAIT_NANOS = 10_000_000;
 
-    /// While a snapshot or a full sync delays writes, close checks read no further ahead than this. A client that needs
-    /// more waits for the end of that delay, so that its checks do not fill the disk.
-    private static final int MAX_THROTTLED_CHECK_BYTES = 2 * CloseWatch.MAX_IN_TRANSIT_BYTES;
+    /// Roughly the time by which earlier input delays a write on Redis too. Since a wait must exceed that, a client
+    /// needs fewer close checks the more they have read ahead.
+    private static final int REDIS_NANOS_PER_BYTE = 12;
+
+    /// Close checks read further ahead than this, or onto the heap, only with [PausedUploads#mayOverdraw].
+    private static final int MAX_CHECK_BYTES = 2 * CloseWatch.MAX_IN_TRANSIT_BYTES;
 
     /// How far a client is read ahead at once if memory is short: the size of its socket's receive buffer.
     private static final int EARLY_READ_AHEAD_BYTES = 256 * 1024;
@@ -55,7 +59,7 @@ final class ClientInput implements PausedUploads.Backlog {
 
     private boolean isPaused;
 
-    /// Whether new input goes to `ahead`. [#poll] is called for as long as this is true.
+    /// Whether new input goes to `ahead`. [#poll] is called for as long as this is true, or a close may be hidden.
     private boolean isBackedUp;
 
     private long waitingSinceNanos;
@@ -125,6 +129,7 @@ final class ClientInput implements PausedUploads.Backlog {
         session.endOfBurst(client);
         if (isBackedUp && used > 0) {
             waitingSinceNanos = mainLoop.nanos();
+            closeWatch.ranRequest(waitingSinceNanos);
         }
         return used;
     }
@@ -233,39 +238,27 @@ final class ClientInput implements PausedUploads.Backlog {
     }
 
     private void limitReading(Client client) {
-        long now = mainLoop.nanos();
         boolean isWaiting = isBackedUp && isSlowed(client);
-        if (isWaiting && hasWaitedUnread(now)) {
-            closeWatch.mayHaveClosed();
+        if (isWaiting) {
+            suspectCloseAfter(SHORT_WAIT_NANOS);
         }
-        boolean reads = !isBackedUp || (isWaiting && readsAhead(client, now));
-        closeWatch.reads(reads, now);
-        session.readMore(reads, StopReason.BACKED_UP);
+        session.readMore(!isBackedUp || (isWaiting && readsAhead(client)), StopReason.BACKED_UP);
     }
 
-    /// Megabytes of earlier input delay a write on Redis too, so only a long wait counts behind them.
-    private boolean hasWaitedUnread(long nowNanos) {
-        long since = nowNanos - (ahead.bytes() < LATE_READ_AHEAD_BYTES ? SHORT_WAIT_NANOS : LONG_WAIT_NANOS);
-        return since - waitingSinceNanos >= 0 && closeWatch.isStoppedSince(since);
-    }
-
-    private boolean readsAhead(Client client, long nowNanos) {
+    private boolean readsAhead(Client client) {
         if (client.holdReason() == HoldReason.CLOSE_CHECK) {
-            return ahead.takesMore(MAX_THROTTLED_CHECK_BYTES) || !uploads.wouldDelay(CloseWatch.MAX_IN_TRANSIT_BYTES);
+            return ahead.takesMore(MAX_CHECK_BYTES) || uploads.mayOverdraw(this, CloseWatch.MAX_IN_TRANSIT_BYTES);
         }
         int earlyBytes = uploads.isCrowded() ? EARLY_READ_AHEAD_BYTES : 0;
-        return ahead.takesMore(nowNanos - waitingSinceNanos >= LONG_WAIT_NANOS ? LATE_READ_AHEAD_BYTES : earlyBytes);
-    }
-
-    /// See [Connection#mayHideClose].
-    boolean mayHideClose() {
-        return closeWatch.mayHideClose(mainLoop.nanos());
+        return ahead.takesMore(
+                mainLoop.nanos() - waitingSinceNanos >= LONG_WAIT_NANOS ? LATE_READ_AHEAD_BYTES : earlyBytes);
     }
 
     @Override
     public boolean isDue() {
         Client client = session.client();
-        return client != null
+        return isBackedUp
+                && client != null
                 && !session.isClosing()
                 && !client.isClosing()
                 && !isSlowed(client)
@@ -278,14 +271,20 @@ final class ClientInput implements PausedUploads.Backlog {
         if (client == null) {
             return false;
         }
-        closeWatch.advance(mainLoop.nanos());
+        closeWatch.endOfIteration(mainLoop.nanos());
         runAhead(client);
         if (ahead.isEmpty() && isDue()) {
             isBackedUp = false;
             session.markUnflushed();
         }
+        if (ahead.takesMore(MAX_CHECK_BYTES) || !(isSlowed(client) || isDue())) {
+            uploads.endOverdraft(this);
+        }
         limitReading(client);
-        return isBackedUp;
+        if (!isBackedUp && !waits(client) && pending.length() == 0 && session.isReadingOn()) {
+            client.endWaitIfSending();
+        }
+        return isBackedUp || closeWatch.mayHideClose();
     }
 
     private void runAhead(Client client) {
@@ -294,6 +293,27 @@ final class ClientInput implements PausedUploads.Backlog {
             append(client, piece);
             piece.release();
         }
+    }
+
+    // ---- Watching for a hidden close
+
+    /// Must be called when reading from the socket stops or goes on.
+    void readingChanged(boolean isOn) {
+        suspectCloseAfter(LONG_WAIT_NANOS);
+        closeWatch.reads(isOn, mainLoop.nanos());
+        if (isOn) {
+            uploads.add(this);
+        }
+    }
+
+    /// See [Connection#mayHideClose].
+    boolean mayHideClose() {
+        suspectCloseAfter(LONG_WAIT_NANOS);
+        return closeWatch.mayHideClose();
+    }
+
+    private void suspectCloseAfter(long waitNanos) {
+        closeWatch.suspectAfter(waitNanos + ahead.bytes() * REDIS_NANOS_PER_BYTE, mainLoop.nanos());
     }
 
     // ---- The buffered input

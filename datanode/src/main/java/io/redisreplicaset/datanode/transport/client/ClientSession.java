@@ -125,6 +125,10 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         }
     }
 
+    boolean isReadingOn() {
+        return readSwitch.isOn();
+    }
+
     boolean runsLongScript() {
         return readSwitch.isOffFor(StopReason.LONG_SCRIPT);
     }
@@ -460,7 +464,14 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         if (why == StopReason.NO_MEMORY && client != null) {
             input.setPaused(client, !enabled);
         } else if (ctx != null) {
+            boolean wasOn = readSwitch.isOn();
             readSwitch.setReading(ctx.channel(), enabled, why);
+            if (readSwitch.isOn() != wasOn) {
+                input.readingChanged(!wasOn);
+            }
+        }
+        if (!enabled && why == StopReason.HELD_REPLIES && client != null) {
+            sessions.clients().beginsToWait(client);
         }
         if (enabled && why == StopReason.LONG_SCRIPT) {
             mainLoop.tasks().execute(() -> {

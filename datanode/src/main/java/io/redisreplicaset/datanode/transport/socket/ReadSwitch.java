@@ -19,6 +19,10 @@ public final class ReadSwitch {
         }
     }
 
+    public boolean isOn() {
+        return reasons.isEmpty();
+    }
+
     public boolean isOffFor(StopReason why) {
         return reasons.contains(why);
     }

@@ -247,6 +247,102 @@ final class ClientSessionTest {
         assertThat(loader.received()).isEqualTo("+OK\r\n".repeat(200));
     }
 
+    @Test
+    void the_rest_of_an_abandoned_pipeline_does_not_replace_a_write_that_waited_with_it_for_a_replica() {
+        finish();
+        node.core.writePath().backPressure().limit(0, false);
+        Peer impatient = connect().sendPages(1000, 5000);
+        impatient.sendsFin = true;
+        run();
+        other.send("SET page new");
+
+        node.core.writePath().backPressure().limit(Long.MAX_VALUE, false);
+        run();
+
+        assertThat(other.received()).isEqualTo("+OK");
+        assertThat(other.send("GETRANGE page 0 2")).contains("new");
+        assertThat(impatient.received()).startsWith("+OK\r\n-ERR this write and later commands did not run");
+    }
+
+    @Test
+    void a_write_that_is_abandoned_behind_a_large_reply_that_awaits_a_quorum_does_not_replace_a_later_write() {
+        finish();
+        other.send("SET large " + "v".repeat(2 * MIB));
+        node.core.writePath().replyGate().on(true);
+        Peer impatient = connect().send("INCR", "n").send("GET", "large");
+        run();
+        impatient.send("SET", "page", "old").sendsFin = true;
+        run();
+        other.send("SET page new");
+
+        node.core.writePath().replyGate().on(false);
+        run();
+
+        assertThat(other.received()).isEqualTo("+OK");
+        assertThat(other.send("GET page")).contains("new");
+    }
+
+    @Test
+    void a_stall_of_the_main_thread_does_not_end_a_close_check() {
+        Peer impatient = connect().sendPages(1_500_000, 20);
+        impatient.sendsFin = true;
+        run();
+        overtake();
+        node.advanceTime(1000);
+        node.advanceTime(1000);
+
+        finish();
+
+        assertAbandoned(impatient);
+    }
+
+    @Test
+    void a_close_check_ends_although_its_client_keeps_sending() {
+        Peer steady = connect().sendPages(1_500_000, 1);
+        run(5);
+        overtake();
+        memory.endSnapshot();
+        node.core.memoryLimits().use().process(() -> 0);
+
+        for (int i = 0; i < 230; i++) {
+            steady.sendPages(20_000, 1);
+            run(1);
+        }
+
+        assertThat(steady.received()).startsWith("+OK");
+    }
+
+    @Test
+    void close_checks_without_disk_space_take_memory_one_at_a_time() {
+        disk.isFull = true;
+        List<Peer> loaders = List.of(connect(), connect(), connect());
+        loaders.forEach(loader -> loader.sendPages(500_000, 70));
+        run();
+        overtake();
+        memory.endSnapshot();
+        node.core.memoryLimits().use().process(() -> 0);
+
+        for (int i = 0; i < 300; i++) {
+            loaders.forEach(Peer::transmit);
+            assertThat(node.sessions.clients().queryBufferBudget().takenBytes()).isLessThan(40L * MIB);
+            node.advanceTime(10);
+        }
+
+        assertThat(loaders).extracting(Peer::received).containsOnly("+OK\r\n".repeat(70));
+    }
+
+    @Test
+    void a_wait_that_has_ended_does_not_count_against_a_later_write() {
+        Peer client = connect().sendPages(1_500_000, 1);
+        run(5);
+        finish();
+        assertThat(other.send("SET page new")).isEqualTo("+OK");
+
+        client.send("SET", "k", "v").transmit();
+
+        assertThat(client.received()).isEqualTo("+OK\r\n+OK\r\n");
+    }
+
     private void overtake() {
         node.core.memoryLimits().writeThrottle().ignoreSnapshot();
         assertThat(other.send("SET page new")).isEqualTo("+OK");
