@@ -135,8 +135,7 @@ public final class PausedUploads {
     }
 
     /// Whether the backlog may read `bytes` beyond its usual bound, into memory if the disk refuses them. Only one may
-    /// at
-    /// a time, and only if writes of that size would run, so that the space is soon free again.
+    /// at a time, and only if writes of that size would run, so that the space is soon free again.
     public boolean mayOverdraw(Backlog backlog, long bytes) {
         if (throttle.wouldHold(bytes) || backPressure.holdsLarge(bytes)) {
             return false;
