@@ -9,6 +9,7 @@ import io.redisreplicaset.datanode.command.client.Transaction;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.limits.WriteThrottle;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.propagation.BackPressure;
 import io.redisreplicaset.datanode.engine.propagation.WritePath;
@@ -106,10 +107,12 @@ public final class HoldRules {
         if (mayThrottle && memoryLimits.outputBudget().postpones(client, flags.isData())) {
             return HoldReason.OUTPUT;
         }
+        WriteThrottle throttle = memoryLimits.writeThrottle();
         if (mayThrottle
                 && mayWrite(flags)
                 && !client.isControl()
-                && memoryLimits.writeThrottle().holds(client, request)) {
+                && (throttle.holds(client, request)
+                        || (flags.has(CommandFlag.DENYOOM) && throttle.holdsForEviction(request)))) {
             return HoldReason.MEMORY;
         }
         BackPressure backPressure = writePath.backPressure();

@@ -4,6 +4,7 @@ import io.redisreplicaset.datanode.command.LatencyMonitor;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.limits.EvictionDemand;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.limits.WriteThrottle;
@@ -36,7 +37,9 @@ public final class Eviction {
     private static final long MAX_UNSENT_BYTES = 1 << 20;
 
     private final MemoryUse use;
+    private final BooleanSupplier isOverLimit;
     private final WriteThrottle throttle;
+    private final EvictionDemand demand;
     private final ReplicationStream stream;
     private final BooleanSupplier isLoading;
     private final Keyspace keyspace;
@@ -66,7 +69,9 @@ public final class Eviction {
             EnginePorts ports,
             PauseGate pause) {
         this.use = memoryLimits.use();
+        this.isOverLimit = use::isOverLimit;
         this.throttle = memoryLimits.writeThrottle();
+        this.demand = throttle.demand();
         this.stream = writePath.stream();
         this.isLoading = dataset.state()::isLoading;
         this.keyspace = dataset.keyspace();
@@ -98,12 +103,20 @@ public final class Eviction {
                 && !pause.isPaused(clock.unixMillis());
     }
 
-    /// Evicts keys until memory is within `maxmemory` or the time budget is spent. Call only between requests, because
-    /// it propagates all buffered writes.
+    /// Evicts keys until memory is within `maxmemory` and the [EvictionDemand] is met, or the time budget is spent.
+    /// Call only between requests, because it propagates all buffered writes.
     ///
     /// @return false if memory is over the limit and no key is evictable
     public boolean evictIfNeeded() {
-        return evictDownTo(0);
+        boolean hasMemory = evictDownTo(0);
+        if (demand.isUnmet() && !isBehind && !(mayEvict() && evict(0, demand::isUnmet))) {
+            demand.exhausted();
+        }
+        return hasMemory;
+    }
+
+    private boolean mayEvict() {
+        return !deletionsSuspended.getAsBoolean() && !settings.isOn(Directives.IMPORT_MODE);
     }
 
     /// Like [#evictIfNeeded], but leaves an earlier excess to the event loop. A whole time budget for each command
@@ -117,8 +130,7 @@ public final class Eviction {
         boolean hasMemory = true;
         isBehind = false;
         if (use.isOverLimit()) {
-            hasMemory =
-                    deletionsSuspended.getAsBoolean() || (!settings.isOn(Directives.IMPORT_MODE) && evict(enoughBytes));
+            hasMemory = mayEvict() ? evict(enoughBytes, isOverLimit) : deletionsSuspended.getAsBoolean();
             use.full(!hasMemory);
             stats.excess(use.isOverLimit(), clock.nanos());
         } else if (stats.isInExcess()) {
@@ -133,12 +145,15 @@ public final class Eviction {
     /// Eviction pauses while data is loading. It also pauses while replicas lag, because more DELs could get them
     /// disconnected. That second pause is skipped if a write is waiting for memory.
     public boolean hasPendingWork() {
-        return isBehind
-                && (stream.allocatedBytes() <= stream.capacityBytes() + MAX_UNSENT_BYTES || throttle.hasHeldWrite())
+        return ((isBehind && mayAddToStream()) || (demand.isUnmet() && !deletions.mustPause()))
                 && !isLoading.getAsBoolean();
     }
 
-    private boolean evict(long enoughBytes) {
+    private boolean mayAddToStream() {
+        return stream.allocatedBytes() <= stream.capacityBytes() + MAX_UNSENT_BYTES || throttle.hasHeldWrite();
+    }
+
+    private boolean evict(long enoughBytes, BooleanSupplier isNeeded) {
         EvictionPolicy present = EvictionPolicy.of(settings.get(Directives.MAX_MEMORY_POLICY));
         if (present != policy) {
             policy = present;
@@ -149,19 +164,19 @@ public final class Eviction {
         long deadline = began + timeBudgetNanos(settings.getLong(Directives.EVICTION_TENACITY));
         boolean found = true;
         do {
-            for (int i = 0; i < KEYS_PER_BATCH && found && shouldContinue(); i++) {
+            for (int i = 0; i < KEYS_PER_BATCH && found && shouldContinue(isNeeded); i++) {
                 found = freeSomething(samples);
             }
             reachedBytes = use.countedBytes();
-        } while (found && shouldContinue() && reachedBytes > enoughBytes && clock.nanos() - deadline < 0);
-        isBehind = found && shouldContinue();
+        } while (found && shouldContinue(isNeeded) && reachedBytes > enoughBytes && clock.nanos() - deadline < 0);
+        isBehind = found && shouldContinue(isOverLimit);
         latency.took(LatencyMonitor.EVICTION, clock.nanos() - began, clock.unixMillis());
         return found;
     }
 
     /// Whether to keep evicting. Client writes wait too while eviction pauses for the AOF or a snapshot.
-    private boolean shouldContinue() {
-        return use.isOverLimit() && !deletions.mustPause();
+    private boolean shouldContinue(BooleanSupplier isNeeded) {
+        return isNeeded.getAsBoolean() && !deletions.mustPause();
     }
 
     /// The time budget for a `maxmemory-eviction-tenacity`, as in Redis: 0.5 ms by default, unlimited at 100.

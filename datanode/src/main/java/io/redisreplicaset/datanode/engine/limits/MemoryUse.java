@@ -10,6 +10,7 @@ import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.port.ProcessMemory;
 import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
 import io.redisreplicaset.datanode.keyspace.Database;
+import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.linux.KernelMemory;
 import io.redisreplicaset.datanode.memory.Memory;
@@ -144,6 +145,11 @@ public final class MemoryUse {
     /// The value of the `maxmemory` directive; 0 if it is not set.
     public long configuredBytes() {
         return settings.getLong(Directives.MAX_MEMORY);
+    }
+
+    /// Whether `maxmemory-policy` allows eviction.
+    boolean evictsKeys() {
+        return EvictionPolicy.of(settings.get(Directives.MAX_MEMORY_POLICY)) != EvictionPolicy.NOEVICTION;
     }
 
     /// The container's memory limit; 0 without one.

@@ -17,9 +17,11 @@ public final class WriteThrottle {
     private final MemoryUse use;
     private final Keyspace keyspace;
     private final Memory memory;
+    private final EvictionDemand demand;
 
     private boolean isEvicting;
     private boolean hasHeldWrite;
+    private boolean hasEvictedForUpload;
     private @Nullable SnapshotThrottle snapshot;
     private long snapshotDelays;
     private Runnable onSnapshotBegan = () -> {};
@@ -28,6 +30,11 @@ public final class WriteThrottle {
         this.use = use;
         this.keyspace = keyspace;
         this.memory = keyspace.memory();
+        this.demand = new EvictionDemand(use, memory);
+    }
+
+    public EvictionDemand demand() {
+        return demand;
     }
 
     /// Records whether eviction is still freeing memory.
@@ -115,6 +122,11 @@ public final class WriteThrottle {
                 || (isReclaiming() && waitsForReclaim(request.argumentBytes()));
     }
 
+    /// Whether a write that adds to the data set must wait until keys are evicted for it.
+    public boolean holdsForEviction(Request request) {
+        return demand.holds(request.argumentBytes(), 0);
+    }
+
     /// Whether a write of this size would wait. Unlike [#holds], this records no delay.
     boolean wouldHold(long bytes) {
         return (memory.hasSnapshot() && snapshot != null && !snapshot.admits(bytes, use.spareBytes()))
@@ -146,8 +158,18 @@ public final class WriteThrottle {
 
     boolean holdsUpload(int length) {
         long bytes = peakBytes(length);
-        return memory.hasSnapshot()
-                ? waitsForSnapshot(bytes)
-                : keyspace.isCompacting() && use.isDefragUrgent() && use.spareBytes() < bytes;
+        if (memory.hasSnapshot()) {
+            return waitsForSnapshot(bytes);
+        }
+        if (demand.holds(length, length)) {
+            hasEvictedForUpload = true;
+            return true;
+        }
+        if (hasEvictedForUpload && use.spareBytes() < bytes) {
+            // Evicted keys leave fragmented memory, which a large argument cannot use.
+            keyspace.beginCompaction(true);
+        }
+        hasEvictedForUpload = false;
+        return keyspace.isCompacting() && use.isDefragUrgent() && use.spareBytes() < bytes;
     }
 }
