@@ -114,6 +114,11 @@ public interface Connection {
         return false;
     }
 
+    /// Whether input that was read ahead during a wait has yet to run.
+    default boolean isBackedUp() {
+        return false;
+    }
+
     /// Whether the client may have closed during a recent wait, behind input that has not been read yet.
     default boolean mayHideClose() {
         return false;

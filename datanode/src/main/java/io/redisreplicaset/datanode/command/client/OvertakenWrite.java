@@ -36,7 +36,10 @@ public final class OvertakenWrite {
     /// Must be called when a request has been answered, or the client has become idle. The wait is remembered if the
     /// client has closed or may have, because the rest of its pipeline has waited too.
     public void endWaitIfSending(Connection connection) {
-        if (expectedWrites != NOT_WAITING && !connection.mayHideClose() && !connection.hasInputEnded()) {
+        if (expectedWrites != NOT_WAITING
+                && !connection.isBackedUp()
+                && !connection.mayHideClose()
+                && !connection.hasInputEnded()) {
             expectedWrites = NOT_WAITING;
         }
     }

@@ -137,13 +137,15 @@ public final class PausedUploads {
     /// Whether the backlog may read `bytes` beyond its usual bound, into memory if the disk refuses them. Only one may
     /// at a time, and only if writes of that size would run, so that the space is soon free again.
     public boolean mayOverdraw(Backlog backlog, long bytes) {
-        if (throttle.wouldHold(bytes) || backPressure.holdsLarge(bytes)) {
-            return false;
-        }
-        if (overdrawn == null) {
+        if (overdrawn == null && !throttle.wouldHold(bytes) && !backPressure.holdsLarge(bytes)) {
             overdrawn = backlog;
         }
         return backlog.equals(overdrawn);
+    }
+
+    /// Whether a backlog is beyond its bound. A snapshot that began now would make it wait, and overdraw further.
+    public boolean isOverdrawn() {
+        return overdrawn != null;
     }
 
     public void endOverdraft(Backlog backlog) {

@@ -210,8 +210,8 @@ public final class SnapshotScheduler implements EventLoopTask {
         isReserved = enabled;
     }
 
-    /// Whether to let defragmentation, or the transfer of a large value, finish first. A snapshot cannot get their
-    /// memory back, so writes might have to wait from its start to its end.
+    /// Whether to let defragmentation, or the transfer of a large value or pipeline, finish first. A snapshot cannot
+    /// get their memory back, so writes might have to wait from its start to its end.
     ///
     /// Both limits count from the same moment, so that the two causes cannot delay a snapshot in turns forever.
     boolean awaitsMemory(long nowNanos) {
@@ -223,7 +223,10 @@ public final class SnapshotScheduler implements EventLoopTask {
         if (needsDefrag()) {
             return MAX_DEFRAG_WAIT_NANOS;
         }
-        return memoryLimits.use().isShortDuringTransfer() ? MAX_TRANSFER_WAIT_NANOS : 0;
+        return memoryLimits.use().isShortDuringTransfer()
+                        || memoryLimits.uploads().isOverdrawn()
+                ? MAX_TRANSFER_WAIT_NANOS
+                : 0;
     }
 
     /// See [SaveCooldown].

@@ -64,6 +64,10 @@ final class ClientInput implements PausedUploads.Backlog {
 
     private long waitingSinceNanos;
 
+    /// How much may be read while `ahead` drains: half of what has run. The backlog then shrinks, but the client's
+    /// sends make progress, and its close comes into view.
+    private long drainCreditBytes;
+
     ClientInput(ClientSession session, Sessions sessions, MainEventLoop mainLoop) {
         this.session = session;
         this.sessions = sessions;
@@ -83,6 +87,7 @@ final class ClientInput implements PausedUploads.Backlog {
     boolean receive(Client client, ByteBuf bytes) {
         closeWatch.received(bytes.readableBytes());
         if (isBackedUp) {
+            drainCreditBytes -= bytes.readableBytes();
             ahead.addLast(bytes, mainLoop.scratch());
             enforceLimits(client);
             return true;
@@ -168,7 +173,7 @@ final class ClientInput implements PausedUploads.Backlog {
                 && (!isUnauthenticated || budget.hasForUnauthenticated(size))) {
             return true;
         }
-        if (client != null && !session.isClosing()) {
+        if (client != null && !session.isClosing() && !client.isClosing()) {
             sessions.limitReport().closed(client, pending.length() + size);
             if (client.heldBytes() == 0 && !waits(client)) {
                 session.sendError(
@@ -242,7 +247,8 @@ final class ClientInput implements PausedUploads.Backlog {
         if (isWaiting) {
             suspectCloseAfter(SHORT_WAIT_NANOS);
         }
-        session.readMore(!isBackedUp || (isWaiting && readsAhead(client)), StopReason.BACKED_UP);
+        drainCreditBytes = isDue() ? Math.min(drainCreditBytes, Connection.MAX_BYTES_AHEAD) : 0;
+        session.readMore(!isBackedUp || (isWaiting ? readsAhead(client) : drainCreditBytes > 0), StopReason.BACKED_UP);
     }
 
     private boolean readsAhead(Client client) {
@@ -290,6 +296,8 @@ final class ClientInput implements PausedUploads.Backlog {
     private void runAhead(Client client) {
         for (int i = 0; i < MAX_PIECES_PER_ITERATION && !ahead.isEmpty() && isDue(); i++) {
             ByteBuf piece = ahead.removeFirst();
+            // If the disk refuses input, only freed heap earns credit.
+            drainCreditBytes += (ahead.heapBytes() == 0 ? piece.readableBytes() : ReadAhead.heapBytesOf(piece)) / 2;
             append(client, piece);
             piece.release();
         }
@@ -304,6 +312,10 @@ final class ClientInput implements PausedUploads.Backlog {
         if (isOn) {
             uploads.add(this);
         }
+    }
+
+    boolean isBackedUp() {
+        return isBackedUp;
     }
 
     /// See [Connection#mayHideClose].

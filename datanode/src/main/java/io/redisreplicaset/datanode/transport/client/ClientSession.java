@@ -419,6 +419,11 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     }
 
     @Override
+    public boolean isBackedUp() {
+        return input.isBackedUp();
+    }
+
+    @Override
     public boolean mayHideClose() {
         return !readSwitch.hasEnded() && input.mayHideClose();
     }

@@ -15,6 +15,7 @@ import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.engine.Sessions;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
@@ -341,6 +342,43 @@ final class ClientSessionTest {
         client.send("SET", "k", "v").transmit();
 
         assertThat(client.received()).isEqualTo("+OK\r\n+OK\r\n");
+    }
+
+    @Test
+    void a_client_that_closes_while_its_backlog_runs_does_not_replace_a_later_write() {
+        Peer impatient = connect().sendPages(500_000, 90);
+        run();
+        overtake();
+        memory.endSnapshot();
+        node.core.memoryLimits().use().process(() -> 0);
+        run(25);
+        assertThat(impatient.received()).startsWith("+OK");
+
+        impatient.sendsFin = true;
+        run(5);
+        assertThat(other.send("SET page new")).isEqualTo("+OK");
+        run(100);
+
+        assertThat(other.send("GETRANGE page 0 2")).contains("new");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"allkeys-lru, 15, +OK", "allkeys-lru, 40, +OK", "volatile-lru, 15, -OOM", "noeviction, 15, -OOM"})
+    void a_full_cache_evicts_keys_for_a_large_write(String policy, int mib, String expected) {
+        finish();
+        other.send("CONFIG SET maxmemory-policy " + policy);
+        MemoryUse use = node.core.memoryLimits().use();
+        String value = "v".repeat(4000);
+        for (int i = 0; use.countedBytes() < use.maxBytes() - MIB; i++) {
+            other.send("SET", "k" + i, value);
+        }
+
+        Peer writer = connect().sendPages(mib * MIB, 1);
+        run(100);
+
+        assertThat(writer.received()).startsWith(expected);
+        assertThat(use.countedBytes()).isBetween(use.maxBytes() - 2 * MIB, use.maxBytes());
+        assertThat(other.send("SET small v")).isEqualTo("+OK");
     }
 
     private void overtake() {
