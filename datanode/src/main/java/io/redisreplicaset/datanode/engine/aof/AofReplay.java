@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A crash can leave an incomplete write at the end of the last file. It is cut off if `aof-load-truncated` is on. In a
 /// replica set, the same applies to final disk blocks that a power loss left unwritten. Any other corruption fails the
-/// load and leaves the files unchanged.
+/// load and leaves the files unchanged. So does a gap between two files ([AofContinuity]) on a member; a standalone
+/// server loads such files as Redis does, but takes no replication position from them.
 final class AofReplay {
     /// Thrown if the AOF cannot be loaded.
     static final class Failure extends Exception {
@@ -46,10 +47,7 @@ final class AofReplay {
     private int index;
     private long bytesBefore;
     private @Nullable PartReplay present;
-
-    /// The replication ID and offset reached by the AOF files loaded so far.
-    private Optional<AofCommitRecord> commitRecord = Optional.empty();
-
+    private AofContinuity continuity = new AofContinuity();
     private boolean hasSkippedCommands;
 
     /// Starts the replay. Clients get -LOADING until the caller clears the loading state.
@@ -85,9 +83,9 @@ final class AofReplay {
         dataset.keyspace().endCommand();
     }
 
-    /// The replication position of the loaded data; empty if the AOF has none or a failed command was skipped.
+    /// The replication position of the loaded data; empty if the AOF has none, or if writes before it are missing.
     Optional<AofCommitRecord> commitRecord() {
-        return hasSkippedCommands ? Optional.empty() : commitRecord;
+        return hasSkippedCommands ? Optional.empty() : continuity.position();
     }
 
     /// Loads for one time slice.
@@ -123,15 +121,25 @@ final class AofReplay {
             index++;
             bytesBefore += part.bytes();
             hasSkippedCommands |= replay.hasSkippedCommands();
-            ended(part, read, read.lastCommit().or(replay::preambleCommitRecord).or(() -> commitRecord));
+            Optional<String> gap = continuity.add(part, replay.preambleCommitRecord(), read);
+            if (gap.isPresent()) {
+                handleGap(part, gap.get());
+            }
+            ended(part, read);
         }
         return false;
     }
 
-    private void ended(AofPart part, CommandReader read, Optional<AofCommitRecord> last) throws IOException, Failure {
-        commitRecord = read.hasUncommittedCommands() ? Optional.empty() : last;
-        boolean isOfSet = file.ports.isMember()
-                && last.filter(known -> !known.marker().isEmpty()).isPresent();
+    private void handleGap(AofPart part, String why) throws Failure {
+        String what = "The append only file " + part.name() + " does not continue the files before it: " + why;
+        if (file.ports.isMember()) {
+            throw new Failure(what + ". Replace this data node's volume", false);
+        }
+        env.log().warning(what + ". Keys may be missing, and replication needs a full sync");
+    }
+
+    private void ended(AofPart part, CommandReader read) throws IOException, Failure {
+        boolean isOfSet = file.ports.isMember() && continuity.isOfSet();
         // A node in a replica set must know its exact replication offset. The AOF stores the offset only once per batch
         // of commands, so such a node discards the whole incomplete batch.
         long validBytes = isOfSet ? read.committedOffset() : read.completeOffset();
@@ -163,6 +171,7 @@ final class AofReplay {
         parts = listParts(file);
         index = 0;
         bytesBefore = 0;
+        continuity = new AofContinuity();
         dropData();
     }
 

@@ -47,6 +47,7 @@ public final class CommandReader {
     private long completeOffset;
     private long committedOffset;
     private @Nullable AofCommitRecord commitRecord;
+    private @Nullable AofCommitRecord openingRecord;
     private boolean isInTransaction;
     private boolean hasUncommitted;
 
@@ -155,6 +156,9 @@ public final class CommandReader {
         AofCommitRecord found = commitReader.annotation(buffer, at, lineEnd + 1 - at, offset);
         pass(lineEnd + 1 - at);
         if (found != null) {
+            if (commitRecord == null && !hasUncommitted) {
+                openingRecord = found;
+            }
             commitRecord = found;
             committedOffset = offset;
             hasUncommitted = false;
@@ -229,6 +233,11 @@ public final class CommandReader {
     /// the first command.
     public long committedOffset() {
         return committedOffset;
+    }
+
+    /// The replication position at which the file begins: its first commit record, if no command precedes that.
+    public Optional<AofCommitRecord> openingCommit() {
+        return Optional.ofNullable(openingRecord);
     }
 
     public Optional<AofCommitRecord> lastCommit() {

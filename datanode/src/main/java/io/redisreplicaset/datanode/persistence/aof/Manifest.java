@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 public record Manifest(Optional<Part> base, List<Part> increments, List<Part> replaced) {
     public static final Manifest NONE = new Manifest(Optional.empty(), List.of(), List.of());
 
-    private static final String INCREMENT = ".incr.aof";
+    public static final String RDB_BASE = ".base.rdb";
+    public static final String INCREMENT = ".incr.aof";
 
     /// One file of a multi-part AOF.
     ///
@@ -38,7 +39,7 @@ public record Manifest(Optional<Part> base, List<Part> increments, List<Part> re
     /// @param stem the `appendfilename` setting
     public Part nextBase(String stem, boolean isSnapshot) {
         long sequence = base.map(Part::sequence).orElse(0L) + 1;
-        return new Part(stem + "." + sequence + (isSnapshot ? ".base.rdb" : ".base.aof"), sequence);
+        return new Part(stem + "." + sequence + (isSnapshot ? RDB_BASE : ".base.aof"), sequence);
     }
 
     public Part nextIncrement(String stem) {

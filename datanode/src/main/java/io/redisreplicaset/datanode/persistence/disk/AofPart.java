@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.persistence.disk;
 
+import io.redisreplicaset.datanode.persistence.aof.Manifest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -28,6 +29,14 @@ public record AofPart(Path directory, String name, long bytes, long writtenBytes
         } catch (IOException refused) {
             throw new IOException(name + " can't be read: " + DiskErrorText.of(refused), refused);
         }
+    }
+
+    public boolean isNamedAsRdbBase() {
+        return name.endsWith(Manifest.RDB_BASE);
+    }
+
+    public boolean isNamedAsIncrement() {
+        return name.endsWith(Manifest.INCREMENT);
     }
 
     /// Reads the file from `offset` to its end, and passes each chunk to `taker`. The calling thread waits for the
