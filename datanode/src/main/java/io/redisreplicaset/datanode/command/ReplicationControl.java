@@ -9,6 +9,11 @@ public interface ReplicationControl {
     /// Whether this node replicates from another node, or is configured to.
     boolean isReplica();
 
+    /// Whether HELLO and the CLUSTER subcommands present this node as a master.
+    default boolean claimsMaster() {
+        return !isReplica();
+    }
+
     /// Whether this node generates its own replication stream, as a master does. Only such a node deletes expired keys.
     boolean producesStream();
 

@@ -18,6 +18,10 @@ import java.util.Optional;
 /// reads no clock either: `nowNanos` is monotonic time since process start. Mutable, and main thread only.
 public final class NodeMembership {
     private static final WriteVerdict EXECUTE = new WriteVerdict.Execute();
+    private static final String NOT_MASTER_READ =
+            "MASTERDOWN This node is not the master of its set, so it cannot serve a linearizable read";
+    private static final String YIELDED_READ =
+            "MASTERDOWN This set was cut over to another one, so it cannot serve a linearizable read";
 
     private final NodeState node;
     private final CoordinatorCommands commands;
@@ -242,6 +246,17 @@ public final class NodeMembership {
     /// because a successor may have newer data.
     public WriteVerdict readVerdict(long nowNanos) {
         return isOrWasMaster() ? node.mastership.readVerdict(nowNanos) : EXECUTE;
+    }
+
+    /// The error reply for a read under `linearizable-reads`; empty if the read may run. Only a master can confirm a
+    /// read with a quorum, and that proves nothing once another set takes the writes. A replica's reads are not
+    /// linearizable, so it serves only clients that connected to its own address.
+    public Optional<String> refusalOfLinearizableRead(boolean asksForMaster) {
+        return switch (node.role()) {
+            case MASTER -> source.hasYielded() ? Optional.of(YIELDED_READ) : Optional.empty();
+            case REPLICA -> asksForMaster ? Optional.of(NOT_MASTER_READ) : Optional.empty();
+            case JOINING, FENCED -> Optional.of(NOT_MASTER_READ);
+        };
     }
 
     /// Returns where to send a client that wants the master. A master that cannot reach a majority does not offer

@@ -15,11 +15,13 @@ import io.redisreplicaset.datanode.engine.port.DataGate;
 import io.redisreplicaset.datanode.engine.port.ServerState;
 import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
 import io.redisreplicaset.datanode.engine.propagation.BackPressure;
+import io.redisreplicaset.datanode.engine.propagation.ReadBarrier;
 import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.engine.state.LoadProgress;
 import io.redisreplicaset.datanode.membership.WriteVerdict;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.script.ScriptCode;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -53,13 +55,21 @@ public final class Admission {
         this.writePath = writePath;
         this.now = serverState;
         this.access = access;
-        this.router = cluster.isEnabled() ? new SlotRouter(cluster, serverState) : null;
+        this.router =
+                cluster.isEnabled() ? new SlotRouter(cluster, () -> routesAsReplica(serverState, writePath)) : null;
         this.aofBuffer = writePath.aofBuffer();
         this.backPressure = writePath.backPressure();
         this.memoryUse = memoryLimits.use();
         this.pressure = memoryLimits.pressure();
         this.load = loadProgress;
         this.evictIfNeeded = evictIfNeeded;
+    }
+
+    /// With `linearizable-reads`, a replica also redirects while an election leaves it without an upstream. A cluster
+    /// client would take any other reply for the master's.
+    private static boolean routesAsReplica(ServerState server, WritePath writePath) {
+        return server.isReplica()
+                || (writePath.readBarrier().isEnabled() && server.gate().hasReplicaRole());
     }
 
     /// Checks that the command may run now.
@@ -292,6 +302,24 @@ public final class Admission {
         }
         if (isGated(client, nowNanos) && isRead(flags) && now.gate().awaitsData()) {
             throw ErrorReply.loading();
+        }
+        if (isGated(client, nowNanos) && writePath.readBarrier().isEnabled()) {
+            requireLinearizable(client, flags);
+        }
+    }
+
+    /// Rejects a read that the [ReadBarrier] cannot confirm, unless the client reads from a replica.
+    private void requireLinearizable(Client client, EffectiveFlags flags) {
+        if (!client.isOrdinary() || !ReadBarrier.revealsData(flags.spec())) {
+            return;
+        }
+        boolean asksForMaster = client.connection().asksForMaster();
+        Optional<String> refusal = now.gate().refusalOfLinearizableRead(asksForMaster);
+        if (refusal.isPresent()) {
+            if (asksForMaster) {
+                client.closeAfterReply();
+            }
+            throw new ErrorReply(refusal.get());
         }
     }
 

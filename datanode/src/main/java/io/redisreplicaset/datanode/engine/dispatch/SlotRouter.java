@@ -8,22 +8,22 @@ import io.redisreplicaset.datanode.command.cluster.ClusterErrors;
 import io.redisreplicaset.datanode.command.cluster.ClusterState;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
-import io.redisreplicaset.datanode.engine.port.ServerState;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.script.ScriptCode;
 import io.redisreplicaset.datanode.script.ScriptFlag;
 import io.redisreplicaset.datanode.slots.SlotSet;
+import java.util.function.BooleanSupplier;
 
 /// Decides in cluster mode whether a client's request runs on this node, waits, or is redirected. A request is routed
 /// again after every wait, and a transaction again at EXEC.
 final class SlotRouter {
     private final ClusterState cluster;
-    private final ServerState server;
+    private final BooleanSupplier isReplica;
     private final SlotFinder finder = new SlotFinder();
 
-    SlotRouter(ClusterState cluster, ServerState server) {
+    SlotRouter(ClusterState cluster, BooleanSupplier isReplica) {
         this.cluster = cluster;
-        this.server = server;
+        this.isReplica = isReplica;
     }
 
     /// Routes a request.
@@ -49,7 +49,7 @@ final class SlotRouter {
         }
         boolean isElsewhere = !cluster.serves(slot) || (redirectsToMaster(client) && !suitsReplica(client, flags));
         if (isElsewhere && !unsubscribes(flags)) {
-            throw cluster.redirect(client, slot, server.isReplica());
+            throw cluster.redirect(client, slot, isReplica.getAsBoolean());
         }
         return true;
     }
@@ -95,7 +95,7 @@ final class SlotRouter {
     /// treated as in an unsharded set instead: one that came through that address, and one that may not understand
     /// -MOVED.
     private boolean redirectsToMaster(Client client) {
-        return server.isReplica()
+        return isReplica.getAsBoolean()
                 && !client.connection().asksForMaster()
                 && (client.isReadOnly() || !cluster.isSingleShard());
     }

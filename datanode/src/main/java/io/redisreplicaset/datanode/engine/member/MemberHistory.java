@@ -58,6 +58,12 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
     }
 
     @Override
+    public boolean hasMasterRole() {
+        NodeMembership membership = machine.membershipIfLoaded();
+        return membership != null && membership.role() == Role.MASTER;
+    }
+
+    @Override
     public boolean isServingMaster() {
         NodeMembership membership = machine.membershipIfLoaded();
         return membership != null

@@ -65,6 +65,8 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
     /// @param mainThread runs a task on the main thread and wakes the event loop
     public record MemberDisk(MetaStore store, DiskWorker worker, Executor mainThread) {}
 
+    private static final String LOADING = "LOADING Redis is loading the dataset in memory";
+
     private final Environment env;
     private final Diagnostics diagnostics;
     private final Dataset dataset;
@@ -289,15 +291,25 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
     @Override
     public WriteVerdict verdict(long nowNanos) {
         NodeMembership membership = machine.membershipIfLoaded();
-        return membership == null
-                ? new WriteVerdict.Refuse("LOADING Redis is loading the dataset in memory")
-                : membership.writeVerdict(nowNanos);
+        return membership == null ? new WriteVerdict.Refuse(LOADING) : membership.writeVerdict(nowNanos);
     }
 
     @Override
     public WriteVerdict readVerdict(long nowNanos) {
         NodeMembership membership = machine.membershipIfLoaded();
         return membership == null ? new WriteVerdict.Execute() : membership.readVerdict(nowNanos);
+    }
+
+    @Override
+    public Optional<String> refusalOfLinearizableRead(boolean asksForMaster) {
+        NodeMembership membership = machine.membershipIfLoaded();
+        return membership == null ? Optional.of(LOADING) : membership.refusalOfLinearizableRead(asksForMaster);
+    }
+
+    @Override
+    public boolean hasReplicaRole() {
+        NodeMembership membership = machine.membershipIfLoaded();
+        return membership != null && membership.role() == Role.REPLICA;
     }
 
     @Override

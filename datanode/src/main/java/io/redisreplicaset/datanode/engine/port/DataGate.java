@@ -21,6 +21,18 @@ public interface DataGate {
     /// Decides whether a read runs, waits or is rejected while this node is not accepting writes.
     WriteVerdict readVerdict(long nowNanos);
 
+    /// The error reply for a read under `linearizable-reads`; empty if the read may run.
+    ///
+    /// @param asksForMaster whether the client connected to an address that leads to the master
+    default Optional<String> refusalOfLinearizableRead(boolean asksForMaster) {
+        return Optional.empty();
+    }
+
+    /// Whether this member has the role of a replica. It keeps that role while an election has closed its upstream.
+    default boolean hasReplicaRole() {
+        return false;
+    }
+
     /// Whether this member has yet to receive its set's data, so that a read would report existing keys as missing.
     default boolean awaitsData() {
         return false;

@@ -14,6 +14,11 @@ public interface SetMembership {
     /// replica set only the current master may. A demoted master that did so would diverge from the new one.
     boolean producesStream();
 
+    /// Whether this node is the master of a replica set, even one that is isolated or imports from a source.
+    default boolean hasMasterRole() {
+        return false;
+    }
+
     /// Whether this node is the master of a replica set, and has no sign that it is being replaced.
     default boolean isServingMaster() {
         return false;

@@ -42,6 +42,15 @@ public final class ReadBarrier {
         followsUpstream = condition;
     }
 
+    public boolean isEnabled() {
+        return isEnabled;
+    }
+
+    /// Whether the command's reply may depend on replicated data.
+    public static boolean revealsData(CommandSpec spec) {
+        return spec.isData() || UNFLAGGED_READS.contains(spec.name());
+    }
+
     private boolean isActive() {
         return isEnabled && !followsUpstream.getAsBoolean();
     }
@@ -49,7 +58,7 @@ public final class ReadBarrier {
     /// Whether the command's reply needs the barrier. Such a command advances the replication offset, so it must wait
     /// wherever writes are paused to keep that offset still.
     public boolean covers(CommandSpec spec) {
-        return isActive() && (spec.isData() || UNFLAGGED_READS.contains(spec.name()));
+        return isActive() && revealsData(spec);
     }
 
     /// Registers a reply that was just produced, and returns the offset that a quorum must reach before it is sent.

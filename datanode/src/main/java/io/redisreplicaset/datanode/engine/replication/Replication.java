@@ -290,6 +290,12 @@ public final class Replication
         return present != null && present.follower().isFollowing();
     }
 
+    /// With `linearizable-reads`, clients trust the reads of a master, so having no upstream is not enough.
+    @Override
+    public boolean claimsMaster() {
+        return writePath.readBarrier().isEnabled() ? ports.membership().hasMasterRole() : !isReplica();
+    }
+
     @Override
     public boolean producesStream() {
         return !isReplica() && ports.membership().producesStream();

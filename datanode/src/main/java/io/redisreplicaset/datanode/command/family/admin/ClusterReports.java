@@ -25,7 +25,7 @@ final class ClusterReports {
     private static ClusterTopology topology(Invocation in) {
         return ClusterTopology.of(
                 in.node().cluster(),
-                in.node().replication().isReplica(),
+                !in.node().replication().claimsMaster(),
                 in.client().isExternal());
     }
 

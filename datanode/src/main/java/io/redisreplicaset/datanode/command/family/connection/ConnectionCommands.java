@@ -205,7 +205,7 @@ public final class ConnectionCommands {
         String mode = in.node().cluster().isEnabled() ? "cluster" : "standalone";
         fields.text("mode", in.isAtSentinel() ? "sentinel" : mode);
         if (!in.isAtSentinel()) {
-            fields.text("role", in.node().replication().isReplica() ? "replica" : "master");
+            fields.text("role", in.node().replication().claimsMaster() ? "master" : "replica");
         }
         fields.field("modules").array(0);
         String zone = in.node().settings().get(Directives.AVAILABILITY_ZONE);
