@@ -13,7 +13,9 @@ from http.server import HTTPServer, SimpleHTTPRequestHandler
 from pathlib import Path
 
 TOOLCHAIN = Path(__file__).resolve().parents[1] / "toolchain"
-BASE_PROGRAMS = "awk bash curl dirname find grep gzip ln make mkdir mktemp mv rm sed sha256sum shasum tar".split()
+BASE_PROGRAMS = (
+    "awk bash curl dirname find grep gzip ln make mkdir mktemp mv readlink rm sed sha256sum shasum tar".split()
+)
 
 
 def write_program(path: Path, body: str = "") -> None:
@@ -26,6 +28,10 @@ def write_jdk(home: Path, java: str = "") -> None:
     write_program(home / "bin/java", java)
     write_program(home / "bin/javac")
     (home / "release").write_text('JAVA_VERSION="25.0.1"\n')
+
+
+def without_system_jdks(script: Path) -> str:
+    return re.sub(r" /(usr|opt|Library)/", " /nonexistent/", script.read_text())
 
 
 def rows(name: str) -> list[list[str]]:
@@ -56,7 +62,7 @@ class OnBareMachine(unittest.TestCase):
         shutil.copytree(TOOLCHAIN, self.home / "toolchain")
         (self.home / "toolchain/downloads").write_text("")
         finder = Path(shutil.copy(TOOLCHAIN.parent / "jdk25", self.home))
-        finder.write_text(re.sub(r" /(usr|opt|Library)/", " /nonexistent/", finder.read_text()))
+        finder.write_text(without_system_jdks(finder))
         self.set_platform("Linux", "x86_64")
         write_program(self.bin / "id", "echo 1000")
         for program in BASE_PROGRAMS:
@@ -157,6 +163,15 @@ class DownloadTest(OnBareMachine):
             self.assertIn(f"delete {home} and", self.expect(1, "toolchain/fetch jdk"))
             shutil.rmtree(home)
 
+    def test_an_old_maven_is_replaced_even_if_it_first_needs_the_fetched_jdk(self) -> None:
+        write_program(self.bin / "mvn", '[ -x "$JAVA_HOME/bin/java" ] && echo "Apache Maven 3.5.4"')
+        write_jdk(self.home / "jdk")
+        write_program(self.home / "maven/bin/mvn", 'echo "Apache Maven 3.9.16"')
+        self.offer("jdk", "Linux-x86_64")
+        self.offer("maven", "any")
+        self.expect(0, "toolchain/fetch jdk maven")
+        self.assertTrue((self.cache / "bin/mvn").exists())
+
     def test_a_platform_without_a_download_is_named(self) -> None:
         self.set_platform("FreeBSD", "amd64")
         self.assertRegex(self.expect(1, "toolchain/fetch jdk"), "FreeBSD-amd64.*JAVA25_HOME")
@@ -167,6 +182,29 @@ class ToolsTest(OnBareMachine):
         write_jdk(self.home / "elsewhere")
         write_program(self.bin / "java", 'echo "    java.home = $HOME/elsewhere" >&2')
         self.assertEqual(self.expect(0, "./jdk25"), f"{self.home}/elsewhere\n")
+
+    def path_with_jdk_behind_another_java(self) -> str:
+        write_program(self.bin / "java", 'echo "    java.home = $HOME/older" >&2')
+        write_jdk(self.home / "elsewhere", java='echo "    java.home = $HOME/elsewhere" >&2')
+        return f"{self.bin}::{self.home}/missing:{self.home}/elsewhere/bin"
+
+    def test_a_jdk_behind_another_java_on_the_path_is_found(self) -> None:
+        path = self.path_with_jdk_behind_another_java()
+        self.assertEqual(self.expect(0, "./jdk25", PATH=path), f"{self.home}/elsewhere\n")
+
+    def test_the_launchers_find_a_jdk_behind_another_java_on_the_path(self) -> None:
+        library = without_system_jdks(TOOLCHAIN.parent / "launcher/lib/launch.sh")
+        write_program(self.home / "launcher", f'{library}\nfind_java_25 && echo "$java_home"')
+        path = self.path_with_jdk_behind_another_java()
+        self.expect(1, "./launcher")
+        self.assertEqual(self.expect(0, "./launcher", PATH=path), f"{self.home.resolve()}/elsewhere\n")
+
+    def test_maven_counts_as_present_from_3_6_3_on(self) -> None:
+        too_old = ("2.2.1", "3.0.5", "3.5.4", "3.6.0", "3.6.2")
+        for version in (*too_old, "3.6.3", "3.8.1", "3.10.0", "4.0.0-rc-4"):
+            with self.subTest(version):
+                write_program(self.bin / "mvn", f"printf '\\033[1mApache Maven {version}\\033[m\\nJava version: 25'")
+                self.expect(int(version in too_old), "toolchain/fetch --check maven")
 
     def test_a_user_without_root_gets_one_command_for_all_packages(self) -> None:
         write_program(self.bin / "apt-get", ': >"$HOME/ran"')

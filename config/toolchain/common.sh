@@ -13,12 +13,19 @@ fail() {
 
 [[ $cache == /* ]] || fail "RRS_TOOLCHAIN_HOME: expected an absolute path, got '$cache'"
 
+# Whether Maven reports a version before 3.6.3, the minimum in pom.xml. It reports none on a machine without a JDK.
+is_maven_too_old() {
+  local version too_old='Apache Maven ([0-2]\.|3\.[0-5]\.|3\.6\.[0-2])'
+  version=$(JAVA_HOME=$("$here/../jdk25") mvn --batch-mode --version </dev/null)
+  [[ $version =~ $too_old ]]
+}
+
 # is_present TOOL: any other name than these is that of a program.
 is_present() {
   hash -r
   case $1 in
     jdk) "$here/../jdk25" ;;
-    maven) type -P mvn ;;
+    maven) type -P mvn && ! is_maven_too_old ;;
     python) python3 -c 'import sys; sys.exit(sys.version_info < (3, 10))' ;;
     venv) python3 -c 'import ensurepip, venv' ;;
     redis) type -P redis-server && type -P redis-cli ;;

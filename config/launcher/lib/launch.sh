@@ -17,9 +17,15 @@ find_java_25() {
     "${RRS_TOOLCHAIN_HOME:-${HOME:-}/.cache/rrs-toolchain}/jdk"; do
     is_java_25 "$java_home" && return 0
   done
-  java_home=$(command -v java) && java_home=$(readlink -f "$java_home") || return 1
-  java_home=${java_home%/bin/java}
-  is_java_25 "$java_home"
+  unsearched=${PATH:-}:
+  while [ -n "$unsearched" ]; do
+    path_entry=${unsearched%%:*} unsearched=${unsearched#*:}
+    [ -x "${path_entry:-.}/java" ] || continue
+    java_home=$(readlink -f "${path_entry:-.}/java") || continue
+    java_home=${java_home%/bin/java}
+    is_java_25 "$java_home" && return 0
+  done
+  return 1
 }
 
 # A JVM before 25.0.4 takes a cache whose jar has changed, and runs the old classes (JDK-8377932); and one that takes a
