@@ -14,15 +14,15 @@ import java.util.Optional;
 ///   new base        repl-offset 700
 ///   new increment   #RRS-AT:700 …      the opening record, before any command
 /// ```
-/// A member always has a position. A standalone server may have none at a rewrite, and later begins one under a new
-/// replication ID. Such a record, and a base of commands, cannot be compared with anything.
+/// A member has no position yet when it writes its first base. A standalone server may have none at any rewrite, and
+/// later begins one under a new replication ID. Such a base, and a base of commands, cannot be compared with anything.
 final class AofContinuity {
     private Optional<AofCommitRecord> last = Optional.empty();
     private boolean hasCommandsAfterLast;
     private Optional<String> emptiedBase = Optional.empty();
 
-    /// Whether the previous file is a base that no member writes: one of commands, or an AOF of Redis before 7.0.
-    private boolean followsForeignBase;
+    /// Whether the previous file is a base, or an AOF of Redis before 7.0.
+    private boolean followsBase;
 
     private boolean hasGap;
 
@@ -40,7 +40,7 @@ final class AofContinuity {
         if (part.bytes() == 0 && part.isNamedAsRdbBase()) {
             emptiedBase = Optional.of(part.name());
         }
-        followsForeignBase = !part.isNamedAsRdbBase() && !part.isNamedAsIncrement();
+        followsBase = !part.isNamedAsIncrement();
         hasCommandsAfterLast = read.hasUncommittedCommands() || (own.isEmpty() && hasCommandsAfterLast);
         // An opening record is fsynced before the manifest lists its file. A file without one may have lost writes.
         last = own.or(() -> last.map(AofContinuity::withoutAllAcks));
@@ -51,7 +51,7 @@ final class AofContinuity {
         boolean isOfSet = !opening.marker().isEmpty();
         AofCommitRecord before = last.orElse(null);
         if (before == null) {
-            return isOfSet && !followsForeignBase;
+            return isOfSet && !followsBase;
         }
         if (before.replicationId().equals(opening.replicationId())) {
             return hasCommandsAfterLast || opening.offset() != before.offset();

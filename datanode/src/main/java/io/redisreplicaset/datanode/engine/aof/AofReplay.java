@@ -133,7 +133,10 @@ final class AofReplay {
     private void handleGap(AofPart part, String why) throws Failure {
         String what = "The append only file " + part.name() + " does not continue the files before it: " + why;
         if (file.ports.isMember()) {
-            throw new Failure(what + ". Replace this data node's volume", false);
+            throw new Failure(
+                    what
+                            + ". If the set has a master, replace this data node's volume. Otherwise keep a copy of the files, and restore a backup",
+                    false);
         }
         env.log().warning(what + ". Keys may be missing, and replication needs a full sync");
     }

@@ -95,19 +95,6 @@ final class AofContinuityTest {
         assertMemberExits("INCR would run twice");
     }
 
-    @Test
-    void a_member_exits_if_its_base_is_from_before_it_joined() throws IOException {
-        byte[] withoutPosition =
-                Files.readAllBytes(AofNode.standalone(directory).part("1.base.rdb"));
-        AofNode first = AofNode.member(directory);
-        first.ask("SET a 1");
-        first.ask("BGREWRITEAOF");
-
-        Files.write(first.part("2.base.rdb"), withoutPosition);
-
-        assertMemberExits("the base has no position");
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"2.base.rdb", "2.incr.aof"})
     void a_member_exits_if_the_manifest_omits_an_earlier_file(String name) throws IOException {
