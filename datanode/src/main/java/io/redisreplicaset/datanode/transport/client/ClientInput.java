@@ -134,7 +134,9 @@ final class ClientInput implements PausedUploads.Backlog {
         session.endOfBurst(client);
         if (isBackedUp && used > 0) {
             waitingSinceNanos = mainLoop.nanos();
-            closeWatch.ranRequest(waitingSinceNanos);
+            if (client.replyMode() == Client.ReplyMode.ON) {
+                closeWatch.answered(waitingSinceNanos);
+            }
         }
         return used;
     }

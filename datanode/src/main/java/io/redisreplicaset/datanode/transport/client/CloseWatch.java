@@ -24,7 +24,7 @@ final class CloseWatch {
 
     private boolean isReading = true;
 
-    /// When reading stopped or a request last ran. A request gets a reply, which a closed socket answers with a reset.
+    /// When reading stopped, or the client last got a reply. A closed socket answers a reply with a reset.
     private long silentSinceNanos;
 
     private boolean mayHideClose;
@@ -41,7 +41,7 @@ final class CloseWatch {
         }
     }
 
-    void ranRequest(long nowNanos) {
+    void answered(long nowNanos) {
         silentSinceNanos = nowNanos;
     }
 

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.buffer.Spill;
+import io.redisreplicaset.datanode.command.client.Connection;
 import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ final class ReadAhead {
             int length = Math.min(bytes.readableBytes(), scratch.length);
             bytes.readBytes(scratch, 0, length);
             SharedBytes chunk = disk.store(scratch, 0, length);
-            if (chunk == null && !sender.mayBuffer(length, true)) {
+            if (chunk == null && !sender.mayBuffer(length, heapBytes < Connection.MAX_BYTES_AHEAD)) {
                 return;
             }
             pieces.addLast(counted(chunk == null ? Unpooled.copiedBuffer(scratch, 0, length) : viewOf(chunk), 1));
