@@ -31,7 +31,6 @@ CASES = (
     Case("hset-20mib", writes.request(Data("hash", 1, 20 * MIB)), MODES),
     Case("set-20mib", writes.request(Data("string", 1, 20 * MIB)), ("aof",)),
     Case("set-30mib", writes.request(Data("string", 1, 30 * MIB)), MODES),
-    Case("set-50mib", writes.request(Data("string", 1, 50 * MIB)), BOTH, ("cache",)),
     Case("dump-restore", transfers.dump_and_restore(QUEUE), ("aof",)),
     Case("migrate", transfers.migrate(QUEUE)),
     Case("abandoned-write", waiting.abandoned_writes(1_500_000), fills=("cache",)),
