@@ -85,7 +85,7 @@ final class Cron {
         }
         info.sample(nowNanos);
         hasTicked = true;
-        eviction.evictIfNeeded();
+        eviction.tick();
         reclaimer.tick(nowNanos);
         expireCycle.runCycle(nowNanos);
         for (EventLoopTask part : tasks) {

@@ -5,7 +5,6 @@ import io.redisreplicaset.datanode.engine.clients.WaitingClients;
 import io.redisreplicaset.datanode.engine.dispatch.Dispatcher;
 import io.redisreplicaset.datanode.engine.expiry.MemoryReclaimer;
 import io.redisreplicaset.datanode.engine.limits.ClientEviction;
-import io.redisreplicaset.datanode.engine.limits.EvictionDemand;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.port.EnginePorts;
@@ -71,12 +70,10 @@ public final class Scheduler {
         for (EventLoopTask part : ports.tasks()) {
             part.endOfIteration(now);
         }
-        EvictionDemand demand = memoryLimits.writeThrottle().demand();
-        demand.beginRound();
+        memoryLimits.writeThrottle().demand().forget();
         waiting.serve(now);
         memoryLimits.uploads().resume();
         waiting.unblocked().resumeAll();
-        demand.endRound();
         if (waiting.parked().hasAckWaiters()) {
             flushStream();
         }

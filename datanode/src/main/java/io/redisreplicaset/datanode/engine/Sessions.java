@@ -7,6 +7,7 @@ import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.client.Connection;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.clients.ClientHandoff;
@@ -15,6 +16,7 @@ import io.redisreplicaset.datanode.engine.clients.SerializedSession;
 import io.redisreplicaset.datanode.engine.clients.WaitingClients;
 import io.redisreplicaset.datanode.engine.dispatch.CommandFailures;
 import io.redisreplicaset.datanode.engine.dispatch.Monitors;
+import io.redisreplicaset.datanode.engine.limits.EvictionDemand.Storage;
 import io.redisreplicaset.datanode.engine.limits.LimitReport;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
@@ -155,6 +157,21 @@ public final class Sessions {
         Command command = node.commands().find(request);
         return command != null
                 && (command.spec().has(CommandFlag.WRITE) || command.spec().has(CommandFlag.RUNS_SCRIPT));
+    }
+
+    /// How the request's command, judged by its name alone, would store the large argument at `index`.
+    public Storage storageOf(Client client, Request request, int index) {
+        Command command = node.commands().find(request);
+        if (command == null) {
+            return Storage.NONE;
+        }
+        CommandSpec spec = command.spec();
+        boolean stores = (spec.has(CommandFlag.DENYOOM) || spec.has(CommandFlag.RUNS_SCRIPT))
+                && (client.user().isUnrestricted() || client.user().denial(spec.name(), request, List.of()) == null);
+        if (!stores) {
+            return Storage.NONE;
+        }
+        return spec.acceptsOffHeapAt(index) ? Storage.AS_RECEIVED : Storage.COPIED;
     }
 
     public void log(String line) {

@@ -132,6 +132,10 @@ public final class CommandSpec {
                 .allMatch(details.offHeapAt());
     }
 
+    public boolean acceptsOffHeapAt(int index) {
+        return details.offHeapAt().test(index);
+    }
+
     /// Whether the command may hold a heap copy of all its arguments.
     public boolean copiesArguments() {
         return details.copiesArguments();

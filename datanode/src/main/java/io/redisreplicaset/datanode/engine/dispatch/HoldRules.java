@@ -107,12 +107,7 @@ public final class HoldRules {
         if (mayThrottle && memoryLimits.outputBudget().postpones(client, flags.isData())) {
             return HoldReason.OUTPUT;
         }
-        WriteThrottle throttle = memoryLimits.writeThrottle();
-        if (mayThrottle
-                && mayWrite(flags)
-                && !client.isControl()
-                && (throttle.holds(client, request)
-                        || (flags.has(CommandFlag.DENYOOM) && throttle.holdsForEviction(request)))) {
+        if (mayThrottle && !client.isControl() && waitsForMemory(client, flags, request)) {
             return HoldReason.MEMORY;
         }
         BackPressure backPressure = writePath.backPressure();
@@ -130,6 +125,17 @@ public final class HoldRules {
         return !scriptYield.isPossible() && mayYield(client, flags) && !flags.isQueued()
                 ? HoldReason.SCRIPT_START
                 : null;
+    }
+
+    private boolean waitsForMemory(Client client, EffectiveFlags flags, Request request) {
+        WriteThrottle throttle = memoryLimits.writeThrottle();
+        if (mayWrite(flags) && throttle.holds(client, request)) {
+            return true;
+        }
+        // EXEC is refused before it could wait, so keys are evicted while its commands are queued.
+        Transaction transaction = client.transaction();
+        long queuedBytes = transaction == null ? 0 : transaction.addedBytes();
+        return flags.spec().has(CommandFlag.DENYOOM) && throttle.demand().holds(queuedBytes + request.argumentBytes());
     }
 
     /// Whether the request may have to serve other connections while it runs: during a long script, or a rollback.

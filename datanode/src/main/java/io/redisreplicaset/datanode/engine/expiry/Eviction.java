@@ -37,7 +37,6 @@ public final class Eviction {
     private static final long MAX_UNSENT_BYTES = 1 << 20;
 
     private final MemoryUse use;
-    private final BooleanSupplier isOverLimit;
     private final WriteThrottle throttle;
     private final EvictionDemand demand;
     private final ReplicationStream stream;
@@ -69,7 +68,6 @@ public final class Eviction {
             EnginePorts ports,
             PauseGate pause) {
         this.use = memoryLimits.use();
-        this.isOverLimit = use::isOverLimit;
         this.throttle = memoryLimits.writeThrottle();
         this.demand = throttle.demand();
         this.stream = writePath.stream();
@@ -108,15 +106,13 @@ public final class Eviction {
     ///
     /// @return false if memory is over the limit and no key is evictable
     public boolean evictIfNeeded() {
-        boolean hasMemory = evictDownTo(0);
-        if (demand.isUnmet() && !isBehind && !(mayEvict() && evict(0, demand::isUnmet))) {
-            demand.exhausted();
-        }
-        return hasMemory;
+        return evictDownTo(0);
     }
 
-    private boolean mayEvict() {
-        return !deletionsSuspended.getAsBoolean() && !settings.isOn(Directives.IMPORT_MODE);
+    /// The periodic [#evictIfNeeded], which also retries for waiting writes after it has found nothing to evict.
+    public void tick() {
+        demand.exhausted(false);
+        evictIfNeeded();
     }
 
     /// Like [#evictIfNeeded], but leaves an earlier excess to the event loop. A whole time budget for each command
@@ -129,8 +125,11 @@ public final class Eviction {
     private boolean evictDownTo(long enoughBytes) {
         boolean hasMemory = true;
         isBehind = false;
-        if (use.isOverLimit()) {
-            hasMemory = mayEvict() ? evict(enoughBytes, isOverLimit) : deletionsSuspended.getAsBoolean();
+        if (use.isOverLimitWith(demand.bytes())) {
+            boolean isSuspended = deletionsSuspended.getAsBoolean();
+            boolean found = !isSuspended && !settings.isOn(Directives.IMPORT_MODE) && evict(enoughBytes);
+            demand.exhausted(!found);
+            hasMemory = found || isSuspended || !use.isOverLimit();
             use.full(!hasMemory);
             stats.excess(use.isOverLimit(), clock.nanos());
         } else if (stats.isInExcess()) {
@@ -145,15 +144,14 @@ public final class Eviction {
     /// Eviction pauses while data is loading. It also pauses while replicas lag, because more DELs could get them
     /// disconnected. That second pause is skipped if a write is waiting for memory.
     public boolean hasPendingWork() {
-        return ((isBehind && mayAddToStream()) || (demand.isUnmet() && !deletions.mustPause()))
-                && !isLoading.getAsBoolean();
+        return (demand.bytes() > 0 ? shouldContinue() : isBehind && mayAddToStream()) && !isLoading.getAsBoolean();
     }
 
     private boolean mayAddToStream() {
         return stream.allocatedBytes() <= stream.capacityBytes() + MAX_UNSENT_BYTES || throttle.hasHeldWrite();
     }
 
-    private boolean evict(long enoughBytes, BooleanSupplier isNeeded) {
+    private boolean evict(long enoughBytes) {
         EvictionPolicy present = EvictionPolicy.of(settings.get(Directives.MAX_MEMORY_POLICY));
         if (present != policy) {
             policy = present;
@@ -164,19 +162,19 @@ public final class Eviction {
         long deadline = began + timeBudgetNanos(settings.getLong(Directives.EVICTION_TENACITY));
         boolean found = true;
         do {
-            for (int i = 0; i < KEYS_PER_BATCH && found && shouldContinue(isNeeded); i++) {
+            for (int i = 0; i < KEYS_PER_BATCH && found && shouldContinue(); i++) {
                 found = freeSomething(samples);
             }
             reachedBytes = use.countedBytes();
-        } while (found && shouldContinue(isNeeded) && reachedBytes > enoughBytes && clock.nanos() - deadline < 0);
-        isBehind = found && shouldContinue(isOverLimit);
+        } while (found && shouldContinue() && reachedBytes > enoughBytes && clock.nanos() - deadline < 0);
+        isBehind = found && shouldContinue();
         latency.took(LatencyMonitor.EVICTION, clock.nanos() - began, clock.unixMillis());
         return found;
     }
 
     /// Whether to keep evicting. Client writes wait too while eviction pauses for the AOF or a snapshot.
-    private boolean shouldContinue(BooleanSupplier isNeeded) {
-        return isNeeded.getAsBoolean() && !deletions.mustPause();
+    private boolean shouldContinue() {
+        return use.isOverLimitWith(demand.bytes()) && !deletions.mustPause();
     }
 
     /// The time budget for a `maxmemory-eviction-tenacity`, as in Redis: 0.5 ms by default, unlimited at 100.

@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine.limits;
 
-import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
+import java.util.function.BooleanSupplier;
 
 /// The space below `maxmemory` that waiting writes need. Most writes run first, and keys are evicted afterwards. A
 /// write that is too large for that waits until eviction has freed its size. Redis evicts as much, because it counts
@@ -8,59 +9,97 @@ import io.redisreplicaset.datanode.memory.Memory;
 ///
 /// Each waiting write renews the demand in every event-loop iteration, so none is left behind when its client goes.
 public final class EvictionDemand {
+    /// Eviction frees this much more, so that the writes before a waiting one cannot take its space again.
+    private static final long SLACK_BYTES = 1 << 20;
+
+    /// How a command stores a large argument.
+    public enum Storage {
+        NONE,
+        AS_RECEIVED,
+        COPIED
+    }
+
     private final MemoryUse use;
-    private final Memory memory;
+    private final Keyspace keyspace;
     private long wantedBytes;
     private boolean isExhausted;
 
-    EvictionDemand(MemoryUse use, Memory memory) {
+    EvictionDemand(MemoryUse use, Keyspace keyspace) {
         this.use = use;
-        this.memory = memory;
+        this.keyspace = keyspace;
     }
 
-    /// Whether a write of this size must wait for eviction. If so, that is demanded.
-    ///
-    /// @param freeBytes the free memory that the write needs
-    boolean holds(long bytes, long freeBytes) {
+    /// Whether a write that adds `bytes` to the data set must wait for eviction. If so, that is demanded.
+    public boolean holds(long bytes) {
+        return holds(bytes, 0);
+    }
+
+    /// Returns the condition under which a large argument must wait before it is received. It also waits for
+    /// defragmentation, because it cannot use the fragmented memory that evicted keys leave.
+    BooleanSupplier forUpload(int length, Storage storage) {
+        long freeBytes = storage == Storage.COPIED ? 2L * length : length;
+        // A stored element must leave memory for a copy: see MemoryBudget.bytesBesideElement.
+        long bytes = Math.max(length, freeBytes + use.maxBytes() - use.budget().loadBytes() + marginBytes());
+        return new BooleanSupplier() {
+            private boolean hasEvicted;
+            private boolean defragments;
+
+            @Override
+            public boolean getAsBoolean() {
+                if (storage == Storage.NONE || keyspace.memory().hasSnapshot()) {
+                    return false;
+                }
+                if (holds(bytes, freeBytes)) {
+                    hasEvicted = true;
+                    return true;
+                }
+                if (hasEvicted && !defragments && !isFree(freeBytes)) {
+                    defragments = true;
+                    keyspace.beginCompaction(true);
+                }
+                return defragments && keyspace.isCompacting() && !isFree(freeBytes);
+            }
+        };
+    }
+
+    private boolean holds(long bytes, long freeBytes) {
         boolean holds = bytes >= SnapshotThrottle.LARGE_BYTES
-                && bytes < use.maxBytes()
+                && bytes + SLACK_BYTES < use.maxBytes()
                 && !isExhausted
-                && exceedsMaxMemory(bytes)
-                && !fitsAboveMaxMemory(bytes, freeBytes)
+                && use.isOverLimitWith(bytes)
+                && !(isBelowCeilingWith(bytes) && isFree(freeBytes))
                 && use.evictsKeys();
         if (holds) {
-            wantedBytes = Math.max(wantedBytes, bytes);
+            wantedBytes = Math.max(wantedBytes, bytes + SLACK_BYTES);
         }
         return holds;
     }
 
-    private boolean exceedsMaxMemory(long bytes) {
-        return use.countedBytes() + bytes > use.maxBytes();
+    private boolean isBelowCeilingWith(long bytes) {
+        return keyspace.memory().compactedBytes() + bytes + marginBytes() / 2
+                <= use.budget().ceilingBytes();
     }
 
-    private boolean fitsAboveMaxMemory(long bytes, long freeBytes) {
-        long marginBytes = use.budget().marginBytes();
-        return memory.compactedBytes() + bytes + marginBytes / 2 <= use.budget().ceilingBytes()
-                && (freeBytes == 0 || use.freeBytes() >= freeBytes + marginBytes);
+    private boolean isFree(long bytes) {
+        return bytes == 0 || use.freeBytes() >= bytes + marginBytes();
     }
 
-    /// Whether eviction has more to free for the waiting writes.
-    public boolean isUnmet() {
-        return wantedBytes > 0 && !isExhausted && exceedsMaxMemory(wantedBytes);
+    private long marginBytes() {
+        return use.budget().marginBytes();
     }
 
-    /// Records that no key can be evicted now, which releases the waiting writes.
-    public void exhausted() {
-        isExhausted = true;
+    /// How far eviction must go below its usual limit.
+    public long bytes() {
+        return isExhausted ? 0 : wantedBytes;
+    }
+
+    /// Records whether eviction has found nothing to evict, which releases the waiting writes.
+    public void exhausted(boolean value) {
+        isExhausted = value;
     }
 
     /// Must be called before the waiting writes are checked.
-    public void beginRound() {
+    public void forget() {
         wantedBytes = 0;
-    }
-
-    /// Must be called after the waiting writes are checked.
-    public void endRound() {
-        isExhausted = false;
     }
 }

@@ -198,7 +198,12 @@ public final class MemoryUse {
     /// Whether memory use is so high that keys must be evicted or writes rejected. Space that large values have
     /// allocated but not filled counts as used, since defragmentation cannot free it.
     public boolean isOverLimit() {
-        return countedBytes() > maxBytes || memory.compactedBytes() > dataLimitBytes();
+        return isOverLimitWith(0);
+    }
+
+    /// Whether [#isOverLimit] would be true with `moreBytes` of data.
+    public boolean isOverLimitWith(long moreBytes) {
+        return countedBytes() + moreBytes > maxBytes || memory.compactedBytes() + moreBytes > dataLimitBytes();
     }
 
     private long dataLimitBytes() {

@@ -69,14 +69,16 @@ public final class PausedUploads {
         this.clock = clock;
     }
 
-    /// Pauses the client if its large argument must wait: for a snapshot, for defragmentation, for a replica, or for
-    /// other clients to read their replies.
-    public boolean pauses(Client client, int length) {
+    /// Pauses the client if its large argument must wait: for a snapshot, for eviction or defragmentation, for a
+    /// replica, or for other clients to read their replies.
+    public boolean pauses(Client client, int length, EvictionDemand.Storage storage) {
         long deadlineNanos = clock.nanos() + (client.equals(resuming) ? 0 : MAX_WAIT_FOR_READERS_NANOS);
         pressure.findReadersFor(length);
+        BooleanSupplier awaitsEviction = throttle.demand().forUpload(length, storage);
         return pausesWhile(
                 client,
-                () -> throttle.holdsUpload(length)
+                () -> awaitsEviction.getAsBoolean()
+                        || throttle.holdsUpload(length)
                         || awaitsReplica(length)
                         || (clock.nanos() - deadlineNanos < 0 && pressure.awaitsReaders(length)));
     }

@@ -21,7 +21,6 @@ public final class WriteThrottle {
 
     private boolean isEvicting;
     private boolean hasHeldWrite;
-    private boolean hasEvictedForUpload;
     private @Nullable SnapshotThrottle snapshot;
     private long snapshotDelays;
     private Runnable onSnapshotBegan = () -> {};
@@ -30,7 +29,7 @@ public final class WriteThrottle {
         this.use = use;
         this.keyspace = keyspace;
         this.memory = keyspace.memory();
-        this.demand = new EvictionDemand(use, memory);
+        this.demand = new EvictionDemand(use, keyspace);
     }
 
     public EvictionDemand demand() {
@@ -122,11 +121,6 @@ public final class WriteThrottle {
                 || (isReclaiming() && waitsForReclaim(request.argumentBytes()));
     }
 
-    /// Whether a write that adds to the data set must wait until keys are evicted for it.
-    public boolean holdsForEviction(Request request) {
-        return demand.holds(request.argumentBytes(), 0);
-    }
-
     /// Whether a write of this size would wait. Unlike [#holds], this records no delay.
     boolean wouldHold(long bytes) {
         return (memory.hasSnapshot() && snapshot != null && !snapshot.admits(bytes, use.spareBytes()))
@@ -158,18 +152,8 @@ public final class WriteThrottle {
 
     boolean holdsUpload(int length) {
         long bytes = peakBytes(length);
-        if (memory.hasSnapshot()) {
-            return waitsForSnapshot(bytes);
-        }
-        if (demand.holds(length, length)) {
-            hasEvictedForUpload = true;
-            return true;
-        }
-        if (hasEvictedForUpload && use.spareBytes() < bytes) {
-            // Evicted keys leave fragmented memory, which a large argument cannot use.
-            keyspace.beginCompaction(true);
-        }
-        hasEvictedForUpload = false;
-        return keyspace.isCompacting() && use.isDefragUrgent() && use.spareBytes() < bytes;
+        return memory.hasSnapshot()
+                ? waitsForSnapshot(bytes)
+                : keyspace.isCompacting() && use.isDefragUrgent() && use.spareBytes() < bytes;
     }
 }

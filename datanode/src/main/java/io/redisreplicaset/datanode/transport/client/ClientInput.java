@@ -156,7 +156,7 @@ final class ClientInput implements PausedUploads.Backlog {
 
     private boolean pausesUpload(int length) {
         Client client = session.client();
-        return client != null && uploads.pauses(client, length);
+        return client != null && uploads.pauses(client, length, runner.storageOfArgument(client));
     }
 
     void setPaused(Client client, boolean value) {
@@ -249,7 +249,7 @@ final class ClientInput implements PausedUploads.Backlog {
         if (isWaiting) {
             suspectCloseAfter(SHORT_WAIT_NANOS);
         }
-        drainCreditBytes = isDue() ? Math.min(drainCreditBytes, Connection.MAX_BYTES_AHEAD) : 0;
+        drainCreditBytes = isWaiting ? 0 : Math.min(drainCreditBytes, isDue() ? Connection.MAX_BYTES_AHEAD : 0);
         session.readMore(!isBackedUp || (isWaiting ? readsAhead(client) : drainCreditBytes > 0), StopReason.BACKED_UP);
     }
 

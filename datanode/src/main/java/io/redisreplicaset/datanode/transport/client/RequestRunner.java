@@ -5,6 +5,7 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.Sessions;
+import io.redisreplicaset.datanode.engine.limits.EvictionDemand.Storage;
 import io.redisreplicaset.datanode.engine.limits.PausedUploads;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RequestBatch;
@@ -12,6 +13,7 @@ import io.redisreplicaset.datanode.resp.RequestParser;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Parses a client's input and has the engine run the requests, until the input ends or the client has to wait.
 ///
@@ -26,6 +28,9 @@ final class RequestRunner {
 
     /// The buffer position of the next request.
     private int at;
+
+    /// The buffer of the running [RequestParser#parse] call; null outside one.
+    private byte @Nullable [] parsing;
 
     RequestRunner(Sessions sessions, MainEventLoop mainLoop, RequestParser parser, BooleanSupplier isClosing) {
         this.sessions = sessions;
@@ -80,7 +85,7 @@ final class RequestRunner {
 
     private boolean parseAndRun(Client client, byte[] buffer, int to, boolean mayPause) {
         parser.limits(settings.getLong(Directives.PROTO_MAX_BULK_BYTES), client.isAuthenticated());
-        boolean isComplete = parser.parse(buffer, at, to);
+        boolean isComplete = parse(buffer, to);
         if (mayPause && pausesWrite(client, buffer, to, isComplete)) {
             parser.reset();
             return false;
@@ -92,6 +97,23 @@ final class RequestRunner {
         boolean shouldContinue = execute(client, parser.request());
         parser.releaseRequest();
         return shouldContinue;
+    }
+
+    private boolean parse(byte[] buffer, int to) {
+        parsing = buffer;
+        try {
+            return parser.parse(buffer, at, to);
+        } finally {
+            parsing = null;
+        }
+    }
+
+    /// How the large argument that the parser has just reached would be stored.
+    Storage storageOfArgument(Client client) {
+        int index = parser.parsedArguments();
+        return parsing == null || index == 0
+                ? Storage.NONE
+                : sessions.storageOf(client, Request.of(parser.parsedName(parsing, at)), index);
     }
 
     /// Whether the request at [#at] must wait unparsed.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.limits.EvictionDemand.Storage;
 import io.redisreplicaset.datanode.engine.port.ProcessMemory;
 import io.redisreplicaset.datanode.memory.Memory;
 import java.util.List;
@@ -103,7 +104,8 @@ final class MemoryPressureTest {
     void a_client_with_unread_replies_is_evicted_for_a_large_write() {
         liveBytes = 60 * MIB;
         large.connection.pendingBytes = 24 * MIB;
-        assertThat(node.sessions.uploads().pauses(writer.client(), 20 * MIB)).isTrue();
+        assertThat(node.sessions.uploads().pauses(writer.client(), 20 * MIB, Storage.AS_RECEIVED))
+                .isTrue();
         node.advanceTime(1100);
         assertThat(writer.connection.isRead()).isTrue();
 
@@ -116,7 +118,7 @@ final class MemoryPressureTest {
     void a_large_write_waits_a_limited_time_for_a_client_that_keeps_reading_and_does_not_evict_it() {
         liveBytes = 60 * MIB;
         large.connection.pendingBytes = 24 * MIB;
-        boolean waits = node.sessions.uploads().pauses(writer.client(), 20 * MIB);
+        boolean waits = node.sessions.uploads().pauses(writer.client(), 20 * MIB, Storage.AS_RECEIVED);
         for (int second = 1; second <= 11; second++) {
             large.connection.pendingBytes -= 1000;
             node.advanceTime(1000);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.limits.EvictionDemand.Storage;
 import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
 import io.redisreplicaset.datanode.engine.limits.UpstreamThrottle;
 import io.redisreplicaset.datanode.memory.Memory;
@@ -211,7 +212,8 @@ final class SnapshotUnderLoadTest {
     void reading_a_large_request_pauses_until_memory_is_available() {
         fillAndBegin("SET key", VALUE);
 
-        assertThat(node.sessions.uploads().pauses(writer.client(), MIB)).isTrue();
+        assertThat(node.sessions.uploads().pauses(writer.client(), MIB, Storage.AS_RECEIVED))
+                .isTrue();
         saveBlock();
         assertThat(writer.connection.isRead()).isFalse();
 
@@ -225,7 +227,8 @@ final class SnapshotUnderLoadTest {
         overwriteKeys(35);
         passTime(2000);
 
-        assertThat(node.sessions.uploads().pauses(writer.client(), MIB)).isTrue();
+        assertThat(node.sessions.uploads().pauses(writer.client(), MIB, Storage.AS_RECEIVED))
+                .isTrue();
         assertThat(node.client().send("SETRANGE large 3000000 x")).startsWith("-OOM");
 
         assertFinishes();
