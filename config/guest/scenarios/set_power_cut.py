@@ -15,6 +15,7 @@ from guest.scenarios import Options
 from lib.resp import Connection
 from lib.rrs_local import RrsLocal, manifest_of, node_port
 
+IN_SHORT_FORM = True
 NAME = "set"
 *MEMBER_DISKS, OPERATOR_DISK = DISKS
 # Most of a round is the startup of JVMs.
