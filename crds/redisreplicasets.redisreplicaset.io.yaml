@@ -3377,6 +3377,21 @@ spec:
                 required:
                 - writeQuorum
                 type: object
+              unreplicatedWrites:
+                description: "Acknowledged writes that a write quorum of the voters may lack, until the master has replicated them: after an accepted data loss, or during a change of durability."
+                properties:
+                  async:
+                    description: "Whether an Async master may have acknowledged writes during a change of durability. A failover then reports a possible loss, as in Async."
+                    type: boolean
+                  epoch:
+                    description: "Epoch of the data with which a master of new voters was chosen, or 0. An election whose winner lacks that data is a data loss."
+                    format: int64
+                    type: integer
+                  offset:
+                    description: Replication offset of that data.
+                    format: int64
+                    type: integer
+                type: object
               updatedReplicas:
                 description: Number of pods that have the revision.
                 format: int32

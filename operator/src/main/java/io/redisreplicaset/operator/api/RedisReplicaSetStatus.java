@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The status of a replica set. The operator writes it only when it has changed.
 ///
-/// Failover depends on the fields from `epoch` to `lastDataLoss`, and on `updatingTo` and `durability`. Every update of
-/// those checks the resourceVersion. The other fields are informational.
+/// Failover depends on the fields from `epoch` to `lastDataLoss`, and on `updatingTo`, `durability`, `permitLimit` and
+/// `unreplicatedWrites`. Every update of those checks the resourceVersion. The other fields are informational.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record RedisReplicaSetStatus(
@@ -140,7 +140,12 @@ public record RedisReplicaSetStatus(
         @JsonPropertyDescription("The time of the data that was restored from spec.bootstrap.fromArchive.")
         @JsonFormat(shape = JsonFormat.Shape.STRING)
         @Nullable
-        Instant restoredTo)
+        Instant restoredTo,
+
+        @JsonPropertyDescription("Acknowledged writes that a write quorum of the voters may lack, until the master has"
+                + " replicated them: after an accepted data loss, or during a change of durability.")
+        @Nullable
+        UnreplicatedWritesStatus unreplicatedWrites)
         implements SetStatus {
 
     /// The limit of `status.nodes`: twice the maximum replica count, because nodes being removed are listed too.
@@ -285,6 +290,78 @@ public record RedisReplicaSetStatus(
                 acceptedSpec,
                 null,
                 null,
+                null);
+    }
+
+    /// Convenience constructor for a status without `unreplicatedWrites`.
+    public RedisReplicaSetStatus(
+            long observedGeneration,
+            @Nullable Phase phase,
+            @Nullable String phaseReason,
+            int replicas,
+            int readyReplicas,
+            @Nullable String selector,
+            long epoch,
+            long targetedEpoch,
+            long rootEpoch,
+            @Nullable String master,
+            @Nullable String masterNodeId,
+            long masterEpoch,
+            @Nullable Instant masterSince,
+            @Nullable VoterGroupStatus voters,
+            @Nullable VoterGroupStatus unfinishedVoters,
+            @Nullable FailoverStatus failover,
+            @Nullable LastFailoverStatus lastFailover,
+            int failovers,
+            @Nullable LastDataLossStatus lastDataLoss,
+            @Nullable String image,
+            @Nullable String revision,
+            @Nullable String updatingTo,
+            int updatedReplicas,
+            @Nullable Durability durability,
+            @Nullable TlsStatus tls,
+            @Nullable SourceStatus source,
+            List<DataNodeStatus> nodes,
+            List<SetCondition> conditions,
+            @Nullable ResourcesSpec defaultResources,
+            @Nullable AcceptedSpecStatus acceptedSpec,
+            @Nullable Long permitLimit,
+            @Nullable ArchiveStatus archive,
+            @Nullable Instant restoredTo) {
+        this(
+                observedGeneration,
+                phase,
+                phaseReason,
+                replicas,
+                readyReplicas,
+                selector,
+                epoch,
+                targetedEpoch,
+                rootEpoch,
+                master,
+                masterNodeId,
+                masterEpoch,
+                masterSince,
+                voters,
+                unfinishedVoters,
+                failover,
+                lastFailover,
+                failovers,
+                lastDataLoss,
+                image,
+                revision,
+                updatingTo,
+                updatedReplicas,
+                durability,
+                tls,
+                source,
+                nodes,
+                conditions,
+                defaultResources,
+                acceptedSpec,
+                permitLimit,
+                archive,
+                restoredTo,
                 null);
     }
 

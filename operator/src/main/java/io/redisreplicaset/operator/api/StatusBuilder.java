@@ -34,6 +34,7 @@ public final class StatusBuilder {
     private @Nullable ResourcesSpec defaultResources;
     private @Nullable AcceptedSpecStatus acceptedSpec;
     private @Nullable Long permitLimit;
+    private @Nullable UnreplicatedWritesStatus unreplicatedWrites;
     private @Nullable ArchiveStatus archive;
     private @Nullable Instant restoredTo;
     private int updatedReplicas;
@@ -71,6 +72,7 @@ public final class StatusBuilder {
         defaultResources = from.defaultResources();
         acceptedSpec = from.acceptedSpec();
         permitLimit = from.permitLimit();
+        unreplicatedWrites = from.unreplicatedWrites();
         archive = from.archive();
         restoredTo = from.restoredTo();
         updatedReplicas = from.updatedReplicas();
@@ -120,6 +122,11 @@ public final class StatusBuilder {
 
     public StatusBuilder restoredTo(@Nullable Instant value) {
         restoredTo = value;
+        return this;
+    }
+
+    public StatusBuilder unreplicatedWrites(@Nullable UnreplicatedWritesStatus value) {
+        unreplicatedWrites = value;
         return this;
     }
 
@@ -288,6 +295,7 @@ public final class StatusBuilder {
                 acceptedSpec,
                 permitLimit,
                 archive,
-                restoredTo);
+                restoredTo,
+                unreplicatedWrites);
     }
 }

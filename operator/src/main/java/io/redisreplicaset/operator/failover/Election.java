@@ -263,7 +263,12 @@ final class Election {
                 .map(Voter::nodeId)
                 .collect(Collectors.toSet());
         boolean latestMaster = new LastWriters(view, voters).latestMasterPromised();
-        return new ElectionRule(view.durability(), intact, voters.keySet(), gone, latestMaster);
+        Optional<HistoryPosition> missing = view.record()
+                .unreplicated()
+                .inherited()
+                .filter(inherited -> voters.values().stream()
+                        .allMatch(voter -> voter.position().compareTo(inherited) < 0));
+        return new ElectionRule(view.durability(), intact, voters.keySet(), gone, latestMaster, missing);
     }
 
     private static boolean allAreEmpty(Map<String, Candidate> voters) {
@@ -334,9 +339,10 @@ final class Election {
                     isOverdue && own.size() > 1);
         }
         VoterGroup votersToBe = votersToBe(best.get(), eligible.keySet());
-        // In the quorum modes, winning proves that no acknowledged write is lost. In Async only the last master can.
+        // Winning proves that no write of a quorum mode is lost. For an Async write, only the last master can.
+        boolean mayBeAsync = view.mayHaveAsyncWrites();
         LastWriters writers = new LastWriters(view, voters);
-        List<Voter> uncovered = isAsync ? writers.notCoveredBy(best.get(), lastTarget) : List.of();
+        List<Voter> uncovered = mayBeAsync ? writers.notCoveredBy(best.get(), lastTarget) : List.of();
         return new ElectionResult.Won(
                 best.get().voter(),
                 votersToBe,
@@ -345,7 +351,7 @@ final class Election {
                 "is the best of " + eligible.size() + " that voted, with "
                         + best.get().position().inWords(),
                 writers.lossWithSuccessor()
-                        .or(() -> uncovered.isEmpty() && !(isAsync && writers.mayHaveUnrecordedMaster(best.get()))
+                        .or(() -> uncovered.isEmpty() && !(mayBeAsync && writers.mayHaveUnrecordedMaster(best.get()))
                                 ? Optional.empty()
                                 : possibleLoss(best.get(), voters)),
                 uncovered.stream()

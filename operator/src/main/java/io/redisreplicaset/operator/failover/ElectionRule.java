@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.failover;
 
+import io.redisreplicaset.operator.topology.model.HistoryPosition;
 import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.List;
@@ -18,16 +19,21 @@ import java.util.Set;
 /// - Alternatively, in any mode, the vote of the latest master, if it is intact: see [LastWriters]. It holds every
 ///   committed write, and accepts no more after voting.
 ///
+/// New voters have acknowledged none of the data that their first master inherited. In the quorum modes, one of the
+/// nodes that voted must therefore hold it.
+///
 /// @param promisedIntact the ids of the intact nodes that voted
 /// @param promised the ids of all nodes that voted
 /// @param gone the ids of the voting nodes whose disks no longer exist
 /// @param latestMasterPromised whether the last case above applies
+/// @param missingInherited the inherited data, if none of the nodes that voted holds it
 record ElectionRule(
         Durability durability,
         Set<String> promisedIntact,
         Set<String> promised,
         Set<String> gone,
-        boolean latestMasterPromised) {
+        boolean latestMasterPromised,
+        Optional<HistoryPosition> missingInherited) {
     private static final int FEW_VOTERS = 2;
 
     ElectionRule {
@@ -42,7 +48,13 @@ record ElectionRule(
         if (latestMasterPromised) {
             return Optional.empty();
         }
-        return groups.stream().flatMap(group -> lackingIn(group).stream()).findFirst();
+        return groups.stream()
+                .flatMap(group -> lackingIn(group).stream())
+                .findFirst()
+                .or(() -> missingInherited
+                        .filter(_ -> durability.waitsForQuorum())
+                        .map(position -> "a voter is needed that has " + position.inWords()
+                                + ", which the last master had yet to replicate"));
     }
 
     private Optional<String> lackingIn(VoterGroup group) {
@@ -55,7 +67,7 @@ record ElectionRule(
     }
 
     ElectionRule asInQuorumMode() {
-        return new ElectionRule(Durability.QUORUM, promisedIntact, promised, gone, latestMasterPromised);
+        return new ElectionRule(Durability.QUORUM, promisedIntact, promised, gone, latestMasterPromised, missingInherited);
     }
 
     int needed(VoterGroup group) {

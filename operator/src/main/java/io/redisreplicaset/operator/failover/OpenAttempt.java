@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.failover;
 
-import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
@@ -237,7 +236,7 @@ final class OpenAttempt {
     }
 
     private FailoverStep writeTarget(ElectionResult.Won won) {
-        SetRecord next = targeted(won);
+        SetRecord next = new WinnerRecord(view, won).of(attempt);
         List<Emit> events = new ArrayList<>();
         if (won.dataLoss().isPresent()) {
             next = won.dataLoss().get().recordedIn(next, attempt.epoch(), view.now());
@@ -252,26 +251,6 @@ final class OpenAttempt {
                     won.target().name()));
         }
         return save(next, events, memory, "promoting " + won.target().name());
-    }
-
-    /// Returns the state to write to the status before the winner is promoted. It names the winner, and the nodes
-    /// whose votes later elections will need.
-    private SetRecord targeted(ElectionResult.Won won) {
-        VoterGroup votersToBe = won.votersToBe();
-        // If the winner uses quorum durability, save that mode before promoting it. It may acknowledge writes before
-        // the status names it as master, and later elections must protect those writes.
-        Optional<Durability> quorumMode = view.observed()
-                .statusOf(won.target())
-                .flatMap(NodeStatus::durability)
-                .filter(Durability::waitsForQuorum);
-        SetRecord next = record.withTarget(attempt.promoting(won.target(), votersToBe), won.rootEpoch())
-                .withDurability(quorumMode);
-        return switch (won.votersBefore()) {
-            case ARE_ASKED ->
-                votersToBe.isSameAs(record.config()) ? next : next.withVoters(record.config(), Optional.of(votersToBe));
-            case ARE_DISMISSED -> next.withVoters(VoterGroup.NONE, Optional.of(votersToBe));
-            case ARE_UNKNOWN -> LatestMarker.withoutPredecessor(next, votersToBe);
-        };
     }
 
     // ---- Promoting the election's winner

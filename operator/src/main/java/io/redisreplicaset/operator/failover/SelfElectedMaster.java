@@ -108,7 +108,7 @@ final class SelfElectedMaster {
         // Only an intact voter can win, and an intact master has all its writes.
         boolean succeedsItself = record.isMaster(winner.name()) && status.epoch() == record.masterEpoch() + 1;
         if (!succeedsItself
-                && !view.durability().waitsForQuorum()
+                && view.mayHaveAsyncWrites()
                 && !view.intent().followsSource()) {
             PossibleLoss loss = PossibleLoss.ofLastWrites(winner.name());
             next = loss.recordedIn(next, status.epoch(), electedAt);

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.failover;
 
+import io.redisreplicaset.operator.topology.model.UnreplicatedWrites;
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.api.Phase;
@@ -177,11 +178,14 @@ final class ServingState {
     }
 
     /// Corrects `status.durability` if it differs from the mode that the master actually runs. An older operator
-    /// may have written a different value.
+    /// may have written a different value. Also forgets the [UnreplicatedWrites] once a write quorum has them.
     private Optional<FailoverStep> recordDurability() {
         return view.latestMaster()
-                .map(master -> record.withDurability(master.durability()))
-                .filter(next -> !next.durability().equals(record.durability()))
+                .map(master -> record.withDurability(master.durability())
+                        .withUnreplicated(master.writes().committedEpoch() < master.epoch()
+                                ? record.unreplicated()
+                                : UnreplicatedWrites.NONE))
+                .filter(next -> !next.equals(record))
                 .map(next ->
                         SetPhase.of(view, List.of(new Action.SaveRecord(record.version(), next, List.of())), memory));
     }

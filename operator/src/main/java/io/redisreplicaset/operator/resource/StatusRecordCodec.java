@@ -1,5 +1,8 @@
 package io.redisreplicaset.operator.resource;
 
+import io.redisreplicaset.operator.api.UnreplicatedWritesStatus;
+import io.redisreplicaset.operator.topology.model.HistoryPosition;
+import io.redisreplicaset.operator.topology.model.UnreplicatedWrites;
 import io.redisreplicaset.operator.api.FailoverStatus;
 import io.redisreplicaset.operator.api.LastDataLossStatus;
 import io.redisreplicaset.operator.api.LastFailoverStatus;
@@ -58,7 +61,24 @@ public final class StatusRecordCodec {
                                 loss.at(),
                                 Objects.requireNonNullElse(loss.replicatedLossEpoch(), loss.epoch()))),
                 Optional.ofNullable(status.durability()),
-                Objects.requireNonNullElse(status.permitLimit(), 0L));
+                Objects.requireNonNullElse(status.permitLimit(), 0L),
+                unreplicated(status.unreplicatedWrites()));
+    }
+
+    private static UnreplicatedWrites unreplicated(@Nullable UnreplicatedWritesStatus status) {
+        return status == null
+                ? UnreplicatedWrites.NONE
+                : new UnreplicatedWrites(
+                        Optional.of(new HistoryPosition(status.epoch(), status.offset()))
+                                .filter(position -> position.historyEpoch() > 0),
+                        status.async());
+    }
+
+    private static @Nullable UnreplicatedWritesStatus unreplicated(UnreplicatedWrites writes) {
+        HistoryPosition inherited = writes.inherited().orElse(new HistoryPosition(0, 0));
+        return writes.equals(UnreplicatedWrites.NONE)
+                ? null
+                : new UnreplicatedWritesStatus(inherited.historyEpoch(), inherited.offset(), writes.mayBeAsync());
     }
 
     private static Optional<MasterRecord> master(RedisReplicaSetStatus status) {
@@ -136,6 +156,7 @@ public final class StatusRecordCodec {
                 .failovers(record.failovers())
                 .updatingTo(record.updatingTo().orElse(null))
                 .durability(record.durability().orElse(null))
+                .unreplicatedWrites(unreplicated(record.unreplicated()))
                 .lastDataLoss(record.lastDataLoss()
                         .map(loss -> new LastDataLossStatus(
                                 loss.epoch(),

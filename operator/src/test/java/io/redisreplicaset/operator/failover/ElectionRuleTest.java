@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.failover;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.Durability;
@@ -25,7 +26,7 @@ final class ElectionRuleTest {
     }
 
     private static ElectionRule promisedBy(Durability durability, int... intact) {
-        return new ElectionRule(durability, disks(intact), disks(intact), Set.of(), false);
+        return new ElectionRule(durability, disks(intact), disks(intact), Set.of(), false, Optional.empty());
     }
 
     private static boolean isEnough(ElectionRule rule, VoterGroup... groups) {
@@ -53,14 +54,14 @@ final class ElectionRuleTest {
 
     @Test
     void the_vote_of_a_node_that_may_have_lost_writes_does_not_count() {
-        ElectionRule rule = new ElectionRule(Durability.QUORUM, disks(1), disks(1, 2), Set.of(), false);
+        ElectionRule rule = new ElectionRule(Durability.QUORUM, disks(1), disks(1, 2), Set.of(), false, Optional.empty());
 
         assertThat(isEnough(rule, group(2, 0, 1, 2))).isFalse();
     }
 
     @Test
     void quorum_mode_elects_no_master_if_every_voter_may_have_lost_writes() {
-        ElectionRule rule = new ElectionRule(Durability.QUORUM, Set.of(), disks(0, 1), disks(2), false);
+        ElectionRule rule = new ElectionRule(Durability.QUORUM, Set.of(), disks(0, 1), disks(2), false, Optional.empty());
 
         assertThat(isEnough(rule, group(2, 0, 1, 2))).isFalse();
     }
@@ -83,7 +84,7 @@ final class ElectionRuleTest {
 
     @Test
     void the_vote_of_the_latest_master_alone_decides_an_election_if_it_never_restarted() {
-        ElectionRule rule = new ElectionRule(Durability.QUORUM, disks(0), disks(0), Set.of(), true);
+        ElectionRule rule = new ElectionRule(Durability.QUORUM, disks(0), disks(0), Set.of(), true, Optional.empty());
 
         assertThat(isEnough(rule, group(2, 0, 1, 2), group(3, 0, 1, 2, 3))).isTrue();
     }
@@ -106,9 +107,9 @@ final class ElectionRuleTest {
 
     @Test
     void async_mode_elects_once_every_voter_has_voted_or_lost_its_disk() {
-        ElectionRule allThere = new ElectionRule(Durability.ASYNC, Set.of(), disks(0, 1, 2), Set.of(), false);
-        ElectionRule oneGone = new ElectionRule(Durability.ASYNC, Set.of(), disks(1, 2), disks(0), false);
-        ElectionRule oneAway = new ElectionRule(Durability.ASYNC, Set.of(), disks(1, 2), Set.of(), false);
+        ElectionRule allThere = new ElectionRule(Durability.ASYNC, Set.of(), disks(0, 1, 2), Set.of(), false, Optional.empty());
+        ElectionRule oneGone = new ElectionRule(Durability.ASYNC, Set.of(), disks(1, 2), disks(0), false, Optional.empty());
+        ElectionRule oneAway = new ElectionRule(Durability.ASYNC, Set.of(), disks(1, 2), Set.of(), false, Optional.empty());
 
         assertThat(isEnough(allThere, group(2, 0, 1, 2))).isTrue();
         assertThat(isEnough(oneGone, group(2, 0, 1, 2))).isTrue();
@@ -117,7 +118,7 @@ final class ElectionRuleTest {
 
     @Test
     void no_master_is_elected_if_all_disks_are_lost() {
-        ElectionRule rule = new ElectionRule(Durability.ASYNC, Set.of(), Set.of(), disks(0, 1, 2), false);
+        ElectionRule rule = new ElectionRule(Durability.ASYNC, Set.of(), Set.of(), disks(0, 1, 2), false, Optional.empty());
 
         assertThat(isEnough(rule, group(2, 0, 1, 2))).isFalse();
     }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.failover;
 
+import io.redisreplicaset.operator.topology.model.UnreplicatedWrites;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -106,7 +107,8 @@ final class SafetyRulesTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                0);
+                0,
+                UnreplicatedWrites.NONE);
 
         refuses("an initialized set stays initialized", save(forgetful));
     }

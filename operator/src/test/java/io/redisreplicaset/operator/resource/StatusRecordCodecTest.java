@@ -1,5 +1,7 @@
 package io.redisreplicaset.operator.resource;
 
+import io.redisreplicaset.operator.topology.model.HistoryPosition;
+import io.redisreplicaset.operator.topology.model.UnreplicatedWrites;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -217,7 +219,10 @@ final class StatusRecordCodecTest {
                     maybe(() ->
                             new DataLoss(random.nextInt(100), "by allow-data-loss", instant(), random.nextInt(100))),
                     maybe(() -> one(List.of(Durability.values()))),
-                    0);
+                    0,
+                    new UnreplicatedWrites(
+                            maybe(() -> new HistoryPosition(1 + random.nextInt(100), random.nextInt(5000))),
+                            random.nextBoolean()));
         }
 
         private <T> T one(List<T> all) {

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.resource;
 
+import io.redisreplicaset.operator.topology.model.UnreplicatedWrites;
 import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.TopologyType;
 import io.redisreplicaset.operator.failover.CoordinatorState;
@@ -94,7 +95,8 @@ public record ViewFixture(ClusterView view) {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                0);
+                0,
+                UnreplicatedWrites.NONE);
     }
 
     public ViewFixture with(SetRecord record) {

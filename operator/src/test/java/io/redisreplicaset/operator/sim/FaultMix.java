@@ -83,6 +83,10 @@ record FaultMix(
                 && networkConditions.equals(Network.Conditions.CALM);
     }
 
+    boolean losesRecord() {
+        return Stream.of(Kind.FORGET, Kind.CREATE_AGAIN).anyMatch(meanMillis::containsKey);
+    }
+
     static FaultMix drawn(SplittableRandom random) {
         return switch (random.nextInt(10)) {
             case 0 -> planned(random);

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.sim;
 
+import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.StorageKind;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.function.Consumer;
 final class IntentChange {
     private StorageKind disks;
     private int replicas;
+    private Durability durability;
     private OptionalInt writeQuorum;
     private boolean failoverEnabled;
     private boolean selfElection;
@@ -23,6 +25,7 @@ final class IntentChange {
     private IntentChange(SetIntent intent) {
         disks = intent.disks();
         replicas = intent.replicas();
+        durability = intent.durability();
         writeQuorum = intent.writeQuorum();
         failoverEnabled = intent.failoverEnabled();
         selfElection = intent.selfElection();
@@ -38,6 +41,14 @@ final class IntentChange {
 
     static SetIntent revision(SetIntent intent, String revision) {
         return edit(intent, next -> next.revision = revision);
+    }
+
+    /// The mode is part of a pod's revision, so changing it starts a rolling update.
+    static SetIntent durability(SetIntent intent, Durability mode) {
+        return edit(intent, next -> {
+            next.durability = mode;
+            next.revision = intent.revision() + "-" + mode.word();
+        });
     }
 
     static SetIntent switchover(SetIntent intent, Optional<String> target) {
@@ -75,7 +86,7 @@ final class IntentChange {
         return new SetIntent(
                 intent.setName(),
                 next.replicas,
-                intent.durability(),
+                next.durability,
                 next.writeQuorum,
                 intent.topology(),
                 intent.detectionTimeout(),

@@ -88,7 +88,7 @@ final class NodeProcess {
         return new MembershipConfig(
                 Sim.SET_ID,
                 pod.name(),
-                settings.holdsReplies(),
+                sim.durabilityOf(pod).waitsForQuorum(),
                 settings.waitsForDisk(),
                 settings.closesWhenIsolated(),
                 settings.isolationMillis() * VirtualTime.MS,

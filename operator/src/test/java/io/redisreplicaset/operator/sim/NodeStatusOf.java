@@ -54,7 +54,7 @@ final class NodeStatusOf {
                 new NodeStatus.Timing(heard.epoch(), heard.agoMillis(), -1),
                 NodeStatus.Memory.UNKNOWN,
                 node.mainThread().activity(),
-                Optional.of(sim.settings().durability()),
+                Optional.of(sim.durabilityOf(node.pod())),
                 RuntimeChanges.NONE,
                 OptionalInt.empty(),
                 ReplicationReport.NONE);

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.sim;
 
+import io.redisreplicaset.operator.topology.model.UnreplicatedWrites;
 import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.Phase;
@@ -66,7 +67,16 @@ enum RecoveryBug implements Mutation {
     ASYNC_LOSS_IS_NOT_RECORDED {
         @Override
         public ClusterView seen(ClusterView view) {
-            return view.with(view.record().withDurability(Optional.of(Durability.QUORUM)));
+            return WINNING_PROVES_EVERY_WRITE.seen(
+                    view.with(view.record().withDurability(Optional.of(Durability.QUORUM))));
+        }
+    },
+
+    /// An election in a quorum mode counts as lossless, although no write quorum has some of the writes.
+    WINNING_PROVES_EVERY_WRITE {
+        @Override
+        public ClusterView seen(ClusterView view) {
+            return view.with(view.record().withUnreplicated(UnreplicatedWrites.NONE));
         }
     };
 

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.sim;
 
+import io.redisreplicaset.operator.topology.model.HistoryPosition;
 import io.redisreplicaset.datanode.membership.MembershipStatus;
 import io.redisreplicaset.datanode.membership.Role;
 import io.redisreplicaset.operator.topology.model.Attempt;
@@ -78,7 +79,23 @@ final class RecoveryOracle {
                 .flatMap(group -> group.voters().stream())
                 .map(voter -> byDisk.get(voter.nodeId()))
                 .anyMatch(status -> status != null && status.rootEpoch() > 0);
-        return anyHistory && record.groups().stream().allMatch(this::canElect);
+        return anyHistory && record.groups().stream().allMatch(this::canElect) && !inheritedDataIsLost();
+    }
+
+    /// Whether no voter has the data with which the master of new voters was chosen. Only `Async` continues then.
+    private boolean inheritedDataIsLost() {
+        return waitsForQuorum()
+                && record.unreplicated()
+                        .inherited()
+                        .filter(inherited -> byDisk.values().stream()
+                                .filter(status -> record.isVoter(status.nodeId()))
+                                .map(status -> new HistoryPosition(status.historyEpoch(), status.offset()))
+                                .allMatch(position -> position.compareTo(inherited) < 0))
+                        .isPresent();
+    }
+
+    private boolean waitsForQuorum() {
+        return record.durability().orElse(sim.intent().durability()).waitsForQuorum();
     }
 
     /// Whether bootstrap is possible: no node holds data, or all voters of the latest marker are running and intact.
@@ -134,7 +151,7 @@ final class RecoveryOracle {
         boolean hasUnknownPredecessor =
                 record.unfinished().filter(record.config()::isSameAs).isPresent()
                         && record.rootEpoch() != record.targetedEpoch();
-        if (sim.settings().holdsReplies()) {
+        if (waitsForQuorum()) {
             return intact >= Math.min(group.size(), group.electionQuorum() + (hasUnknownPredecessor ? 1 : 0));
         }
         int needed = group.size() <= 2 && !hasUnknownPredecessor ? 1 : group.majority();

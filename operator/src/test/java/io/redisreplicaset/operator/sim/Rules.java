@@ -1,5 +1,7 @@
 package io.redisreplicaset.operator.sim;
 
+import java.util.HashSet;
+import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.NodeMeta;
 import io.redisreplicaset.datanode.membership.Role;
@@ -71,8 +73,11 @@ final class Rules {
     private int promotions;
     private int promises;
     private final TreeMap<Long, BitSet> heldBySelfElected = new TreeMap<>();
-    /// Acknowledged writes before this epoch may be missing, because the record has reported a loss.
-    private long givenUpBefore;
+    private final Set<Long> asyncEpochs = new HashSet<>();
+    /// The writes that each disk held when it last promised an epoch, by node id.
+    private final Map<String, BitSet> heldAtPromise = new HashMap<>();
+    /// For each invariant, the epoch before which a write acknowledged from now on is covered by a reported loss.
+    private final Map<Rule, Long> givenUpBefore = new EnumMap<>(Rule.class);
 
     private long writableAt;
     private Optional<Attempt> latestTarget = Optional.empty();
@@ -142,9 +147,12 @@ final class Rules {
         sameBytes(node);
         depositions.began(epoch, node.data().end().marker().orElseThrow().voters());
         BitSet held = node.data().end().writes();
+        if (!sim.durabilityOf(node.pod()).waitsForQuorum()) {
+            asyncEpochs.add(epoch);
+        }
         if (node.membership().isSelfElected()) {
             heldBySelfElected.put(epoch, held);
-            if (!sim.settings().holdsReplies()) {
+            if (asyncEpochs.contains(epoch)) {
                 // Its loss can be reported only later: it is checked when the record names it or a later master begins.
                 if (epoch > sim.store().record().permitLimit()) {
                     recordIsLost();
@@ -157,14 +165,17 @@ final class Rules {
 
     /// A lost record takes its reports with it, also those that it still owed for self-elected `Async` masters.
     void recordIsLost() {
-        if (!sim.settings().holdsReplies() && !heldBySelfElected.isEmpty()) {
-            giveUpBefore(Math.max(givenUpBefore, heldBySelfElected.lastKey()));
-        }
+        heldBySelfElected.forEach((epoch, held) -> {
+            if (asyncEpochs.contains(epoch)) {
+                giveUp(Rule.EVERY_LOSS_IS_REPORTED, epoch, held);
+            }
+        });
     }
 
-    private void giveUpBefore(long epoch) {
-        givenUpBefore = epoch;
-        exposed.values().forEach(byEpoch -> byEpoch.headMap(epoch).clear());
+    /// Excuses the writes before `epoch` that its master lacks. Those that it holds stay protected.
+    private void giveUp(Rule rule, long epoch, BitSet held) {
+        givenUpBefore.merge(rule, epoch, Math::max);
+        exposed.getOrDefault(rule, new TreeMap<>()).headMap(epoch).values().forEach(writes -> writes.and(held));
     }
 
     private void holdsAllExposed(String master, long epoch, BitSet held) {
@@ -235,7 +246,7 @@ final class Rules {
     void answered(int write, long epoch, String node) {
         answers++;
         mustStay(
-                sim.settings().holdsReplies() ? Rule.NO_ACKNOWLEDGED_WRITE_IS_LOST : Rule.EVERY_LOSS_IS_REPORTED,
+                asyncEpochs.contains(epoch) ? Rule.EVERY_LOSS_IS_REPORTED : Rule.NO_ACKNOWLEDGED_WRITE_IS_LOST,
                 write,
                 epoch,
                 node);
@@ -243,7 +254,7 @@ final class Rules {
 
     /// Records that a client read this write from a master.
     void shown(int write, long epoch, String node) {
-        if (sim.settings().holdsReplies() && write > 0) {
+        if (!asyncEpochs.contains(epoch) && write > 0) {
             mustStay(Rule.NO_ACKNOWLEDGED_WRITE_IS_LOST, write, epoch, node);
         }
     }
@@ -251,13 +262,13 @@ final class Rules {
     /// A subscriber received the keyspace event of a write.
     void delivered(int write, long epoch, String node) {
         messages++;
-        if (sim.settings().holdsReplies()) {
+        if (!sim.hasUsedAsync()) {
             mustStay(Rule.NO_PUBLISHED_WRITE_IS_LOST, write, epoch, node);
         }
     }
 
     private void mustStay(Rule rule, int write, long epoch, String node) {
-        if (epoch < givenUpBefore) {
+        if (epoch < givenUpBefore.getOrDefault(rule, 0L)) {
             return;
         }
         exposed.computeIfAbsent(rule, _ -> new TreeMap<>())
@@ -283,6 +294,7 @@ final class Rules {
                 node.name() + " had promised " + before + " and writes " + meta.promisedEpoch());
         if (meta.promisedEpoch() > before) {
             promises++;
+            heldAtPromise.put(meta.nodeId(), node.data().end().writes());
             node.addTrace("promised", "epoch", meta.promisedEpoch(), "to", meta.promisedTo());
         }
         promisedBy.put(meta.nodeId(), meta.promisedEpoch());
@@ -394,27 +406,41 @@ final class Rules {
                 "epoch " + before.epoch() + " (target " + before.targetedEpoch() + ") is replaced by epoch "
                         + after.epoch() + " (target " + after.targetedEpoch() + ")");
         if (!after.lastDataLoss().equals(before.lastDataLoss())) {
-            require(
-                    mayLoseData(before),
-                    Rule.NO_ACKNOWLEDGED_WRITE_IS_LOST,
-                    "the set goes on without data that a voter holds");
-            giveUpBefore(after.lastDataLoss().orElseThrow().epoch());
+            reported(after.lastDataLoss().orElseThrow(), before, after);
         }
         Optional.ofNullable(heldBySelfElected.get(after.masterEpoch()))
                 .ifPresent(held -> holdsAllExposed("the adopted node", after.masterEpoch(), held));
     }
 
-    /// Whether a loss is possible at all. In the quorum modes it takes an approval, or the loss of every disk;
-    /// under a permit, of a majority of them.
-    private boolean mayLoseData(SetRecord record) {
+    /// The report of an `Async` master's last writes excuses no write that was acknowledged in a quorum mode.
+    private void reported(DataLoss loss, SetRecord before, SetRecord after) {
+        require(
+                isAllowed(loss, before),
+                Rule.NO_ACKNOWLEDGED_WRITE_IS_LOST,
+                "the set goes on without data that a voter holds");
+        BitSet held = after.attempt()
+                .flatMap(Attempt::target)
+                .map(winner -> heldAtPromise.get(winner.nodeId()))
+                .orElseGet(() -> heldBySelfElected.get(loss.epoch()));
+        giveUp(Rule.EVERY_LOSS_IS_REPORTED, loss.epoch(), held);
+        if (loss.replicatedLossEpoch() == loss.epoch()) {
+            giveUp(Rule.NO_ACKNOWLEDGED_WRITE_IS_LOST, loss.epoch(), held);
+            giveUp(Rule.NO_PUBLISHED_WRITE_IS_LOST, loss.epoch(), held);
+        }
+    }
+
+    /// In the quorum modes a loss takes an approval that the report names, or the loss of every disk; under a permit,
+    /// of a majority of them.
+    private boolean isAllowed(DataLoss loss, SetRecord record) {
         long disks = sim.cluster().pods().stream()
                 .filter(pod -> record.isVoter(pod.disk().nodeId()))
                 .count();
         boolean hasNoDisk =
                 disks == 0 || (record.hasOpenPermit() && disks < record.config().electionQuorum());
-        return sim.intent().allowDataLoss().isPresent()
-                || sim.intent().acceptDataLossAfter().isPresent()
+        return (loss.isApproved() && sim.intent().allowDataLoss().isPresent())
+                || (loss.how().startsWith("acceptDataLossAfterSeconds")
+                        && sim.intent().acceptDataLossAfter().isPresent())
                 || hasNoDisk
-                || !sim.settings().holdsReplies();
+                || sim.hasUsedAsync();
     }
 }

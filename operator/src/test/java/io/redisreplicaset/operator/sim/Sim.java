@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.sim;
 
+import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.datanode.membership.StatusEvent;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.model.Action;
@@ -38,6 +39,7 @@ final class Sim {
     private final List<SimClient> users = new ArrayList<>();
     private final Map<String, String> lastEvents = new HashMap<>();
     private final Map<Reason, Integer> events = new EnumMap<>(Reason.class);
+    private final Map<String, Durability> durabilityByRevision = new HashMap<>();
     private final List<Trigger> triggers = new ArrayList<>();
     private Faults faults = Faults.NONE;
     private SetIntent intent;
@@ -58,6 +60,7 @@ final class Sim {
         this.cluster = new Cluster(this);
         this.rules = new Rules(this);
         this.intent = settings.intent();
+        durabilityByRevision.put(intent.revision(), intent.durability());
     }
 
     /// Sets the skew of all clocks. No behaviour may depend on it.
@@ -186,7 +189,18 @@ final class Sim {
     /// Changes the desired state of the set.
     void changeIntent(UnaryOperator<SetIntent> change) {
         intent = change.apply(intent);
+        durabilityByRevision.put(intent.revision(), intent.durability());
         cluster.changed();
+    }
+
+    /// The mode that the pod was created with.
+    Durability durabilityOf(Pod pod) {
+        return durabilityByRevision.getOrDefault(pod.revision(), settings.durability());
+    }
+
+    /// Whether any pod may have run `Async` so far.
+    boolean hasUsedAsync() {
+        return durabilityByRevision.containsValue(Durability.ASYNC);
     }
 
     /// The coordinators learn of it with the next change of a pod.

@@ -153,13 +153,22 @@ record SimSettings(
 
     /// Returns these settings with durability QuorumFsync, persistent disks and at least three nodes.
     SimSettings fsynced() {
+        return ofThreeOrMore(Durability.QUORUM_FSYNC, true, Persistence.SNAPSHOTS);
+    }
+
+    /// Returns these settings with durability Quorum, in a set that may also change to Async.
+    SimSettings inQuorumMode() {
+        return ofThreeOrMore(Durability.QUORUM, persistent, memory).withMajorityQuorum();
+    }
+
+    private SimSettings ofThreeOrMore(Durability mode, boolean keepsDisks, Persistence newMemory) {
         return new SimSettings(
                 Math.max(3, replicas),
-                Durability.QUORUM_FSYNC,
+                mode,
                 writeQuorum,
                 topology,
-                true,
-                Persistence.SNAPSHOTS,
+                keepsDisks,
+                newMemory,
                 coordinators,
                 detectionMillis,
                 isolationMillis,

@@ -115,6 +115,11 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
         return !recorded.waitsForQuorum() && wanted.waitsForQuorum() && recordIsBehind() ? wanted : recorded;
     }
 
+    /// Whether a master may have acknowledged writes that no replica has, so that a failover may lose them.
+    public boolean mayHaveAsyncWrites() {
+        return !durability().waitsForQuorum() || record.unreplicated().mayBeAsync();
+    }
+
     /// Whether this is a healthy replica: it has caught up with the current master, is not blocked in a long
     /// command, and is still applying writes.
     public boolean isSynced(NodeStatus status) {

@@ -35,7 +35,8 @@ public record SetRecord(
         Optional<String> updatingTo,
         Optional<DataLoss> lastDataLoss,
         Optional<Durability> durability,
-        long permitLimit) {
+        long permitLimit,
+        UnreplicatedWrites unreplicated) {
     /// The most that the epoch may increase in one step. Data nodes enforce the same limit.
     private static final long MAX_EPOCH_STEP = 1_000_000_000;
 
@@ -55,7 +56,8 @@ public record SetRecord(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                0);
+                0,
+                UnreplicatedWrites.NONE);
     }
 
     /// Whether `laterEpoch` is at most `MAX_EPOCH_STEP` above the current epoch. Data nodes would reject an election
@@ -191,6 +193,10 @@ public record SetRecord(
         return with(next -> next.durability = mode.or(() -> durability));
     }
 
+    public SetRecord withUnreplicated(UnreplicatedWrites writes) {
+        return with(next -> next.unreplicated = writes);
+    }
+
     private SetRecord with(Consumer<Builder> change) {
         Builder next = new Builder();
         change.accept(next);
@@ -213,6 +219,7 @@ public record SetRecord(
         Optional<DataLoss> lastDataLoss = lastDataLoss();
         Optional<Durability> durability = durability();
         long permitLimit = permitLimit();
+        UnreplicatedWrites unreplicated = unreplicated();
 
         SetRecord build() {
             return new SetRecord(
@@ -229,7 +236,8 @@ public record SetRecord(
                     updatingTo,
                     lastDataLoss,
                     durability,
-                    permitLimit);
+                    permitLimit,
+                    unreplicated);
         }
     }
 }

@@ -1,0 +1,85 @@
+package io.redisreplicaset.operator.sim;
+
+import io.redisreplicaset.operator.api.Durability;
+import io.redisreplicaset.operator.topology.model.Attempt;
+import io.redisreplicaset.operator.topology.model.SetRecord;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+/// Adds changes of durability to a run, and aims faults at masters that hold writes which no write quorum has.
+final class UnreplicatedFaults {
+    private static final int MAX_CHANGES = 3;
+
+    /// Every run has faults for at least this long.
+    private static final long FAULT_NANOS = 10 * VirtualTime.SECOND;
+
+    private final Sim sim;
+    private final SplittableRandom random;
+
+    private UnreplicatedFaults(Sim sim, SplittableRandom random) {
+        this.sim = sim;
+        this.random = random;
+    }
+
+    static SimRun run(long seed, Mutation mutation) {
+        SimRun run = new SimRun(seed, mutation, SimSettings::inQuorumMode);
+        UnreplicatedFaults faults = new UnreplicatedFaults(run.sim(), new SplittableRandom(~seed));
+        faults.changeDurability();
+        if (!run.mix().isOnlyPlanned() && !run.mix().losesRecord()) {
+            faults.isolateNextUnrecordedMaster();
+            faults.destroyFirstSurvivor();
+        }
+        return run;
+    }
+
+    private void changeDurability() {
+        Runnable change = () -> sim.changeIntent(intent -> IntentChange.durability(
+                intent, intent.durability().waitsForQuorum() ? Durability.ASYNC : Durability.QUORUM));
+        if (random.nextInt(3) == 0) {
+            change.run();
+        }
+        random.longs(random.nextInt(MAX_CHANGES + 1), 0, FAULT_NANOS)
+                .forEach(delay -> sim.time().after(delay, change));
+    }
+
+    /// Only clients still reach the master.
+    private void isolateNextUnrecordedMaster() {
+        sim.when(() -> unrecordedMaster().isPresent(), () -> {
+            String host = unrecordedMaster().orElseThrow().pod().host();
+            sim.trace().add("-", "ISOLATES", host);
+            sim.cluster().processes().forEach(other -> cut(host, other.pod().host()));
+            sim.coordinators().forEach(coordinator -> cut(host, coordinator.name()));
+        });
+    }
+
+    private void cut(String host, String other) {
+        sim.network().cutBothWays(host, other);
+        sim.time().after(FAULT_NANOS, () -> sim.network().healBothWays(host, other));
+    }
+
+    private Optional<NodeProcess> unrecordedMaster() {
+        SetRecord record = sim.store().record();
+        return record.attempt()
+                .flatMap(Attempt::target)
+                .filter(target -> record.master().isPresent() && !record.isMaster(target.name()))
+                .flatMap(target -> sim.cluster().process(target.name()))
+                .filter(NodeProcess::isMaster);
+    }
+
+    /// Destroys the disk of the first winner that is chosen with an accepted loss.
+    private void destroyFirstSurvivor() {
+        sim.when(() -> survivor().isPresent(), () -> {
+            Pod pod = survivor().orElseThrow();
+            sim.trace().add(pod.name(), "LOSE_DISK");
+            sim.cluster().destroy(pod, true);
+        });
+    }
+
+    private Optional<Pod> survivor() {
+        SetRecord record = sim.store().record();
+        return record.attempt()
+                .filter(attempt -> attempt.epoch() == record.replicatedLossEpoch())
+                .flatMap(Attempt::target)
+                .flatMap(target -> sim.cluster().pod(target.name()));
+    }
+}
