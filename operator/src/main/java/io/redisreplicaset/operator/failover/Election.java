@@ -267,6 +267,7 @@ final class Election {
                 .unreplicated()
                 .inherited()
                 .filter(inherited -> voters.values().stream()
+                        .filter(voter -> voter.isOfLineage(rootEpoch()))
                         .allMatch(voter -> voter.position().compareTo(inherited) < 0));
         return new ElectionRule(view.durability(), intact, voters.keySet(), gone, latestMaster, missing);
     }
@@ -340,7 +341,7 @@ final class Election {
         }
         VoterGroup votersToBe = votersToBe(best.get(), eligible.keySet());
         // Winning proves that no write of a quorum mode is lost. For an Async write, only the last master can.
-        boolean mayBeAsync = view.mayHaveAsyncWrites();
+        boolean mayBeAsync = view.mayHaveAsyncWrites() || (unrecorded.isPresent() && view.showsAsync());
         LastWriters writers = new LastWriters(view, voters);
         List<Voter> uncovered = mayBeAsync ? writers.notCoveredBy(best.get(), lastTarget) : List.of();
         return new ElectionResult.Won(

@@ -45,15 +45,23 @@ record WinnerRecord(ClusterView view, ElectionResult.Won won) {
                 && (hadAsyncMaster || winnersMode().equals(Optional.of(Durability.ASYNC)));
     }
 
-    /// New voters have acknowledged none of the winner's data. If the winner lacks what an earlier one inherited, this
-    /// election reports that, and only the rest stays protected.
+    /// If the winner lacks what an earlier one inherited, this election reports that, and only the rest stays
+    /// protected.
     private Optional<HistoryPosition> inherited() {
         Optional<HistoryPosition> held = winner().filter(NodeStatus::hasHistory).map(NodeStatus::position);
-        return won.votersBefore() == VotersBefore.ARE_DISMISSED
+        return bringsDataToNewVoters()
                 ? held
                 : view.record()
                         .unreplicated()
                         .inherited()
                         .flatMap(earlier -> held.map(own -> own.compareTo(earlier) < 0 ? own : earlier));
+    }
+
+    /// A restored backup has no position until its first master has written a marker, so the second election is the
+    /// first that can record one. The data on [RecycledVolumes] is obsolete.
+    private boolean bringsDataToNewVoters() {
+        return won.votersBefore() == VotersBefore.ARE_DISMISSED
+                ? !RecycledVolumes.isFirstElection(view)
+                : view.record().config().isEmpty() && Election.backupWasNeverCopied(view);
     }
 }

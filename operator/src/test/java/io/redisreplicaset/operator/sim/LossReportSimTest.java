@@ -84,6 +84,24 @@ final class LossReportSimTest {
     }
 
     @Test
+    void the_last_writes_of_an_async_master_are_reported_under_a_restored_status_that_says_quorum() {
+        Schedule at = new Schedule(SimSettings.of(3, Durability.QUORUM), Mutation.NONE).started();
+        SetRecord old = record(at);
+        at.sim().changeIntent(intent -> IntentChange.durability(intent, Durability.ASYNC));
+        at.awaitConvergence();
+        String master = record(at).master().orElseThrow().node().name();
+        at.coordinator("alpha").crash();
+        at.writeWithout(master, othersThan(at, master));
+        at.cut(master, "alpha");
+
+        at.sim().store().restore(old);
+        at.coordinator("alpha").begin();
+
+        at.until(() -> record(at).lastDataLoss().isPresent());
+        assertThat(record(at).replicatedLossEpoch()).isZero();
+    }
+
+    @Test
     void a_change_of_durability_without_faults_reports_nothing_and_leaves_later_failovers_lossless() {
         Schedule at = new Schedule(SimSettings.of(3, Durability.QUORUM), Mutation.NONE).started();
         for (Durability mode : List.of(Durability.ASYNC, Durability.QUORUM)) {

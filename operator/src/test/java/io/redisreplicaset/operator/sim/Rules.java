@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.sim;
 
+import io.redisreplicaset.operator.api.Durability;
 import java.util.HashSet;
 import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
@@ -437,10 +438,11 @@ final class Rules {
                 .count();
         boolean hasNoDisk =
                 disks == 0 || (record.hasOpenPermit() && disks < record.config().electionQuorum());
+        boolean isAsyncRule = record.durability().filter(Durability::waitsForQuorum).isEmpty();
         return (loss.isApproved() && sim.intent().allowDataLoss().isPresent())
                 || (loss.how().startsWith("acceptDataLossAfterSeconds")
                         && sim.intent().acceptDataLossAfter().isPresent())
                 || hasNoDisk
-                || sim.hasUsedAsync();
+                || (sim.hasUsedAsync() && (isAsyncRule || loss.replicatedLossEpoch() != loss.epoch()));
     }
 }

@@ -117,7 +117,14 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
 
     /// Whether a master may have acknowledged writes that no replica has, so that a failover may lose them.
     public boolean mayHaveAsyncWrites() {
-        return !durability().waitsForQuorum() || record.unreplicated().mayBeAsync();
+        return !record.durability().orElse(intent.durability()).waitsForQuorum()
+                || record.unreplicated().mayBeAsync();
+    }
+
+    /// Whether the spec or a data node has `Async`, so that a master which the record does not know may have run it.
+    public boolean showsAsync() {
+        return !intent.durability().waitsForQuorum()
+                || anyStatus(status -> status.durability().equals(Optional.of(Durability.ASYNC)));
     }
 
     /// Whether this is a healthy replica: it has caught up with the current master, is not blocked in a long

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /// @param durability the last master's durability mode. If a node chosen later uses a quorum mode, that mode is stored
 ///     instead, because the node may have been promoted unnoticed
 /// @param permitLimit the limit of the last permit for self-election; 0 for none
+/// @param unreplicated the acknowledged writes that a write quorum of the voters may lack
 public record SetRecord(
         String version,
         long epoch,
