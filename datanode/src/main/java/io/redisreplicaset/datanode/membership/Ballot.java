@@ -13,8 +13,10 @@ public record Ballot(Stance stance, long historyEpoch, long priority, String can
     private static final String NO_CANDIDATE = "-";
 
     public enum Stance {
-        /// A master that reaches a majority.
+        /// A master that reaches a majority and completes writes.
         SERVING,
+        /// A master that reaches a majority, but is in a [WriteStall].
+        STALLED,
         /// Any other master, or a data node that cannot vote.
         ABSTAINING,
         /// A data node that does not vote because its permit is suspended.

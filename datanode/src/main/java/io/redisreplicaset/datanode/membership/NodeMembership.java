@@ -165,13 +165,7 @@ public final class NodeMembership {
         if (!node.isMaster() || peerEpoch <= node.epoch() || node.promises.isTooFarAhead(peerEpoch)) {
             return List.of();
         }
-        return depose(nowNanos);
-    }
-
-    private List<Effect> depose(long nowNanos) {
-        List<Effect> effects = new ArrayList<>(node.depose(nowNanos));
-        effects.add(new Notify(StatusEvent.ROLE));
-        return effects;
+        return node.resign(nowNanos);
     }
 
     // ---- Handling long commands that block the main thread
@@ -227,7 +221,7 @@ public final class NodeMembership {
     /// Steps down as master voluntarily, without casting a vote. Does nothing if this is the only voting node,
     /// since no other could take over.
     public List<Effect> resign(long nowNanos) {
-        return node.isMaster() && node.history.voters().size() > 1 ? depose(nowNanos) : List.of();
+        return node.isMaster() && node.history.voters().size() > 1 ? node.resign(nowNanos) : List.of();
     }
 
     // ---- Deciding whether to serve, hold or forward client requests

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.membership;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -109,6 +110,13 @@ final class NodeState {
     List<Effect> depose(long nowNanos) {
         role = Role.FENCED;
         return mastership.depose(nowNanos);
+    }
+
+    /// Steps down as master without a promise, and notifies the operator.
+    List<Effect> resign(long nowNanos) {
+        List<Effect> effects = new ArrayList<>(depose(nowNanos));
+        effects.add(new Effect.Notify(StatusEvent.ROLE));
+        return effects;
     }
 
     /// Recomputes how long this master may keep accepting writes, based on when a majority last answered its

@@ -30,8 +30,9 @@ public final class SelfElection {
 
     private final NodeState node;
     private final CoordinatorCommands commands;
+    private final WriteStall stall;
     private final long timeoutNanos;
-    private Conditions conditions = new Conditions(false, 0, 0);
+    private Conditions conditions = new Conditions(false, false, false, 0, 0);
     private long lastStepNanos = PeerTable.NEVER;
     private long masterSeenNanos;
     /// Since when this data node could have stood in the current round.
@@ -41,13 +42,21 @@ public final class SelfElection {
     /// What an election needs to know of the rest of the server.
     ///
     /// @param canChangeRole false during a script, the loading of a full sync, or a disk failure
+    /// @param isInFullSync whether it is receiving or loading a full sync
+    /// @param isDiskFailing whether a disk error would make it reject writes as master
     /// @param priority `replica-priority`
     /// @param busyTimeoutMillis how long a master may run one command
-    public record Conditions(boolean canChangeRole, long priority, long busyTimeoutMillis) {}
+    public record Conditions(
+            boolean canChangeRole,
+            boolean isInFullSync,
+            boolean isDiskFailing,
+            long priority,
+            long busyTimeoutMillis) {}
 
     SelfElection(NodeState node, CoordinatorCommands commands) {
         this.node = node;
         this.commands = commands;
+        this.stall = new WriteStall(node);
         this.timeoutNanos = node.config.detectionTimeoutNanos();
     }
 
@@ -57,10 +66,14 @@ public final class SelfElection {
         // A data node that was frozen, busy or cut off from all peers knows nothing about the master of that time.
         boolean wasDeaf = lastStepNanos < nowNanos - timeoutNanos;
         lastStepNanos = nowNanos;
+        stall.observe(current.isDiskFailing(), wasDeaf, nowNanos);
         if (wasDeaf || node.isMaster() || isServing(received)) {
             masterSeenNanos = nowNanos;
             supportedSinceNanos = NOT_YET;
             rounds = 0;
+        }
+        if (isNeededAsVoter(nowNanos)) {
+            return node.resign(nowNanos);
         }
         if (!hasWaited()) {
             return List.of();
@@ -70,6 +83,28 @@ public final class SelfElection {
                 .flatMap(permit -> Elector.of(node.heartbeatAnswer(ballot(nowNanos)), permit)
                         .map(self -> decide(permit, self, nowNanos)))
                 .orElse(List.of());
+    }
+
+    /// Whether this stalled master completes a willing majority. It has the latest data, so that majority can elect it
+    /// again, and then replicates from it directly.
+    private boolean isNeededAsVoter(long nowNanos) {
+        if (!stall.isStalled() || !conditions.canChangeRole() || conditions.isDiskFailing()) {
+            return false;
+        }
+        return node.permits
+                .unrevoked()
+                .filter(permit -> !permit.isSuspended() && willingPeers(permit, nowNanos) + 1 >= permit.majority())
+                .isPresent();
+    }
+
+    private long willingPeers(Permit permit, long nowNanos) {
+        return electors(permit, nowNanos).stream().filter(Elector::isWilling).count();
+    }
+
+    private List<Elector> electors(Permit permit, long nowNanos) {
+        return node.peers.answersSince(nowNanos - timeoutNanos).stream()
+                .flatMap(answer -> Elector.of(answer, permit).stream())
+                .toList();
     }
 
     private boolean hasWaited() {
@@ -82,20 +117,27 @@ public final class SelfElection {
         }
         return answer.isBusy()
                 ? answer.busyMillis() < conditions.busyTimeoutMillis()
-                : answer.ballot()
-                        .map(ballot -> ballot.stance() == Stance.SERVING)
-                        .orElse(true);
+                : answer.ballot().map(ballot -> isWorthKeeping(ballot.stance())).orElse(true);
+    }
+
+    /// A stalled master may be waiting for this data node's full sync, which an election would only begin again. A
+    /// data node with a failing disk would do no better than that master.
+    private boolean isWorthKeeping(Stance master) {
+        return master == Stance.SERVING
+                || (master == Stance.STALLED && (conditions.isInFullSync() || conditions.isDiskFailing()));
     }
 
     Optional<Ballot> ballot(long nowNanos) {
-        return node.permits
-                .unrevoked()
-                .map(permit -> new Ballot(
-                        stance(permit, nowNanos),
-                        node.history.epoch(),
-                        conditions.priority(),
-                        node.promises.candidate(),
-                        node.isMaster() && !hearsSuspendedPeer(nowNanos) ? permit.asGrant() : Optional.empty()));
+        // A master that resumed because its disk refused the operator's promise must still show whether it serves.
+        Optional<Permit> held = node.isMaster()
+                ? node.permits.latest().filter(permit -> node.epoch() < permit.limit())
+                : node.permits.unrevoked();
+        return held.map(permit -> new Ballot(
+                stance(permit, nowNanos),
+                node.history.epoch(),
+                conditions.priority(),
+                node.promises.candidate(),
+                node.isMaster() && !hearsSuspendedPeer(nowNanos) ? permit.asGrant() : Optional.empty()));
     }
 
     /// A pause may have reached a majority, but not the master.
@@ -113,7 +155,10 @@ public final class SelfElection {
     private Stance stance(Permit permit, long nowNanos) {
         if (node.isMaster()) {
             long contactNanos = node.peers.majorityContactNanos(permit.voters(), node.nodeId());
-            return contactNanos >= nowNanos - timeoutNanos ? Stance.SERVING : Stance.ABSTAINING;
+            if (contactNanos < nowNanos - timeoutNanos) {
+                return Stance.ABSTAINING;
+            }
+            return stall.isStalled() ? Stance.STALLED : Stance.SERVING;
         }
         if (permit.isSuspended()) {
             return Stance.SUSPENDED;
@@ -132,12 +177,10 @@ public final class SelfElection {
         if (node.promises.isPromiseUnwritten()) {
             return List.of();
         }
-        List<HeartbeatAnswer> answers = node.peers.answersSince(nowNanos - timeoutNanos);
-        List<Elector> others = answers.stream()
-                .flatMap(answer -> Elector.of(answer, permit).stream())
-                .toList();
-        long highest =
-                answers.stream().mapToLong(HeartbeatAnswer::promisedEpoch).reduce(ownEpoch(), Math::max);
+        List<Elector> others = electors(permit, nowNanos);
+        long highest = node.peers.answersSince(nowNanos - timeoutNanos).stream()
+                .mapToLong(HeartbeatAnswer::promisedEpoch)
+                .reduce(ownEpoch(), Math::max);
         if (highest >= permit.limit()) {
             return List.of();
         }

@@ -10,16 +10,21 @@ import static io.redisreplicaset.datanode.membership.NodeUnderTest.error;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class PermitsTest {
     private final NodeUnderTest at = NodeUnderTest.async().withTwoPeers().asMasterOf(1);
     private final Permits permits = at.node.permits();
+    private boolean isInFullSync;
+    private boolean isDiskFailing;
 
     private void hear(String name, String nodeId, String role, long promisedEpoch, long busyMillis, String ballot) {
         var answer = new HeartbeatAnswer(nodeId, name, promisedEpoch, role, 1, 0, busyMillis, 0)
                 .withBallot(Ballot.parse(ballot));
         at.execute(at.node.heartbeatAnswered(name, at.now, answer, at.now));
-        at.execute(at.node.election().step(answer, new SelfElection.Conditions(true, 100, 30_000), at.now));
+        var conditions = new SelfElection.Conditions(true, isInFullSync, isDiskFailing, 100, 30_000);
+        at.execute(at.node.election().step(answer, conditions, at.now));
     }
 
     private void resignWithPermit() {
@@ -86,6 +91,40 @@ final class PermitsTest {
         }
 
         assertThat(at.status().promisedEpoch()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false, 2", "true, false, 1", "false, true, 1"})
+    void a_stalled_master_is_replaced_except_by_a_voter_in_a_full_sync_or_with_a_failing_disk(
+            boolean syncs, boolean diskFails, long promisedEpoch) {
+        resignWithPermit();
+        isInFullSync = syncs;
+        isDiskFailing = diskFails;
+
+        for (int seconds = 0; seconds <= 5; seconds++) {
+            at.pass(SECOND);
+            hear("cache-1", ONE, "master", 1, 0, "STALLED 1 100 -");
+            hear("cache-2", TWO, "replica", 1, 0, "WILLING 1 100 -");
+        }
+
+        assertThat(at.status().promisedEpoch()).isEqualTo(promisedEpoch);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 30, SERVING", "true, 10, SERVING", "true, 11, STALLED"})
+    void an_async_master_without_acks_stalls_only_after_ten_seconds_of_disk_errors(
+            boolean diskFails, int heartbeats, Ballot.Stance stance) {
+        at.accept(permits.grant(SET, 1, 101, "async"));
+        at.write();
+        isDiskFailing = diskFails;
+
+        for (int i = 0; i < heartbeats; i++) {
+            at.pass(SECOND);
+            hear("cache-1", ONE, "replica", 1, 0, "CONTENT 1 100 -");
+        }
+
+        assertThat(at.node.heartbeatAnswer(at.now).ballot().orElseThrow().stance())
+                .isEqualTo(stance);
     }
 
     @Test

@@ -120,6 +120,8 @@ final class PeerSide {
     private void elect(HeartbeatAnswer answer) {
         var conditions = new SelfElection.Conditions(
                 !node.mainThread().isOccupied() && node.disk().canPromise(),
+                node.upstream().isInFullSync(),
+                node.log().error().isPresent(),
                 node.pod().priority(),
                 sim.settings().busyMillis());
         List<Effect> effects = node.membership().election().step(answer, conditions, node.now());

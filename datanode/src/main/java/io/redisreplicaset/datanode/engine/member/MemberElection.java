@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.engine.member;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.port.BusyLimits;
+import io.redisreplicaset.datanode.engine.replication.MemberReplication;
 import io.redisreplicaset.datanode.engine.state.BusyClock;
 import io.redisreplicaset.datanode.engine.state.PauseGate;
 import io.redisreplicaset.datanode.membership.Effect;
@@ -40,11 +41,13 @@ final class MemberElection {
 
     void peerAnswered(HeartbeatAnswer answer, long nowNanos) {
         boolean runsScript = busy.work() != BusyClock.Work.COMMAND;
-        boolean canChangeRole = !runsScript
-                && !machine.ports().replication().isReplacingData()
-                && machine.disk().canPromise();
+        MemberReplication replication = machine.ports().replication();
         var conditions = new SelfElection.Conditions(
-                canChangeRole, settings.getLong(Directives.REPLICA_PRIORITY), busyTimeoutMillis);
+                !runsScript && !replication.isReplacingData() && machine.disk().canPromise(),
+                replication.link().isInFullSync(),
+                machine.ports().saves().stopsWrites(),
+                settings.getLong(Directives.REPLICA_PRIORITY),
+                busyTimeoutMillis);
         List<Effect> effects = machine.membership().election().step(answer, conditions, nowNanos);
         if (!effects.isEmpty()) {
             machine.applyEffects(effects);

@@ -47,7 +47,11 @@ public record LinkReport(
 
     /// The link is up or in a full sync.
     public boolean isOpen() {
-        return isSynced() || status.equals(SYNC);
+        return isSynced() || isInFullSync();
+    }
+
+    public boolean isInFullSync() {
+        return status.equals(SYNC);
     }
 
     /// The link is up and a sync or resync was completed on it.

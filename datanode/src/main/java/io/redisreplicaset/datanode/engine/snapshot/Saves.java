@@ -23,6 +23,9 @@ public interface Saves {
     /// A readable reason why the last save or AOF write failed; empty if it succeeded.
     String lastError();
 
+    /// Whether that error makes a master reject writes with `-MISCONF`.
+    boolean stopsWrites();
+
     /// The percentage of keys saved, once a save has run for [#LONG_SAVE_SECONDS]; otherwise 100.
     int savedPercent();
 }

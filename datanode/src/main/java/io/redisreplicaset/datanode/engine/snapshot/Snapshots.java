@@ -380,6 +380,11 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     }
 
     @Override
+    public boolean stopsWrites() {
+        return failedToSave() || !aofBuffer.writeError().isEmpty();
+    }
+
+    @Override
     public int savedPercent() {
         if (saving == null || status.currentDurationSeconds() < LONG_SAVE_SECONDS) {
             return 100;

@@ -95,6 +95,11 @@ final class MemberUnderTest {
         }
 
         @Override
+        public boolean stopsWrites() {
+            return !lastError().isEmpty();
+        }
+
+        @Override
         public int savedPercent() {
             return 100;
         }
