@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.HistoryPosition;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.PeerLinks;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.model.Voter;
@@ -16,7 +17,7 @@ import java.util.Optional;
 ///
 /// 1. has replicated data, and is not empty;
 /// 2. has the latest writes, by epoch and then by offset;
-/// 3. is not stuck in a long command, and then one whose replication has not stalled;
+/// 3. is not stuck in a long command, then one that is not cut off, and then one whose replication has not stalled;
 /// 4. is not going out of service, which would force another change of master;
 /// 5. was requested as the new master;
 /// 6. is not running a script, and then one that uses the spec's durability mode;
@@ -29,12 +30,14 @@ final class CandidateOrder implements Comparator<CandidateOrder.Candidate> {
     ///
     /// @param isLeaving it is terminating or the user took it out of service, so it could not stay master
     /// @param isBusy it is running a long command and cannot serve as master now
+    /// @param isCutOff it would take no writes as master: see [PeerLinks#isCutOff]
     /// @param runsOtherMode its durability mode differs from the spec
     record Candidate(
             Voter voter,
             NodeStatus status,
             boolean isLeaving,
             boolean isBusy,
+            boolean isCutOff,
             boolean isStalled,
             boolean runsOtherMode) {
 
@@ -44,6 +47,7 @@ final class CandidateOrder implements Comparator<CandidateOrder.Candidate> {
                     status,
                     node.deleting() || status.shuttingDown() || view.intent().fences(node.name()),
                     view.busyNodes().isBusy(status),
+                    new PeerLinks(view).isCutOff(node.name()),
                     view.busyNodes().isStalled(status),
                     status.durability()
                             .filter(mode -> mode != view.intent().durability())
@@ -60,7 +64,7 @@ final class CandidateOrder implements Comparator<CandidateOrder.Candidate> {
         Candidate onceFenced(ClusterView view) {
             boolean isFreed = status.activity().work() == Activity.Work.KILLABLE_SCRIPT
                     && !view.busyNodes().isOverdue(status);
-            return new Candidate(voter, status, isLeaving, isBusy && !isFreed, isStalled, runsOtherMode);
+            return new Candidate(voter, status, isLeaving, isBusy && !isFreed, isCutOff, isStalled, runsOtherMode);
         }
 
         /// Whether the node is running a script. Other short delays, such as a GC pause, do not lower its rank.
@@ -88,6 +92,7 @@ final class CandidateOrder implements Comparator<CandidateOrder.Candidate> {
                         (Candidate candidate) -> !candidate.status().hasHistory())
                 .thenComparing(Candidate::position, Comparator.reverseOrder())
                 .thenComparing(Candidate::isBusy)
+                .thenComparing(Candidate::isCutOff)
                 .thenComparing(Candidate::isStalled)
                 .thenComparing(Candidate::isLeaving)
                 .thenComparing(candidate -> !preferred.equals(Optional.of(candidate.voter())))

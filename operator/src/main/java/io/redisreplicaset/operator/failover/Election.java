@@ -191,11 +191,9 @@ final class Election {
                 : result;
     }
 
-    /// Tries to elect a master among only the nodes that could serve now. This leaves out nodes stuck in a long
-    /// command, and an old master that the replicas cannot reach. Returns empty if the remaining votes are too few.
+    /// Tries to elect a master among only the [ServingCandidates]. Returns empty if their votes are too few.
     private Optional<ElectionResult> amongThoseThatCanServe(Map<String, Candidate> voters) {
-        Map<String, Candidate> eligible = new LinkedHashMap<>(voters);
-        eligible.values().removeIf(candidate -> candidate.isBusy() || isPartitionedMaster(candidate, voters.values()));
+        Map<String, Candidate> eligible = ServingCandidates.among(voters, view);
         boolean isEnough = kind == FailoverKind.FAILOVER
                 && eligible.size() < voters.size()
                 && !allAreEmpty(eligible)
@@ -212,21 +210,6 @@ final class Election {
                 .filter(_ -> !rule.latestMasterPromised())
                 .flatMap(marker -> marker.lacking(rule.promisedIntact(), view.intent()))
                 .or(() -> rule.lacking(view.record().groups()));
-    }
-
-    /// Whether the candidate is a master that most other voting nodes cannot reach. Always false for a restarted
-    /// master, because the others have had no time to reconnect to it.
-    private boolean isPartitionedMaster(Candidate candidate, Collection<Candidate> all) {
-        NodeStatus status = candidate.status();
-        long longMillis = 2 * view.intent().detectionTimeout().toMillis();
-        long disconnected = all.stream()
-                .filter(other -> !other.equals(candidate))
-                .filter(other -> other.status()
-                        .peer(candidate.voter().name())
-                        .filter(peer -> peer.heardMillis() >= longMillis)
-                        .isPresent())
-                .count();
-        return status.isUnbrokenMasterOf(status.epoch()) && disconnected > (all.size() - 1) / 2;
     }
 
     /// Whether this election recovers from a stuck change of the voting nodes. A change is stuck if neither the old

@@ -25,7 +25,10 @@ record LastWriters(ClusterView view, Map<String, Candidate> promisers) {
     boolean latestMasterPromised() {
         return unbrokenMaster().isPresent()
                 || lossWithSuccessor().isPresent()
-                || (recordedMaster().filter(this::promisedIntact).isPresent()
+                || (recordedMaster()
+                                .or(this::masterOfUnusedPermit)
+                                .filter(this::promisedIntact)
+                                .isPresent()
                         && view.record().groups().stream().allMatch(this::wouldRevealALaterEpoch));
     }
 
@@ -71,16 +74,25 @@ record LastWriters(ClusterView view, Map<String, Candidate> promisers) {
                                 + master.node().name() + ", its writes are lost"));
     }
 
-    /// A self-elected master acknowledges nothing before a majority has its marker, which these promises would show.
+    /// A self-elected master acknowledges nothing before a majority has acknowledged its marker, and that majority
+    /// would include one of these witnesses.
     private Optional<Voter> masterOfUnusedPermit() {
-        long intact = promisers.values().stream()
-                .filter(candidate -> candidate.status().intact())
+        long witnesses = promisers.values().stream()
+                .filter(candidate -> acknowledgedNoSuccessor(candidate.status()))
                 .count();
         return view.record()
                 .master()
                 .filter(_ -> view.permitSeemsUnused()
-                        && intact >= view.record().config().electionQuorum())
+                        && witnesses >= view.record().config().electionQuorum())
                 .map(MasterRecord::node);
+    }
+
+    /// An intact voter would still have a successor's marker. Any other would have stored the successor's epoch first,
+    /// and could never again be a replica of the recorded master, even after a kill.
+    private boolean acknowledgedNoSuccessor(NodeStatus status) {
+        return status.intact()
+                || (status.role() == NodeRole.REPLICA
+                        && status.epoch() == view.record().masterEpoch());
     }
 
     private Optional<Voter> unbrokenMaster() {
@@ -119,7 +131,7 @@ record LastWriters(ClusterView view, Map<String, Candidate> promisers) {
     private boolean promisedIntact(Voter master) {
         return promiseOf(master)
                 .filter(status -> status.intact()
-                        && status.historyEpoch() == view.record().targetedEpoch())
+                        && status.historyEpoch() == view.record().masterEpoch())
                 .isPresent();
     }
 

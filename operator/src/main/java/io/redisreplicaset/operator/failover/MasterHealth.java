@@ -39,7 +39,8 @@ import java.util.Set;
 /// - One: readiness and probe.
 ///
 /// If too many peers are down themselves, readiness and probe suffice after [Deadlines#MISSING_WITNESSES], provided
-/// that no data node hears the master. The set is then blocked, and the user can approve an election.
+/// that no data node hears the master. The set is then blocked, and the user can approve an election. A suspected
+/// master also counts as dead if it is a [StrandedMaster].
 ///
 /// So readiness never removes a master that its replicas still reach. The doubled timeout restarts when a master is
 /// re-elected, which prevents back-to-back elections.
@@ -98,11 +99,13 @@ final class MasterHealth {
 
     static Verdict judge(ClusterView view, CoordinatorState memory) {
         Verdict verdict = judge(view, memory.mastershipAge(view.now()), memory.recentlyBusy());
-        return verdict instanceof Verdict.Suspected suspected
-                        && memory.outage().hasLasted(Deadlines.MISSING_WITNESSES, view.now())
-                        && showsNoSignOfLife(view)
-                ? new Verdict.Dead(suspected.why(), LastFailover.UNKNOWN)
-                : verdict;
+        if (!(verdict instanceof Verdict.Suspected suspected)) {
+            return verdict;
+        }
+        boolean isGone = memory.outage().hasLasted(Deadlines.MISSING_WITNESSES, view.now()) && showsNoSignOfLife(view);
+        return (isGone ? Optional.of(suspected.why()) : new StrandedMaster(view, memory).reason())
+                .<Verdict>map(why -> new Verdict.Dead(why, LastFailover.UNKNOWN))
+                .orElse(verdict);
     }
 
     private static boolean showsNoSignOfLife(ClusterView view) {

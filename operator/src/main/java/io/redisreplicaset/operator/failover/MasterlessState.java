@@ -61,7 +61,15 @@ final class MasterlessState {
                 blocked(why + "; " + forecast.obstacle().orElseThrow(), forecast)
                         .with(unfenceMaster());
             case ElectionResult.Superseded _ -> throw new IllegalStateException("a forecast cannot be superseded");
-            case ElectionResult.Won _ -> memory.isBackingOff(view.now()) ? backingOff(why) : fail(why, silentMillis);
+            case ElectionResult.Won won ->
+                PermitRevocation.obstacle(won.target(), view, memory)
+                        .map(obstacle -> waitWithoutMaster(
+                                        Phase.DEGRADED,
+                                        why + "; " + obstacle,
+                                        view.now().plus(Deadlines.COMMAND_RETRY),
+                                        List.of())
+                                .with(TopologyPlanner.recallVoters(view)))
+                        .orElseGet(() -> memory.isBackingOff(view.now()) ? backingOff(why) : fail(why, silentMillis));
         };
     }
 

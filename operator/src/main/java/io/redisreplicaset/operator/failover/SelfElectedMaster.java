@@ -51,11 +51,14 @@ final class SelfElectedMaster {
     static boolean isAwaited(ClusterView view, CoordinatorState memory) {
         Duration timeout = view.intent().detectionTimeout();
         return view.record().hasOpenPermit()
-                && (memory.outage().hasLasted(timeout, view.now())
-                        ? servesClients(view)
-                        : view.observed().nodes().stream()
-                                .flatMap(node -> view.fresh(node).stream())
-                                .anyMatch(status -> hearsWinner(view, status)));
+                && (memory.outage().hasLasted(timeout, view.now()) ? servesClients(view) : isHeard(view));
+    }
+
+    /// Whether a data node hears a self-elected master that the status does not name.
+    static boolean isHeard(ClusterView view) {
+        return view.observed().nodes().stream()
+                .flatMap(node -> view.fresh(node).stream())
+                .anyMatch(status -> hearsWinner(view, status));
     }
 
     /// Whether a majority follows the winner, including the recorded master, which proxies the Service's clients.

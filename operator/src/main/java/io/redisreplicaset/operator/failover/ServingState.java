@@ -51,6 +51,7 @@ final class ServingState {
             List<Action> actions =
                     new ArrayList<>(suspicion.filter(_ -> !isWaking).stream().toList());
             actions.addAll(TopologyPlanner.alwaysSafeActions(view));
+            actions.addAll(followsOfSilentMaster());
             actions.add(nextHealthCheck());
             return isWaking
                     ? new FailoverStep(actions, memory, Phase.CREATING, Attempt.WAKING)
@@ -117,6 +118,16 @@ final class ServingState {
         return blockedElection(requests.getFirst())
                 .map(lacking -> BlockedElection.step(view, memory, waiting.phaseReason(), lacking, actions))
                 .orElse(waiting);
+    }
+
+    /// A master that only the operator cannot reach keeps its role, so its replicas must still bypass failed relays.
+    private List<Action> followsOfSilentMaster() {
+        boolean hasLasted = memory.outage().hasLasted(view.intent().detectionTimeout().multipliedBy(2), view.now());
+        return view.observed()
+                .node(record.master().orElseThrow().node().name())
+                .filter(master -> hasLasted && master.isReady() && !new Reachability(view).isUnreachable(master))
+                .map(master -> TopologyPlanner.follows(view, master))
+                .orElse(List.of());
     }
 
     /// A suspected master becomes a dead one by the passing of time, which no status change announces.
@@ -259,8 +270,22 @@ final class ServingState {
                         .lackingPromises(_ -> true)
                         .or(() -> memory.missed()
                                 .backoffEnd(request, view)
-                                .map(_ -> memory.missed().message()));
-            case FAILOVER, BOOTSTRAP -> reelection().obstacle();
+                                .map(_ -> memory.missed().message()))
+                        .or(() -> PermitRevocation.obstacle(intendedMaster(request), view, memory));
+            case FAILOVER, BOOTSTRAP -> {
+                ElectionResult forecast = reelection();
+                yield forecast instanceof ElectionResult.Won won
+                        ? PermitRevocation.obstacle(won.target(), view, memory)
+                        : forecast.obstacle();
+            }
+        };
+    }
+
+    private Voter intendedMaster(EpochChangeRequest request) {
+        return switch (request) {
+            case EpochChangeRequest.Switchover switchover -> memory.missed().targetOf(switchover, view);
+            case EpochChangeRequest.ChangeVoters _ ->
+                record.master().orElseThrow().node();
         };
     }
 

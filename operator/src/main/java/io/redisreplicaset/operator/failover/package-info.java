@@ -28,8 +28,10 @@
 /// - [FailoverReport]: the count, duration and Event of a completed attempt. [MasterSilence]: when the outage began.
 ///   [OutageMemory]: state kept for the report.
 /// - [PermitGrant]: lets the voters elect without the operator. [SelfElectedMaster]: adopts their winner.
+///   [PermitRevocation]: keeps an election from ending theirs in vain.
 /// - [MissedSwitchovers]: target rotation and backoff after failed switchovers.
-/// - [MasterHealth]: failure detection. [Election], [ElectionRule], [CandidateOrder]: selection of the next master.
+/// - [MasterHealth], [StrandedMaster]: failure detection.
+/// - [Election], [ElectionRule], [ServingCandidates], [CandidateOrder]: selection of the next master.
 ///   [Electorate]: the nodes that vote. [ElectionResult]: the outcome.
 /// - [LastWriters]: what the last master's promise proves. [PossibleLoss]: the report if a loss cannot be ruled out.
 ///   [StoppedMaster]: the wait that may avoid one. [BlockedElection]: the advice if no election can be held.

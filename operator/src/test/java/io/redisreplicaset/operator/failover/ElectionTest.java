@@ -244,7 +244,9 @@ final class ElectionTest {
         set.node(1).reportsPeer(0, true, 9_000);
         set.node(2).reportsPeer(0, true, 9_000);
         set.node(2).intact = false;
+        assertThat(winner(failover(set))).as("its vote counts for an equal").isEqualTo("cache-1");
 
+        set.node(0).holds(1, 900);
         assertThat(winner(failover(set))).isEqualTo("cache-0");
     }
 

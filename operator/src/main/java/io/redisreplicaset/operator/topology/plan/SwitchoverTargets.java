@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.topology.plan;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.PeerLinks;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.Voter;
 import java.util.Comparator;
@@ -16,11 +17,14 @@ public final class SwitchoverTargets {
     private SwitchoverTargets() {}
 
     /// Returns the replicas that could become master in a switchover. Each must be a responsive, synced voter that
-    /// has lost no writes, is not shutting down, and can write its vote to disk.
+    /// has lost no writes, is not shutting down, and can write its vote to disk. A replica that is cut off from a
+    /// quorum does not replace a master that has one.
     ///
     /// A replica that is still catching up, or that the user has taken out of service or scaled down, qualifies
     /// only if writes would otherwise stop.
     public static List<Voter> all(ClusterView view) {
+        PeerLinks links = new PeerLinks(view);
+        boolean isMasterCutOff = view.record().master().filter(master -> links.isCutOff(master.node().name())).isPresent();
         return view.record().config().voters().stream()
                 .filter(voter -> !view.record().isMaster(voter.name()))
                 .filter(voter -> view.intent().isInService(voter.name()) || isStopgap(view, voter))
@@ -34,6 +38,7 @@ public final class SwitchoverTargets {
                                 && !status.shuttingDown()
                                 && status.canPromise())
                         .isPresent())
+                .filter(voter -> !links.isCutOff(voter.name()) || isMasterCutOff)
                 .toList();
     }
 
@@ -45,6 +50,7 @@ public final class SwitchoverTargets {
     /// Returns the best replica to promote in a switchover. Offsets do not matter, because the switchover waits for
     /// the replica to catch up. In order of importance, prefers a replica that:
     ///
+    /// - is not cut off from a quorum;
     /// - has a healthy disk, since a master must save;
     /// - has caught up;
     /// - is neither scaled down nor taken out of service;
@@ -64,8 +70,8 @@ public final class SwitchoverTargets {
     /// switchover. In an urgent switchover, `preference` matters more.
     public static Optional<Voter> best(ClusterView view, Comparator<Voter> preference) {
         return all(view).stream()
-                .min(Comparator.comparing((Voter voter) ->
-                                !view.fresh(voter).orElseThrow().hasHealthyDisk())
+                .min(Comparator.comparing((Voter voter) -> new PeerLinks(view).isCutOff(voter.name()))
+                        .thenComparing(voter -> !view.fresh(voter).orElseThrow().hasHealthyDisk())
                         .thenComparing(voter -> !view.isSynced(view.fresh(voter).orElseThrow()))
                         .thenComparing(isUrgent(view) ? preference : INDIFFERENT)
                         .thenComparing(voter -> !view.intent().isInService(voter.name()))

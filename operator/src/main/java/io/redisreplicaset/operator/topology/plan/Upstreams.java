@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.KubernetesNodes;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.PeerLinks;
 import io.redisreplicaset.operator.topology.model.PeerReport;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import java.time.Instant;
@@ -34,9 +35,9 @@ import java.util.stream.Stream;
 ///           └──► 2 ─► 5, 6                            └──► 2 ─► 5, 6
 /// ```
 ///
-/// [TreeLayout] assigns each node a parent; a chain is a tree with a fan-out of one. If a parent is unavailable, its
-/// children replicate from the nearest available ancestor. An ancestor has all their data, so a partial sync works; a
-/// sibling might be behind them.
+/// [TreeLayout] assigns each node a parent; a chain is a tree with a fan-out of one. If a parent is unavailable, or
+/// a child cannot reach it, the child replicates from the nearest available ancestor. An ancestor has all its data, so
+/// a partial sync works; a sibling might be behind it.
 ///
 /// A replica gets new children only once it is synced and stable. If it loses its own link, it keeps its children for
 /// the failure detection timeout, so that a short outage does not move a whole subtree twice. They cannot wait longer,
@@ -215,7 +216,14 @@ final class Upstreams {
         if (status.isEmpty() || !isInService(candidate) || candidate.address().isEmpty() || isCutOff(candidate)) {
             return false;
         }
+        boolean isEstablished = view.isSynced(status.get()) && view.hasBeenReady(candidate, Deadlines.STABLE);
         return follows(node, candidate)
-                || (view.isSynced(status.get()) && view.hasBeenReady(candidate, Deadlines.STABLE));
+                ? !(isCutOff(node) && misses(node, candidate))
+                : isEstablished && !misses(node, candidate);
+    }
+
+    private boolean misses(ObservedNode node, ObservedNode relay) {
+        long timeoutMillis = view.intent().detectionTimeout().toMillis();
+        return new PeerLinks(view).misses(node.name(), relay.name(), timeoutMillis);
     }
 }

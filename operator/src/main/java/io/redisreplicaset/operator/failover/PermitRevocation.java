@@ -1,0 +1,38 @@
+package io.redisreplicaset.operator.failover;
+
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.PeerLinks;
+import io.redisreplicaset.operator.topology.model.Voter;
+import java.util.Optional;
+
+/// Keeps the operator from ending self-election for a master that may take no writes.
+///
+/// Every election of the operator revokes the permit, and only a master that commits gets a new one. The voters may
+/// include a connected majority of which the operator reaches only a part, and which then could never elect.
+final class PermitRevocation {
+    /// How long the voters get for their own election, in detection timeouts. It covers several failed rounds.
+    private static final int SELF_ELECTION_TIMEOUTS = 15;
+
+    private PermitRevocation() {}
+
+    /// Returns why the election of `winner` must not start; empty if it may.
+    static Optional<String> obstacle(Voter winner, ClusterView view, CoordinatorState memory) {
+        PeerLinks links = new PeerLinks(view);
+        boolean mayStart = !view.record().hasOpenPermit()
+                || !view.intent().wantsPermit()
+                || DataLossElection.isApproved(view)
+                || memory.outage().dueLoss(view).isPresent()
+                || links.reachesQuorum(winner.name())
+                || (hasSelfElectionFailed(view, memory) && links.mayReachQuorum(winner.name()));
+        return mayStart
+                ? Optional.empty()
+                : Optional.of(winner.name() + " reaches too few of the voters that answer the operator, so the "
+                        + "election is left to the data nodes");
+    }
+
+    private static boolean hasSelfElectionFailed(ClusterView view, CoordinatorState memory) {
+        return memory.outage()
+                        .hasLasted(view.intent().detectionTimeout().multipliedBy(SELF_ELECTION_TIMEOUTS), view.now())
+                && !SelfElectedMaster.isHeard(view);
+    }
+}

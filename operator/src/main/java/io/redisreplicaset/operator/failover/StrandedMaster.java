@@ -1,0 +1,87 @@
+package io.redisreplicaset.operator.failover;
+
+import io.redisreplicaset.operator.api.Durability;
+import io.redisreplicaset.operator.api.FailoverKind;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.Deadlines;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.PeerLinks;
+import io.redisreplicaset.operator.topology.plan.SwitchoverTargets;
+import java.time.Duration;
+import java.util.Optional;
+
+/// Detects a running master that cannot take writes while another voter could.
+///
+/// [MasterHealth] needs a majority of the other voters to report the master down. They may be too few for that, and
+/// still leave it without a quorum, because further voters are dead or have failing disks.
+final class StrandedMaster {
+    private final ClusterView view;
+    private final CoordinatorState memory;
+    private final PeerLinks links;
+    private final String master;
+
+    /// The record must name a master.
+    StrandedMaster(ClusterView view, CoordinatorState memory) {
+        this.view = view;
+        this.memory = memory;
+        this.links = new PeerLinks(view);
+        this.master = view.record().master().orElseThrow().node().name();
+    }
+
+    /// Returns why the master must be replaced; empty if it may work, or if no election would find a better one.
+    Optional<String> reason() {
+        if (!isOlderThan(view.intent().detectionTimeout().multipliedBy(2))) {
+            return Optional.empty();
+        }
+        return fault().flatMap(
+                        fault -> successor().map(name -> master + " " + fault + ", and " + name + " reaches a quorum"));
+    }
+
+    private Optional<String> fault() {
+        if (!links.hasQuorum(master, this::mayFollow)) {
+            return Optional.of("has too few replicas that reach it and can acknowledge writes");
+        }
+        return view.servingMaster()
+                .filter(status ->
+                        cannotStore(status) && SwitchoverTargets.all(view).stream().noneMatch(target -> links.reachesQuorum(target.name())))
+                .map(_ -> "has a failing disk and no replica to switch over to");
+    }
+
+    private boolean mayFollow(String voter) {
+        return !links.isLost(master, voter)
+                && view.fresh(voter).map(status -> !cannotStore(status)).orElseGet(this::silentVotersMayFollow);
+    }
+
+    /// Whether the data node's disk keeps it from acknowledging the master's writes.
+    private boolean cannotStore(NodeStatus status) {
+        return !status.hasHealthyDisk()
+                && (view.durability() == Durability.QUORUM_FSYNC
+                        || (view.durability().waitsForQuorum()
+                                && status.promisedEpoch() < view.record().masterEpoch()));
+    }
+
+    /// Only the master's status, or else its readiness, shows whether the voters that do not answer follow it.
+    private boolean silentVotersMayFollow() {
+        return view.servingMaster()
+                .map(status -> status.writes().committedEpoch() == status.epoch()
+                        || !view.durability().waitsForQuorum()
+                        || !isOlderThan(Deadlines.VOTER_COMMIT_TIMEOUT))
+                .orElseGet(() -> view.observed()
+                        .node(master)
+                        .filter(ObservedNode::isReady)
+                        .isPresent());
+    }
+
+    private boolean isOlderThan(Duration age) {
+        return memory.mastershipAge(view.now()).compareTo(age) >= 0;
+    }
+
+    private Optional<String> successor() {
+        Election election =
+                new Election(view, memory.outage(), FailoverKind.FAILOVER, Optional.empty(), Optional.empty(), true);
+        return election.forecast() instanceof ElectionResult.Won won
+                ? Optional.of(won.target().name()).filter(name -> !name.equals(master) && links.reachesQuorum(name))
+                : Optional.empty();
+    }
+}
