@@ -1,9 +1,7 @@
 package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 
@@ -12,24 +10,23 @@ import java.util.function.BooleanSupplier;
 /// The coordinators leave after a random number of their actions, and often return at a vote or a promotion. Meanwhile
 /// masters fail more often than in a [FaultMix], and a client writes to every master, because no label names it.
 final class OperatorOutages {
-    private static final long PROBE_PERIOD = 400 * VirtualTime.MS;
     private static final long SETTLING = 10 * VirtualTime.SECOND;
     private static final long RECOVERY_TIMEOUT = 60 * VirtualTime.SECOND;
 
     private final Sim sim;
     private final SplittableRandom random;
-    private final Map<String, ScriptedClient> clients = new HashMap<>();
+    private final MasterProbe probe;
     private boolean isOver;
-    private boolean isProbing = true;
 
     OperatorOutages(Sim sim, SplittableRandom random) {
         this.sim = sim;
         this.random = random;
+        this.probe = new MasterProbe(sim);
     }
 
     void begin() {
         boolean _ = sim.runUntil(() -> sim.store().record().hasOpenPermit(), SETTLING);
-        probe();
+        probe.begin();
         stay();
     }
 
@@ -44,7 +41,7 @@ final class OperatorOutages {
 
     /// Most other moments leave no permit, and so no election.
     private void leaveOncePermitted() {
-        next(() -> false, PROBE_PERIOD, () -> {
+        next(() -> false, MasterProbe.PERIOD, () -> {
             if (canElect()) {
                 leave();
             } else {
@@ -120,22 +117,6 @@ final class OperatorOutages {
         sim.time().after(timeouts(3, 9), () -> sim.network().healBothWays(one, other));
     }
 
-    /// A simulated data node may refuse a write before it answers an earlier one, so nothing is pipelined.
-    private void probe() {
-        if (isProbing) {
-            for (NodeProcess master : masters()) {
-                String mastership = master.runId() + master.data().end().epoch();
-                clients.compute(
-                                mastership,
-                                (_, known) -> known == null || !known.isIdle()
-                                        ? new ScriptedClient(sim, master.pod())
-                                        : known)
-                        .write();
-            }
-            sim.time().after(PROBE_PERIOD, this::probe);
-        }
-    }
-
     /// Call once all other faults have ended. Checks that a majority with a permit takes writes without a coordinator.
     void end() {
         isOver = true;
@@ -152,7 +133,7 @@ final class OperatorOutages {
         sim.coordinators().stream()
                 .filter(coordinator -> !coordinator.isAlive())
                 .forEach(Coordinator::begin);
-        isProbing = false;
+        probe.stop();
     }
 
     private boolean canElect() {

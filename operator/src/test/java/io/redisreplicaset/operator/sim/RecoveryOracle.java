@@ -68,7 +68,8 @@ final class RecoveryOracle {
         if (byDisk.values().stream().anyMatch(this::isForeign)) {
             return false;
         }
-        if (unbrokenMaster().isPresent()
+        if (hasUnbrokenMaster()
+                || masterOfUnusedPermitIsIntact()
                 || latestMasterRestartedIntact()
                 || allDisksOfACacheAreGone()
                 || aVoterHasNoPod()) {
@@ -112,6 +113,22 @@ final class RecoveryOracle {
                         .isPresent();
     }
 
+    /// Under a permit, the master's data suffices if an election quorum of promises shows that it has no successor.
+    private boolean masterOfUnusedPermitIsIntact() {
+        long epoch = record.masterEpoch();
+        long witnesses = byDisk.values().stream()
+                .filter(status -> record.isVoter(status.nodeId()) && status.promisedEpoch() == epoch)
+                .count();
+        return record.hasOpenPermit()
+                && witnesses >= record.config().electionQuorum()
+                && byDisk.values().stream()
+                        .allMatch(status -> status.historyEpoch() <= epoch && status.promisedEpoch() <= record.epoch())
+                && record.master()
+                        .map(master -> byDisk.get(master.node().nodeId()))
+                        .filter(status -> status.intact() && status.historyEpoch() == epoch)
+                        .isPresent();
+    }
+
     /// The coordinator may not give up before it has started every voter that it can name.
     private boolean aVoterHasNoPod() {
         return record.voters().stream()
@@ -130,15 +147,22 @@ final class RecoveryOracle {
                 .flatMap(voter -> Optional.ofNullable(byDisk.get(voter.nodeId())).stream())
                 .toList();
         long intact = there.stream().filter(MembershipStatus::intact).count();
-        // After a lost record, the votes must also overlap an unknown earlier group with one voter more.
         boolean hasUnknownPredecessor =
                 record.unfinished().filter(record.config()::isSameAs).isPresent()
                         && record.rootEpoch() != record.targetedEpoch();
         if (sim.settings().holdsReplies()) {
-            return intact >= Math.min(group.size(), group.electionQuorum() + (hasUnknownPredecessor ? 1 : 0));
+            return intact >= group.electionQuorum() && (!hasUnknownPredecessor || meetsNeighbours(intact, group.size()));
         }
         int needed = group.size() <= 2 && !hasUnknownPredecessor ? 1 : group.majority();
         return intact >= needed || (!there.isEmpty() && group.voters().stream().allMatch(this::isAccountedFor));
+    }
+
+    /// After a lost record, the votes must also meet every write quorum of an unknown group with one voter more or
+    /// fewer. They do if the voters of either group that are left over are too few for such a quorum.
+    private boolean meetsNeighbours(long votes, int size) {
+        return votes == size
+                || (size + 1 - votes < sim.intent().writeQuorumOf(size + 1)
+                        && size - votes < sim.intent().writeQuorumOf(size - 1));
     }
 
     /// Whether the voter is running, or a node with another disk runs under its name.
@@ -152,12 +176,11 @@ final class RecoveryOracle {
         return status.rootEpoch() > 0 && status.rootEpoch() != record.rootEpoch();
     }
 
-    Optional<MembershipStatus> unbrokenMaster() {
+    private boolean hasUnbrokenMaster() {
         long latest = record.targetedEpoch();
         return byDisk.values().stream()
                 .filter(status -> latest > 0 && status.epoch() == latest)
                 .filter(status -> status.role() == Role.MASTER || status.role() == Role.FENCED)
-                .filter(status -> record.isVoter(status.nodeId()))
-                .findFirst();
+                .anyMatch(status -> record.isVoter(status.nodeId()));
     }
 }

@@ -377,6 +377,30 @@ final class SelfElectionSimTest {
         assertThat(record(at).lastDataLoss().orElseThrow().how()).contains("most voters lost their disks");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_master_that_alone_saved_when_all_pods_stopped_continues_unless_it_had_a_successor(boolean hadSuccessor) {
+        Schedule at = permitted(3);
+        at.writeWithout("n-0");
+        at.coordinator("alpha").crash();
+        if (hadSuccessor) {
+            isolate(at, "n-0");
+            awaitSuccessor(at, "n-0");
+        }
+
+        at.sim().cluster().evict(at.pod("n-1"));
+        at.sim().cluster().evict(at.pod("n-2"));
+        at.sim().cluster().delete("n-0");
+        at.until(() -> at.sim().cluster().pods().isEmpty());
+        at.healAll();
+        at.coordinator("alpha").begin();
+        at.advance(30_000);
+
+        assertThat(new Convergence(at.sim()).isReached()).isEqualTo(!hadSuccessor);
+        assertThat(new RecoveryOracle(at.sim()).isRecoverable()).isEqualTo(!hadSuccessor);
+        assertThat(record(at).lastDataLoss()).isEmpty();
+    }
+
     @Test
     void the_master_gets_the_permit_before_any_replica() {
         Schedule at = new Schedule(SimSettings.of(3, Durability.QUORUM), Mutation.NONE).started();
@@ -442,10 +466,29 @@ final class SelfElectionSimTest {
     }
 
     @Test
+    void a_voter_that_is_killed_before_its_vote_still_shows_that_the_master_has_no_successor() {
+        Schedule at = permitted(3);
+        at.writeWithout("n-0");
+
+        at.immediatelyWhen(() -> !at.node("n-0").isMaster(), () -> at.kill("n-1"), () -> at.loseDisk("n-2"));
+        at.awaitConvergence();
+
+        assertThat(record(at).isMaster("n-0")).isTrue();
+        assertThat(record(at).lastDataLoss()).isEmpty();
+    }
+
+    @Test
     void an_approval_re_elects_a_fenced_master_whose_other_voters_have_both_lost_data() {
         Schedule at = permitted(3);
         at.writeWithout("n-0");
-        at.immediatelyWhen(() -> !at.node("n-0").isMaster(), () -> at.kill("n-1"), () -> at.loseDisk("n-2"));
+        long epoch = record(at).epoch() + 1;
+        at.immediatelyWhen(
+                () -> !at.node("n-0").isMaster(),
+                () -> at.sim().network().cut(at.pod("n-1").host(), "alpha"),
+                () -> at.loseDisk("n-2"));
+        // A voter that is killed after its promise no longer shows which master it followed.
+        at.immediatelyWhen(() -> at.hasPromised("n-1", epoch), () -> at.kill("n-1"));
+        at.healAll();
         at.until(() -> at.coordinator("alpha").phaseReason().contains("allow-data-loss="));
 
         at.sim()

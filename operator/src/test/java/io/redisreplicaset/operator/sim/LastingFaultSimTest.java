@@ -1,0 +1,115 @@
+package io.redisreplicaset.operator.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.Durability;
+import io.redisreplicaset.operator.api.TopologyType;
+import io.redisreplicaset.operator.sim.LastingFault.Cut;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A connected, intact majority takes writes while a [LastingFault] lasts. `-Dsim.first` and `-Dsim.seeds` select other
+/// seeds.
+final class LastingFaultSimTest {
+    private static final long FIRST = Long.getLong("sim.first", 1);
+    private static final long SEEDS = Long.getLong("sim.seeds", 60);
+
+    /// The time after which the set must have its final master.
+    private static final long SETTLING_MILLIS = 45_000;
+    /// Each of the following periods must have an acknowledged write, and no promotion.
+    private static final long PERIOD_MILLIS = 5_000;
+    private static final int PERIODS = 3;
+    private static final int MAX_PROMOTIONS = 4;
+
+    @Test
+    void a_connected_intact_majority_takes_writes_under_every_seed() {
+        List<String> failures = LongStream.range(FIRST, FIRST + SEEDS)
+                .parallel()
+                .mapToObj(LastingFaultSimTest::failureOfSeed)
+                .flatMap(Optional::stream)
+                .toList();
+
+        assertThat(failures).isEmpty();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # fault                         | set                 | permit | cuts                    | hidden    | dead | disks
+        the minority has later writes   | 5 QUORUM STAR       | false  | 0>2 0>3 0>4 1>2 1>3 1>4 | -         | -    | -
+        the minority has later writes   | 5 ASYNC STAR        | true   | 0>2 0>3 0>4 1>2 1>3 1>4 | -         | -    | -
+        the operator misses the winner  | 3 QUORUM STAR       | true   | 0>1 0>2                 | 1         | -    | -
+        the operator misses its voter   | 3 QUORUM STAR       | true   | 0>1 0>2                 | 2         | -    | -
+        the operator misses its voter   | 3 ASYNC STAR        | true   | 0>1 0>2                 | 2         | -    | -
+        too few report the master       | 5 QUORUM STAR       | false  | 0>2 0>3                 | -         | 4    | -
+        too few report a hidden master  | 5 ASYNC STAR        | false  | 0>2 0>3                 | 0         | 4    | -
+        a needed replica cannot fsync   | 5 QUORUM_FSYNC STAR | false  | 0>3 0>4                 | -         | -    | 1
+        a relay is out of reach         | 5 QUORUM CHAIN      | false  | 1>2                     | -         | -    | -
+        a hidden master loses a relay   | 5 QUORUM CHAIN      | false  | 0>1                     | 0         | -    | -
+        the master cannot fsync         | 3 QUORUM_FSYNC STAR | true   | -                       | 0 1 2     | -    | 0
+        the master cannot promise       | 3 QUORUM_FSYNC STAR | true   | -                       | 2         | -    | 0
+        a chain breaks with no operator | 5 QUORUM CHAIN      | true   | 0>1                     | 0 1 2 3 4 | -    | -
+        the stalled master has to vote  | 5 QUORUM_FSYNC TREE | true   | 0>1 1>2 2>4             | 0 1 2 3 4 | -    | 4
+        """)
+    void a_connected_intact_majority_takes_writes(
+            String name, String set, boolean selfElection, String cuts, String hidden, String dead, String disks) {
+        List<String> spec = words(set);
+        SimSettings settings = SimSettings.of(Integer.parseInt(spec.get(0)), Durability.valueOf(spec.get(1)))
+                .with(TopologyType.valueOf(spec.get(2)));
+        List<Cut> links = words(cuts).stream().map(Cut::parse).toList();
+        var fault = new LastingFault(
+                settings, selfElection, links, ordinals(hidden), ordinals(dead), List.of(), ordinals(disks));
+
+        assertThat(failure(fault, new SplittableRandom(1))).as(name).isEmpty();
+    }
+
+    private static List<String> words(String text) {
+        return text.equals("-") ? List.of() : List.of(text.split(" "));
+    }
+
+    private static List<Integer> ordinals(String text) {
+        return words(text).stream().map(Integer::valueOf).toList();
+    }
+
+    private static Optional<String> failureOfSeed(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        return failure(LastingFault.drawn(random), random).map(why -> "seed " + seed + ": " + why);
+    }
+
+    private static Optional<String> failure(LastingFault fault, SplittableRandom random) {
+        Schedule at = new Schedule(fault.settings(), Mutation.NONE).started();
+        Sim sim = at.sim();
+        sim.changeIntent(intent -> IntentChange.selfElection(intent, fault.selfElection()));
+        sim.randomizeTiming();
+        new MasterProbe(sim).begin();
+        at.advance(random.nextLong(6_000, 7_000));
+        try {
+            fault.inject(sim, random);
+            requireProgress(at);
+            return Optional.empty();
+        } catch (Violation | IllegalStateException broken) {
+            return Optional.of(broken + "\n" + fault + "\n" + sim.trace().tail());
+        }
+    }
+
+    private static void requireProgress(Schedule at) {
+        Rules rules = at.sim().rules();
+        int before = rules.promotions();
+        at.advance(SETTLING_MILLIS);
+        int settled = rules.promotions();
+        for (int period = 0; period < PERIODS; period++) {
+            int answers = rules.answers();
+            at.advance(PERIOD_MILLIS);
+            if (rules.answers() == answers || rules.promotions() > settled || settled - before > MAX_PROMOTIONS) {
+                throw new Violation(
+                        Rules.Rule.THE_SET_RECOVERS,
+                        (rules.promotions() - before) + " promotions, and " + (rules.answers() - answers)
+                                + " writes in the last " + PERIOD_MILLIS + " ms");
+            }
+        }
+    }
+}
