@@ -122,7 +122,8 @@ final class ServingState {
 
     /// A master that only the operator cannot reach keeps its role, so its replicas must still bypass failed relays.
     private List<Action> followsOfSilentMaster() {
-        boolean hasLasted = memory.outage().hasLasted(view.intent().detectionTimeout().multipliedBy(2), view.now());
+        boolean hasLasted =
+                memory.outage().hasLasted(view.intent().detectionTimeout().multipliedBy(2), view.now());
         return view.observed()
                 .node(record.master().orElseThrow().node().name())
                 .filter(master -> hasLasted && master.isReady() && !new Reachability(view).isUnreachable(master))

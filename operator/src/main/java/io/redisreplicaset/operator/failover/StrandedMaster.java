@@ -43,8 +43,8 @@ final class StrandedMaster {
             return Optional.of("has too few replicas that reach it and can acknowledge writes");
         }
         return view.servingMaster()
-                .filter(status ->
-                        cannotStore(status) && SwitchoverTargets.all(view).stream().noneMatch(target -> links.reachesQuorum(target.name())))
+                .filter(status -> cannotStore(status)
+                        && SwitchoverTargets.all(view).stream().noneMatch(target -> links.reachesQuorum(target.name())))
                 .map(_ -> "has a failing disk and no replica to switch over to");
     }
 

@@ -124,8 +124,8 @@ record LastingFault(
         hidden.forEach(node -> sim.network().cutBothWays("alpha", pod(sim, node).host()));
         // A disk error starts a switchover at once. Before heartbeats show the cuts, that may revoke a needed permit.
         long diskDelay = selfElection && !cuts.isEmpty() ? settings.detectionMillis() * VirtualTime.MS : 0;
-        readOnlyDisks.forEach(
-                node -> sim.time().after(diskDelay, () -> pod(sim, node).disk().isReadOnlyUntil(Long.MAX_VALUE)));
+        readOnlyDisks.forEach(node ->
+                sim.time().after(diskDelay, () -> pod(sim, node).disk().isReadOnlyUntil(Long.MAX_VALUE)));
         dead.forEach(node -> {
             pod(sim, node).disk().attachesAt(Long.MAX_VALUE);
             sim.cluster().kill(pod(sim, node), false);

@@ -39,21 +39,21 @@ final class LastingFaultSimTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        # fault                         | set                 | permit | cuts                    | hidden    | dead | disks
-        the minority has later writes   | 5 QUORUM STAR       | false  | 0>2 0>3 0>4 1>2 1>3 1>4 | -         | -    | -
-        the minority has later writes   | 5 ASYNC STAR        | true   | 0>2 0>3 0>4 1>2 1>3 1>4 | -         | -    | -
-        the operator misses the winner  | 3 QUORUM STAR       | true   | 0>1 0>2                 | 1         | -    | -
-        the operator misses its voter   | 3 QUORUM STAR       | true   | 0>1 0>2                 | 2         | -    | -
-        the operator misses its voter   | 3 ASYNC STAR        | true   | 0>1 0>2                 | 2         | -    | -
-        too few report the master       | 5 QUORUM STAR       | false  | 0>2 0>3                 | -         | 4    | -
-        too few report a hidden master  | 5 ASYNC STAR        | false  | 0>2 0>3                 | 0         | 4    | -
-        a needed replica cannot fsync   | 5 QUORUM_FSYNC STAR | false  | 0>3 0>4                 | -         | -    | 1
-        a relay is out of reach         | 5 QUORUM CHAIN      | false  | 1>2                     | -         | -    | -
-        a hidden master loses a relay   | 5 QUORUM CHAIN      | false  | 0>1                     | 0         | -    | -
-        the master cannot fsync         | 3 QUORUM_FSYNC STAR | true   | -                       | 0 1 2     | -    | 0
-        the master cannot promise       | 3 QUORUM_FSYNC STAR | true   | -                       | 2         | -    | 0
-        a chain breaks with no operator | 5 QUORUM CHAIN      | true   | 0>1                     | 0 1 2 3 4 | -    | -
-        the stalled master has to vote  | 5 QUORUM_FSYNC TREE | true   | 0>1 1>2 2>4             | 0 1 2 3 4 | -    | 4
+        # fault                    | set                 | permit | cuts                    | hidden    | dead | disks
+        the minority is ahead      | 5 QUORUM STAR       | false  | 0>2 0>3 0>4 1>2 1>3 1>4 | -         | -    | -
+        the minority is ahead      | 5 ASYNC STAR        | true   | 0>2 0>3 0>4 1>2 1>3 1>4 | -         | -    | -
+        the winner is hidden       | 3 QUORUM STAR       | true   | 0>1 0>2                 | 1         | -    | -
+        its voter is hidden        | 3 QUORUM STAR       | true   | 0>1 0>2                 | 2         | -    | -
+        its voter is hidden        | 3 ASYNC STAR        | true   | 0>1 0>2                 | 2         | -    | -
+        too few report the master  | 5 QUORUM STAR       | false  | 0>2 0>3                 | -         | 4    | -
+        the same, and it is hidden | 5 ASYNC STAR        | false  | 0>2 0>3                 | 0         | 4    | -
+        a replica cannot fsync     | 5 QUORUM_FSYNC STAR | false  | 0>3 0>4                 | -         | -    | 1
+        a relay is out of reach    | 5 QUORUM CHAIN      | false  | 1>2                     | -         | -    | -
+        a hidden master, no relay  | 5 QUORUM CHAIN      | false  | 0>1                     | 0         | -    | -
+        the master cannot fsync    | 3 QUORUM_FSYNC STAR | true   | -                       | 0 1 2     | -    | 0
+        the master cannot promise  | 3 QUORUM_FSYNC STAR | true   | -                       | 2         | -    | 0
+        no operator fixes a chain  | 5 QUORUM CHAIN      | true   | 0>1                     | 0 1 2 3 4 | -    | -
+        the master has to vote     | 5 QUORUM_FSYNC TREE | true   | 0>1 1>2 2>4             | 0 1 2 3 4 | -    | 4
         """)
     void a_connected_intact_majority_takes_writes(
             String name, String set, boolean selfElection, String cuts, String hidden, String dead, String disks) {

@@ -151,7 +151,8 @@ final class RecoveryOracle {
                 record.unfinished().filter(record.config()::isSameAs).isPresent()
                         && record.rootEpoch() != record.targetedEpoch();
         if (sim.settings().holdsReplies()) {
-            return intact >= group.electionQuorum() && (!hasUnknownPredecessor || meetsNeighbours(intact, group.size()));
+            return intact >= group.electionQuorum()
+                    && (!hasUnknownPredecessor || meetsNeighbours(intact, group.size()));
         }
         int needed = group.size() <= 2 && !hasUnknownPredecessor ? 1 : group.majority();
         return intact >= needed || (!there.isEmpty() && group.voters().stream().allMatch(this::isAccountedFor));

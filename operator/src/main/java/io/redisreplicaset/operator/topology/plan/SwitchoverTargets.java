@@ -24,7 +24,10 @@ public final class SwitchoverTargets {
     /// only if writes would otherwise stop.
     public static List<Voter> all(ClusterView view) {
         PeerLinks links = new PeerLinks(view);
-        boolean isMasterCutOff = view.record().master().filter(master -> links.isCutOff(master.node().name())).isPresent();
+        boolean isMasterCutOff = view.record()
+                .master()
+                .filter(master -> links.isCutOff(master.node().name()))
+                .isPresent();
         return view.record().config().voters().stream()
                 .filter(voter -> !view.record().isMaster(voter.name()))
                 .filter(voter -> view.intent().isInService(voter.name()) || isStopgap(view, voter))
