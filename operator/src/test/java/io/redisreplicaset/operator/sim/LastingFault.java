@@ -122,10 +122,12 @@ record LastingFault(
             sim.time().after(random.nextLong(ONSET), () -> sim.network().cut(from, to));
         }
         hidden.forEach(node -> sim.network().cutBothWays("alpha", pod(sim, node).host()));
-        // A disk error starts a switchover at once. Before heartbeats show the cuts, that may revoke a needed permit.
-        long diskDelay = selfElection && !cuts.isEmpty() ? settings.detectionMillis() * VirtualTime.MS : 0;
-        readOnlyDisks.forEach(node ->
-                sim.time().after(diskDelay, () -> pod(sim, node).disk().isReadOnlyUntil(Long.MAX_VALUE)));
+        // The master's disk error starts a switchover, which may revoke a needed permit before heartbeats show a cut.
+        long masterDelay = selfElection && !cuts.isEmpty() ? settings.detectionMillis() * VirtualTime.MS : 0;
+        for (int node : readOnlyDisks) {
+            Disk disk = pod(sim, node).disk();
+            sim.time().after(node == 0 ? masterDelay : 0, () -> disk.isReadOnlyUntil(Long.MAX_VALUE));
+        }
         dead.forEach(node -> {
             pod(sim, node).disk().attachesAt(Long.MAX_VALUE);
             sim.cluster().kill(pod(sim, node), false);
