@@ -251,6 +251,7 @@ final class ArchitectureTest extends ArchitectureRules {
                 .extracting(use -> use.getOriginClass().getSimpleName())
                 .containsOnly(
                         "DataNode",
+                        "NodeWiring",
                         "DataServices",
                         "ScratchNode",
                         "Membership",

@@ -10,6 +10,7 @@ import io.redisreplicaset.datanode.engine.cut.CutCommand;
 import io.redisreplicaset.datanode.engine.cut.ShardMaster;
 import io.redisreplicaset.datanode.engine.member.ReplicaSetMember;
 import io.redisreplicaset.datanode.engine.port.DataGate;
+import io.redisreplicaset.datanode.engine.port.ProcessExit;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.shutdown.Shutdown;
@@ -23,11 +24,9 @@ import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
 import io.redisreplicaset.datanode.engine.snapshot.Snapshots;
 import io.redisreplicaset.datanode.login.InternalPassword;
-import io.redisreplicaset.datanode.persistence.disk.DiskThread;
+import io.redisreplicaset.datanode.persistence.disk.Disks;
 import io.redisreplicaset.datanode.persistence.disk.SegmentFiles;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
-import io.redisreplicaset.datanode.persistence.disk.SnapshotThreads;
-import io.redisreplicaset.datanode.server.process.Exit;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
 import io.redisreplicaset.datanode.transport.link.ReplicaFeed;
 import io.redisreplicaset.datanode.transport.link.ShardChannel;
@@ -44,8 +43,8 @@ record DataServices(
         SnapshotScheduler scheduler,
         Replication replication,
         Snapshots snapshots) {
-    static DataServices create(EngineCore core, MainEventLoop loop, SetMembership set) {
-        SnapshotDisk disk = SnapshotDisk.withThread(loop.tasks());
+    static DataServices create(EngineCore core, MainEventLoop loop, Disks disks, SetMembership set) {
+        SnapshotDisk disk = disks.newSnapshotDisk(loop.tasks());
         SnapshotLoads loads = new SnapshotLoads(
                 core.env(), core.dataset(), core.memoryLimits().use(), core.clientState());
         SnapshotScheduler scheduler = new SnapshotScheduler(
@@ -54,14 +53,14 @@ record DataServices(
                 core.dataset(),
                 core.memoryLimits(),
                 disk,
-                new SnapshotThreads(),
+                disks.newSnapshotExecutor(),
                 loop.tasks());
         UpstreamConnector connector = new UpstreamConnector(loop, core.env().settings());
         Settings settings = core.env().settings();
         SegmentFiles segments = new SegmentFiles(
                 () -> Path.of(settings.get(Directives.DIR)),
                 () -> settings.get(Directives.APPEND_DIRNAME),
-                new DiskThread("backlog-disk"),
+                disks.newWorker("backlog-disk"),
                 loop.tasks());
         Replication replication = new Replication(
                 core, new Replication.Ports(set, connector, ReplicaFeed::of, scheduler, loads, disk, segments));
@@ -87,7 +86,7 @@ record DataServices(
         return cut;
     }
 
-    Shutdown newShutdown(EngineCore core, ShutdownParticipants participants, Exit exit, TerminationGrace grace) {
+    Shutdown newShutdown(EngineCore core, ShutdownParticipants participants, ProcessExit exit, TerminationGrace grace) {
         return new Shutdown(
                 core.env(),
                 core.dataset().state(),

@@ -18,6 +18,7 @@ import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.shutdown.ShutdownParticipants;
 import io.redisreplicaset.datanode.engine.shutdown.TerminationGrace;
 import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.persistence.disk.Disks;
 import io.redisreplicaset.datanode.server.member.NoMembership;
 import io.redisreplicaset.datanode.server.process.Exit;
 import io.redisreplicaset.datanode.server.process.SystemClock;
@@ -88,7 +89,7 @@ final class ScratchNode implements ScratchMaster {
                 PooledByteBufAllocator.DEFAULT);
         core.memoryLimits().use().bufferLimits(SystemMemory.bufferLimits());
         ConfigChanges config = new ConfigChanges(core, Optional.empty());
-        DataServices services = DataServices.create(core, loop, SetMembership.NONE);
+        DataServices services = DataServices.create(core, loop, Disks.SYSTEM, SetMembership.NONE);
         ShutdownParticipants participants = new ShutdownParticipants(
                 _ -> {},
                 services.replication(),

@@ -13,7 +13,7 @@
 /// | `admin` | The admin port: probes and Prometheus metrics |
 /// | `sentinel` | Sentinel mode, and the Sentinel port of a replica set member |
 ///
-/// Start with [DataNodeMain].
+/// Start with [DataNodeMain]. [DataNode] is the process, and [NodeWiring] connects the components that it runs.
 @NullMarked
 package io.redisreplicaset.datanode.server;
 

@@ -20,7 +20,7 @@ public final class IoThreads {
     private final EventLoopGroup loops;
     private final Map<EventExecutor, SharedReadBuffer> readBuffers = new HashMap<>();
 
-    public IoThreads(int count, TransportKind kind) {
+    public IoThreads(int count, Transport kind) {
         loops = new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory("io", true), kind.handlers());
         loops.forEach(loop -> readBuffers.put(loop, new SharedReadBuffer(MainEventLoop.READ_BYTES)));
     }

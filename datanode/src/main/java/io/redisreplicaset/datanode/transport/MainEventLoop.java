@@ -29,7 +29,7 @@ public final class MainEventLoop {
     private static final long MAX_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final ManualIoEventLoop loop;
-    private final TransportKind kind;
+    private final Transport kind;
     private final TlsPolicy encryption;
     private final HostResolver resolver;
     private final MainThreadQueue inbox;
@@ -48,24 +48,24 @@ public final class MainEventLoop {
     private volatile long iterationEndNanos;
 
     /// Must be called on the thread that will run the loop.
-    public MainEventLoop(TransportKind kind, Clock clock, TlsPolicy encryption) {
+    public MainEventLoop(Transport kind, Clock clock, TlsPolicy encryption) {
         this(kind, clock, encryption, HostResolver.SYSTEM);
     }
 
-    MainEventLoop(TransportKind kind, Clock clock, TlsPolicy encryption, HostResolver resolver) {
+    MainEventLoop(Transport kind, Clock clock, TlsPolicy encryption, HostResolver resolver) {
         HostResolver.keepAnswersForOneSecond();
         this.resolver = resolver;
         this.kind = kind;
         this.encryption = encryption;
         this.clock = clock;
         this.iterationEndNanos = clock.nanos();
-        this.loop = new ManualIoEventLoop(Thread.currentThread(), kind.handlers());
+        this.loop = kind.newMainLoop();
         this.idlePolling = new IdlePolling(clock, loop::runNow, LockSupport::parkNanos);
         // Wake the loop with an empty task, since a plain wakeup is lost if the loop is just about to sleep.
         this.inbox = new MainThreadQueue(() -> loop.execute(() -> {}));
     }
 
-    public TransportKind kind() {
+    public Transport kind() {
         return kind;
     }
 
@@ -158,21 +158,34 @@ public final class MainEventLoop {
         scheduler.onScriptYield(this::serve);
         while (!isStopping) {
             runReady(scheduler);
-            replies.flush();
-            inbox.runBatch();
             endOfIteration(scheduler);
         }
         inbox.close();
-        Throwable cause = failure;
-        if (cause != null) {
-            throw new IllegalStateException("internal error on the main thread", cause);
-        }
+        throwIfFailed();
         scheduler.flushStream();
         for (int i = 0; i < unflushed.size(); i++) {
             unflushed.get(i).flush();
         }
         loop.runNow();
         replies.flush();
+    }
+
+    /// Runs one iteration of [#run] without blocking, for a caller that controls the clock.
+    ///
+    /// @return how many nanoseconds may pass until the next iteration, unless I/O or a task arrives
+    public long runOnce(Scheduler scheduler) {
+        loop.runNow();
+        endOfIteration(scheduler);
+        throwIfFailed();
+        long nanos = scheduler.maySleepNanos();
+        return nanos <= 0 ? 0 : beforeSleep(scheduler, nanos);
+    }
+
+    private void throwIfFailed() {
+        Throwable cause = failure;
+        if (cause != null) {
+            throw new IllegalStateException("internal error on the main thread", cause);
+        }
     }
 
     private void runReady(Scheduler scheduler) {
@@ -186,8 +199,12 @@ public final class MainEventLoop {
         // Never poll with io_uring. It reports completed writes as events, which would be mistaken for new requests.
         boolean foundWork = !kind.defersWrites() && idlePolling.run(nanos, mayPause);
         if (!foundWork) {
-            loop.run(Math.clamp(scheduler.beforeSleep(nanos), 1, MAX_SLEEP_NANOS));
+            loop.run(beforeSleep(scheduler, nanos));
         }
+    }
+
+    private static long beforeSleep(Scheduler scheduler, long nanos) {
+        return Math.clamp(scheduler.beforeSleep(nanos), 1, MAX_SLEEP_NANOS);
     }
 
     /// Serves other clients while a long script runs, by running the event loop recursively. It must not be called
@@ -201,6 +218,8 @@ public final class MainEventLoop {
     }
 
     private void endOfIteration(Scheduler scheduler) {
+        replies.flush();
+        inbox.runBatch();
         scheduler.endOfIteration();
         flush();
         scheduler.outputIsSent();

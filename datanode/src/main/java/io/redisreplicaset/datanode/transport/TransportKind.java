@@ -17,7 +17,7 @@ import io.netty.channel.uring.IoUringServerSocketChannel;
 import io.netty.channel.uring.IoUringSocketChannel;
 
 /// The network I/O API, selected by the `transport` directive.
-public enum TransportKind {
+public enum TransportKind implements Transport {
     EPOLL,
     IO_URING,
     NIO;
@@ -45,18 +45,18 @@ public enum TransportKind {
         return kind;
     }
 
-    /// Whether writes are asynchronous, as with io_uring. A flush then only queues the write until the event loop
-    /// next polls, and its completion arrives as a separate event.
+    @Override
     public boolean defersWrites() {
         return this == IO_URING;
     }
 
-    /// Whether a connection can move to another event loop. With io_uring it cannot, because a cancelled read may still
-    /// complete.
+    /// With io_uring it cannot, because a cancelled read may still complete.
+    @Override
     public boolean canMoveConnections() {
         return this != IO_URING;
     }
 
+    @Override
     public IoHandlerFactory handlers() {
         return switch (this) {
             case EPOLL -> EpollHandler.factory();
@@ -65,6 +65,7 @@ public enum TransportKind {
         };
     }
 
+    @Override
     public ServerChannel server() {
         return switch (this) {
             case EPOLL -> new EpollServerSocketChannel();
@@ -73,6 +74,7 @@ public enum TransportKind {
         };
     }
 
+    @Override
     public SocketChannel client() {
         return switch (this) {
             case EPOLL -> new EpollSocketChannel();
@@ -81,9 +83,7 @@ public enum TransportKind {
         };
     }
 
-    /// A listener on a Unix socket.
-    ///
-    /// @throws IllegalArgumentException this transport has none
+    @Override
     public ServerChannel unixServer() {
         return switch (this) {
             case EPOLL -> new EpollServerDomainSocketChannel();

@@ -41,7 +41,7 @@ import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// An [EngineUnderTest] with real replication, snapshots and membership, wired as in [DataNode]. It has no sockets or
+/// An [EngineUnderTest] with real replication, snapshots and membership, wired as in [NodeWiring]. It has no sockets or
 /// threads: the test acts as its upstreams and replicas, and disk I/O runs after each event-loop iteration.
 public final class WiredNode {
     public static final String SET_PASSWORD = "between-nodes";

@@ -53,14 +53,6 @@ public final class SnapshotDisk {
         this.processId = processId;
     }
 
-    /// Creates an instance with a dedicated disk thread.
-    public static SnapshotDisk withThread(Executor mainThread) {
-        return new SnapshotDisk(
-                new DiskThread("snapshot-disk"),
-                mainThread,
-                ProcessHandle.current().pid());
-    }
-
     DiskWorker worker() {
         return disk;
     }

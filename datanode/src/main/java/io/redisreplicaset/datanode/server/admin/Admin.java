@@ -244,7 +244,8 @@ public final class Admin implements EventLoopTask {
                 replication.backlogReport());
     }
 
-    private Optional<String> notReadyReason() {
+    /// Why the readiness probe fails; empty if it passes. Main thread only.
+    public Optional<String> notReadyReason() {
         if (dataset.state().isLoading()) {
             return Optional.of(dataset.loadProgress().text());
         }

@@ -14,7 +14,7 @@ import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.LoadedHistory;
 import io.redisreplicaset.datanode.membership.MembershipConfig;
-import io.redisreplicaset.datanode.persistence.disk.DiskThread;
+import io.redisreplicaset.datanode.persistence.disk.Disks;
 import io.redisreplicaset.datanode.server.files.PasswordFile;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
 import io.redisreplicaset.datanode.transport.link.PeerLinks;
@@ -42,7 +42,7 @@ public record Membership(
     /// @return empty if `replicaset-id` is not set
     /// @throws IOException another process has locked the directory, or `node.meta` is corrupt
     /// @throws ConfigException the replica set settings conflict
-    public static Optional<Membership> configured(EngineCore core, MainEventLoop loop, Path directory)
+    public static Optional<Membership> configured(EngineCore core, MainEventLoop loop, Disks disks, Path directory)
             throws IOException, ConfigException {
         Settings settings = core.env().settings();
         String setId = settings.get(Directives.REPLICASET_ID);
@@ -76,7 +76,7 @@ public record Membership(
         }
         applyDurability(settings);
         InternalPassword password = PasswordFile.internalPassword(settings);
-        MetaFile disk = MetaFile.lock(directory);
+        MetaFile disk = MetaFile.lock(disks.volume(Runnable::run), directory);
         disk.damage()
                 .ifPresent(what -> core.env()
                         .log()
@@ -85,7 +85,7 @@ public record Membership(
         String profileCopy = settings.get(Directives.REPLICASET_PROFILE_COPY);
         if (!profileCopy.isEmpty()) {
             member.connect(new SavedStateFiles(
-                    profileCopy, new DiskThread("saved-state"), core.env().log()::warning));
+                    profileCopy, disks.newWorker("saved-state"), core.env().log()::warning));
         }
         PeerLinks peers = new PeerLinks(loop, password, member.peers(), config);
         MasterPort masterPort = new MasterPort(loop, settings, password, member::masterRoute);
@@ -128,8 +128,8 @@ public record Membership(
     /// Connects the failover logic to this node's replication, clients, snapshots and disk.
     ///
     /// @param mainThread runs tasks on the main thread
-    public void connect(Replication replication, ClientService clients, Snapshots snapshots, Executor mainThread) {
-        var memory = new ReplicaSetMember.MemberDisk(disk, new DiskThread("meta-disk"), mainThread);
+    public void connect(Replication replication, ClientService clients, Snapshots snapshots, Disks disks, Executor mainThread) {
+        var memory = new ReplicaSetMember.MemberDisk(disk, disks.newWorker("meta-disk"), mainThread);
         member.connect(new ReplicaSetMember.Ports(
                 memory, replication.memberReplication(), peers, masterPort, clients, snapshots));
     }

@@ -6,7 +6,6 @@ import io.redisreplicaset.datanode.membership.NodeMeta;
 import io.redisreplicaset.datanode.membership.NodeMetaSlots;
 import io.redisreplicaset.datanode.persistence.disk.DiskErrorText;
 import io.redisreplicaset.datanode.persistence.disk.PageCache;
-import io.redisreplicaset.datanode.persistence.disk.SystemVolume;
 import io.redisreplicaset.datanode.persistence.disk.Volume;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -43,14 +42,14 @@ final class MetaFile implements MetaStore {
     /// Locks the data directory for this process and reads `node.meta`.
     ///
     /// @throws IOException another process holds the lock, or the file is unusable; the message names the file
-    static MetaFile lock(Path directory) throws IOException {
+    static MetaFile lock(Volume volume, Path directory) throws IOException {
         FileChannel lockFile = open(directory.resolve(LOCK_NAME), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock = lockFile.tryLock();
         if (lock == null) {
             lockFile.close();
             throw new IOException("directory " + directory + " is in use by another node");
         }
-        return read(new SystemVolume(Runnable::run), directory, lockFile);
+        return read(volume, directory, lockFile);
     }
 
     /// Reads `node.meta`. Creates the file if it is missing, and upgrades it if it has format version 1. The caller

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.persistence.disk.Disks;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotThreads;
 import io.redisreplicaset.testing.TestSeed;
@@ -32,7 +33,7 @@ final class SnapshotThreadIT {
         try (Memory memory = Memory.reserve(Memory.DEFAULT_CAPACITY)) {
             SnapshotFixture node = new SnapshotFixture(random, new Settings(), memory);
             node.settings.set(Directives.DIR, directory.toString());
-            SnapshotDisk disk = SnapshotDisk.withThread(tasks::add);
+            SnapshotDisk disk = Disks.SYSTEM.newSnapshotDisk(tasks::add);
             SnapshotScheduler scheduler = new SnapshotScheduler(
                     node.core.env(),
                     node.core.diagnostics().stats(),
