@@ -104,7 +104,7 @@
     </dependency>
 
     <!--
-      Tests only: the simulation runs the coordinator's machine and the nodes' machine together.
+      Tests only: the simulations run the coordinator together with the data nodes' machine, or with whole data nodes.
       The product has no arrow between the two modules; the enforcer below holds it so.
     -->
     <dependency>
@@ -112,12 +112,6 @@
       <artifactId>datanode</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <!-- Makes the CRD of the model, for the test that holds the committed one in step. -->
     <dependency>

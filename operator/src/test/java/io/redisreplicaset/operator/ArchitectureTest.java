@@ -193,6 +193,7 @@ final class ArchitectureTest extends ArchitectureRules {
     }
 
     /// Operator tests may use only the data node's config parser and, in the simulation, its protocol state machine.
+    /// Only the engine simulation runs whole data nodes.
     @Test
     void tests_import_only_data_node_config_and_the_simulation_only_data_node_state_machines() {
         noClasses()
@@ -204,6 +205,8 @@ final class ArchitectureTest extends ArchitectureRules {
         noClasses()
                 .that()
                 .resideInAPackage(ROOT + ".sim..")
+                .and()
+                .resideOutsideOfPackage(ROOT + ".sim.engine")
                 .should()
                 .dependOnClassesThat(resideInAPackage(NODE + "..")
                         .and(resideOutsideOfPackages(

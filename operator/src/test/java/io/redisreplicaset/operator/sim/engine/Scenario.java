@@ -1,0 +1,117 @@
+package io.redisreplicaset.operator.sim.engine;
+
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.SavePoint;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.limits.BufferLimits;
+import io.redisreplicaset.operator.api.Durability;
+import io.redisreplicaset.operator.api.TopologyType;
+import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
+import io.redisreplicaset.operator.topology.model.SetIntent;
+import io.redisreplicaset.operator.topology.model.StorageKind;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+
+/// The configuration of one run's set of three members.
+///
+/// @param isHeavy whether large values meet a small `maxmemory`, small flow control windows and a disk backlog
+record Scenario(
+        Durability durability,
+        TopologyType topology,
+        boolean selfElection,
+        boolean appendOnly,
+        String disklessLoad,
+        long backlogBytes,
+        boolean isHeavy) {
+    static final String SET_ID = "set-1";
+    static final String PASSWORD = "between-nodes";
+    static final String REVISION = "r1";
+    static final int MEMBERS = 3;
+    private static final long DETECTION_MILLIS = 1_000;
+    private static final long KIB = 1024;
+    private static final long MIB = 1024 * KIB;
+
+    /// The modes take turns, so that any few consecutive seeds cover them all.
+    private static final List<Durability> MODES = List.of(
+            Durability.QUORUM_FSYNC, Durability.QUORUM, Durability.QUORUM_FSYNC, Durability.QUORUM, Durability.ASYNC);
+
+    private static final int SEEDS_PER_HEAVY_RUN = 6;
+
+    static Scenario of(long seed, Timeline time) {
+        Durability durability = MODES.get(Math.floorMod(seed, MODES.size()));
+        boolean isHeavy = seed % SEEDS_PER_HEAVY_RUN == 0;
+        return new Scenario(
+                durability,
+                time.oneIn(4) ? TopologyType.CHAIN : TopologyType.STAR,
+                durability.waitsForQuorum() && time.oneIn(3),
+                durability == Durability.QUORUM_FSYNC || time.oneIn(3),
+                time.anyOf(List.of("disabled", "on-empty-db", "swapdb")),
+                isHeavy || time.oneIn(2) ? MIB : 16 * KIB,
+                isHeavy);
+    }
+
+    int maxValueBytes() {
+        return isHeavy ? 128 * 1024 : 2 * 1024;
+    }
+
+    BufferLimits bufferLimits() {
+        return isHeavy ? new BufferLimits(8 * MIB, 4 * MIB) : new BufferLimits(256 * MIB, 256 * MIB);
+    }
+
+    Settings settings(Pod pod, Path scratch, Path passwordFile) {
+        Settings settings = new Settings();
+        settings.set(Directives.BIND, List.of(pod.host().getHostAddress()));
+        settings.set(Directives.PORT, (long) Pod.PORT);
+        settings.set(Directives.REPLICASET_MASTER_PORT, (long) Pod.MASTER_PORT);
+        settings.set(Directives.PROTECTED_MODE, false);
+        settings.set(Directives.ENABLE_DEBUG_COMMAND, "yes");
+        settings.set(Directives.DIR, pod.volume().root().toString());
+        settings.set(Directives.REPLICASET_ID, SET_ID);
+        settings.set(Directives.REPLICASET_NAME, pod.name());
+        settings.set(Directives.REPLICASET_PASSWORD_FILE, passwordFile.toString());
+        settings.set(Directives.REPLICASET_PROFILE_COPY, scratch.resolve("profile").toString());
+        settings.set(Directives.REPLICASET_DURABILITY, durability.directive());
+        settings.set(Directives.REPLICASET_DETECTION_MILLIS, DETECTION_MILLIS);
+        settings.set(Directives.LINEARIZABLE_READS, durability.waitsForQuorum());
+        settings.set(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS, 0L);
+        settings.set(Directives.REPL_DISKLESS_LOAD, disklessLoad);
+        settings.set(Directives.REPL_BACKLOG_BYTES, backlogBytes);
+        settings.set(Directives.REPL_BACKLOG_DISK_BYTES, OptionalLong.of(isHeavy ? 64 * MIB : 0));
+        settings.set(Directives.SAVE, List.of(new SavePoint(3, 1)));
+        settings.set(Directives.APPEND_ONLY, appendOnly);
+        settings.set(Directives.AOF_REWRITE_MIN_BYTES, 16 * KIB);
+        if (isHeavy) {
+            settings.set(Directives.MAX_MEMORY, 8 * MIB);
+            settings.set(Directives.MAX_MEMORY_POLICY, "volatile-lru");
+        }
+        return settings;
+    }
+
+    SetIntent intent() {
+        return new SetIntent(
+                "n",
+                MEMBERS,
+                durability,
+                OptionalInt.empty(),
+                topology,
+                Duration.ofMillis(DETECTION_MILLIS),
+                Duration.ofSeconds(30),
+                StorageKind.VOLUMES,
+                true,
+                selfElection,
+                REVISION,
+                Optional.empty(),
+                OptionalLong.empty(),
+                Optional.empty(),
+                false,
+                MaintenanceIntent.DEFAULT,
+                false,
+                false,
+                false,
+                Optional.empty());
+    }
+}

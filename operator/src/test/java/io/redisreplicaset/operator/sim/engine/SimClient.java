@@ -1,0 +1,150 @@
+package io.redisreplicaset.operator.sim.engine;
+
+import static io.redisreplicaset.operator.sim.engine.Timeline.MS;
+
+import io.redisreplicaset.datanode.resp.RespValue;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A client that sends one request at a time, and reconnects to a random member after any error.
+final class SimClient {
+    private static final List<String> HELLO = List.of("HELLO", "2");
+    private static final List<String> LENGTH = List.of("LLEN", History.KEY);
+    private static final int KEYS = 200;
+
+    private final World world;
+    private final Timeline time;
+    private final SimCluster cluster;
+    private final History history;
+    private final InetAddress host;
+    private final int port;
+    private @Nullable RespConnection connection;
+    private String member = "";
+    private boolean isPaused;
+
+    /// @param port on [Pod#MASTER_PORT] the client reads and writes; on [Pod#PORT] it only reads
+    SimClient(World world, SimCluster cluster, History history, InetAddress host, int port) {
+        this.world = world;
+        this.time = world.time();
+        this.cluster = cluster;
+        this.history = history;
+        this.host = host;
+        this.port = port;
+        next();
+    }
+
+    void pause(boolean pauses) {
+        isPaused = pauses;
+    }
+
+    private void next() {
+        time.after(time.between(0, 100 * MS), () -> {
+            if (isPaused) {
+                next();
+            } else if (port == Pod.PORT) {
+                readIfMaster();
+            } else {
+                switch (time.random().nextInt(world.scenario().isHeavy() ? 6 : 3)) {
+                    case 0 -> append();
+                    case 1 -> read();
+                    default -> writeOtherKey();
+                }
+            }
+        });
+    }
+
+    private void append() {
+        String element = history.newElement();
+        long floor = history.floor();
+        call(List.of(List.of("RPUSH", History.KEY, element)), replies -> {
+            history.appended(element, floor, number(replies.getFirst()));
+            world.trace().count("acknowledged write", 1);
+        });
+    }
+
+    private void read() {
+        long floor = history.floor();
+        call(List.of(LENGTH), replies -> checkRead(floor, replies.getFirst()));
+    }
+
+    /// A read on a member's own port must be linearizable if that member calls itself the master.
+    private void readIfMaster() {
+        long floor = history.floor();
+        call(List.of(HELLO, LENGTH, HELLO), replies -> {
+            if (Stream.of(replies.getFirst(), replies.getLast())
+                    .allMatch(hello -> hello.asText().contains("role, master"))) {
+                checkRead(floor, replies.get(1));
+            } else {
+                disconnect();
+            }
+        });
+    }
+
+    private void checkRead(long floor, RespValue length) {
+        history.read(member + ":" + port, floor, number(length));
+        world.trace().count("checked read", 1);
+    }
+
+    /// Fills the backlog, the snapshots and the memory. Only the digests check these keys.
+    private void writeOtherKey() {
+        String key = Long.toString(time.between(1, KEYS));
+        String value = history.newElement();
+        List<String> command =
+                switch (time.random().nextInt(8)) {
+                    case 0 -> List.of("HSET", "hash", key, value);
+                    case 1 -> List.of("ZINCRBY", "zset", "1.5", key);
+                    case 2 -> List.of("XADD", "stream", "MAXLEN", "50", "*", key, value);
+                    case 3 -> List.of("SET", "short:" + key, value, "PX", Long.toString(time.between(1, 2_000)));
+                    default -> List.of("SET", "large:" + key, largeValue(), "EX", "3600");
+                };
+        call(List.of(command), _ -> {});
+    }
+
+    /// Random, so that the RDB's compression does not shrink it.
+    private String largeValue() {
+        byte[] bytes = new byte[(int) time.between(1, world.scenario().maxValueBytes())];
+        time.random().nextBytes(bytes);
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] = (byte) (bytes[i] & 0x7f);
+        }
+        return new String(bytes, StandardCharsets.US_ASCII);
+    }
+
+    private static long number(RespValue reply) {
+        return ((RespValue.Int) reply).value();
+    }
+
+    /// An error or a timeout leaves the outcome of a write unknown.
+    private void call(List<List<String>> commands, Consumer<List<RespValue>> onSuccess) {
+        if (connection == null || connection.isClosed()) {
+            Pod pod = time.anyOf(cluster.pods());
+            member = pod.name();
+            connection = new RespConnection(world, host, pod.address(port));
+        }
+        Duration timeout = Duration.ofMillis(time.oneIn(4) ? 8_000 : 500);
+        connection.call(commands, timeout, replies -> answered(replies, onSuccess), _ -> next());
+    }
+
+    private void answered(List<RespValue> replies, Consumer<List<RespValue>> onSuccess) {
+        Optional<RespValue> error =
+                replies.stream().filter(RespValue.Failure.class::isInstance).findFirst();
+        if (error.isPresent()) {
+            world.trace().count("error " + error.get().asText().split(" ", 2)[0], 1);
+            disconnect();
+        } else {
+            onSuccess.accept(replies);
+        }
+        next();
+    }
+
+    private void disconnect() {
+        Objects.requireNonNull(connection).close();
+    }
+}
