@@ -17,6 +17,7 @@ import io.redisreplicaset.datanode.engine.port.DataGate;
 import io.redisreplicaset.datanode.engine.port.EnginePorts;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.port.InfoSource;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.engine.port.ProcessExit;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.port.WritePauseReason;
@@ -58,6 +59,7 @@ import org.jspecify.annotations.Nullable;
 /// ```
 public final class NodeWiring {
     private final EngineCore core;
+    private final NodeLog log;
     private final ConfigChanges config;
     private final MainEventLoop loop;
     private final Disks disks;
@@ -87,6 +89,7 @@ public final class NodeWiring {
             TerminationGrace grace)
             throws IOException, ConfigException {
         this.core = core;
+        this.log = core.env().log();
         this.config = config;
         this.loop = loop;
         this.disks = disks;
@@ -196,7 +199,7 @@ public final class NodeWiring {
                         config,
                         new ProfileCommand(
                                 control,
-                                core.env().log(),
+                                log,
                                 core.diagnostics().runtimeChanges(),
                                 core.dataset().runtimeState(),
                                 core.clientState().access(),
@@ -295,11 +298,11 @@ public final class NodeWiring {
             } catch (IllegalArgumentException refused) {
                 // The data directory was written by another replica set or by a newer release. Exit without changing
                 // it, so that an administrator can inspect it.
-                core.env().log().warning("The node can't start: " + refused.getMessage());
+                log.warning("The node can't start: " + refused.getMessage());
                 exit.exit(1);
                 return;
             }
-            core.env().log().notice("Ready to accept connections");
+            log.notice("Ready to accept connections");
             onReady.run();
         }
     }
