@@ -101,7 +101,8 @@ final class DataNode {
         AclStartupLoader.apply(
                 core.env().settings(), core.env().log(), core.clientState().access(), line.users(), files.directory());
         wiring = new NodeWiring(core, config, loop, Disks.SYSTEM, exit, grace);
-        OomScore score = new OomScore(settings, log, wiring.services().replication()::isReplica, Path.of("/proc/self/oom_score_adj"));
+        OomScore score = new OomScore(
+                settings, log, wiring.services().replication()::isReplica, Path.of("/proc/self/oom_score_adj"));
         config.applyAndWatch(score::applySettings, Directives.OOM_SCORE_ADJ, Directives.OOM_SCORE_ADJ_VALUES);
         sentinel = line.sentinel().isEmpty()
                 ? Optional.empty()
@@ -133,7 +134,8 @@ final class DataNode {
 
     /// Connects the memory limits to the container and the JVM, and returns the tasks that keep them current.
     private List<EventLoopTask> watchMemory() {
-        SystemMemory system = new SystemMemory(core.memoryLimits().use(), core.env().clock().nanos());
+        SystemMemory system =
+                new SystemMemory(core.memoryLimits().use(), core.env().clock().nanos());
         JvmMemory jvm =
                 new JvmMemory(core.dataset().keyspace().memory(), core.env().clock());
         core.memoryLimits().use().process(jvm);

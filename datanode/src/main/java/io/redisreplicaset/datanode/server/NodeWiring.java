@@ -236,7 +236,9 @@ public final class NodeWiring {
         replication.connect(engine());
         membership.ifPresent(present -> {
             present.connect(replication, engine().roleChange(), services.snapshots(), disks, loop.tasks());
-            present.member().connect(replication.forSource(new SourceNetwork(loop, core.env().settings())));
+            present.member()
+                    .connect(replication.forSource(
+                            new SourceNetwork(loop, core.env().settings())));
         });
     }
 

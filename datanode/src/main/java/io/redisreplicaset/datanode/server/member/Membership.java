@@ -128,7 +128,8 @@ public record Membership(
     /// Connects the failover logic to this node's replication, clients, snapshots and disk.
     ///
     /// @param mainThread runs tasks on the main thread
-    public void connect(Replication replication, ClientService clients, Snapshots snapshots, Disks disks, Executor mainThread) {
+    public void connect(
+            Replication replication, ClientService clients, Snapshots snapshots, Disks disks, Executor mainThread) {
         var memory = new ReplicaSetMember.MemberDisk(disk, disks.newWorker("meta-disk"), mainThread);
         member.connect(new ReplicaSetMember.Ports(
                 memory, replication.memberReplication(), peers, masterPort, clients, snapshots));

@@ -116,7 +116,8 @@ final class EngineSim {
     }
 
     private void countBacklogUse() {
-        String info = ask(cluster.master().address(Pod.PORT), "INFO", "replication").asText();
+        String info =
+                ask(cluster.master().address(Pod.PORT), "INFO", "replication").asText();
         for (String field : List.of("repl_backlog_disk_bytes", "repl_throttled_ms")) {
             if (info.lines().anyMatch(line -> line.startsWith(field + ":") && !line.equals(field + ":0"))) {
                 world.trace().count(field + " above 0", 1);

@@ -93,7 +93,8 @@ final class Faults {
 
     /// Cuts the pod off from the other members, and perhaps from the operator. Clients still reach it.
     private void isolate(Pod pod) {
-        List<InetAddress> hosts = new ArrayList<>(others(pod).stream().map(Pod::host).toList());
+        List<InetAddress> hosts =
+                new ArrayList<>(others(pod).stream().map(Pod::host).toList());
         if (time.oneIn(2)) {
             hosts.add(SimCoordinator.HOST);
         }

@@ -124,7 +124,8 @@ final class Pod {
         try {
             // Earlier processes live in this JVM too, and hold their locks until they are garbage-collected.
             Files.deleteIfExists(volume.root().resolve("node.lock"));
-            process = new SimProcess(world, this, world.scenario().settings(this, scratch.root(), world.passwordFile()));
+            process =
+                    new SimProcess(world, this, world.scenario().settings(this, scratch.root(), world.passwordFile()));
             processes.add(process);
         } catch (IOException | ConfigException refused) {
             throw new AssertionError(name + " can't start", refused);

@@ -73,7 +73,8 @@ record Scenario(
         settings.set(Directives.REPLICASET_ID, SET_ID);
         settings.set(Directives.REPLICASET_NAME, pod.name());
         settings.set(Directives.REPLICASET_PASSWORD_FILE, passwordFile.toString());
-        settings.set(Directives.REPLICASET_PROFILE_COPY, scratch.resolve("profile").toString());
+        settings.set(
+                Directives.REPLICASET_PROFILE_COPY, scratch.resolve("profile").toString());
         settings.set(Directives.REPLICASET_DURABILITY, durability.directive());
         settings.set(Directives.REPLICASET_DETECTION_MILLIS, DETECTION_MILLIS);
         settings.set(Directives.LINEARIZABLE_READS, durability.waitsForQuorum());

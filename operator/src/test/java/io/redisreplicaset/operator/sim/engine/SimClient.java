@@ -96,14 +96,13 @@ final class SimClient {
     private void writeOtherKey() {
         String key = Long.toString(time.between(1, KEYS));
         String value = history.newElement();
-        List<String> command =
-                switch (time.random().nextInt(8)) {
-                    case 0 -> List.of("HSET", "hash", key, value);
-                    case 1 -> List.of("ZINCRBY", "zset", "1.5", key);
-                    case 2 -> List.of("XADD", "stream", "MAXLEN", "50", "*", key, value);
-                    case 3 -> List.of("SET", "short:" + key, value, "PX", Long.toString(time.between(1, 2_000)));
-                    default -> List.of("SET", "large:" + key, largeValue(), "EX", "3600");
-                };
+        List<String> command = switch (time.random().nextInt(8)) {
+            case 0 -> List.of("HSET", "hash", key, value);
+            case 1 -> List.of("ZINCRBY", "zset", "1.5", key);
+            case 2 -> List.of("XADD", "stream", "MAXLEN", "50", "*", key, value);
+            case 3 -> List.of("SET", "short:" + key, value, "PX", Long.toString(time.between(1, 2_000)));
+            default -> List.of("SET", "large:" + key, largeValue(), "EX", "3600");
+        };
         call(List.of(command), _ -> {});
     }
 

@@ -58,7 +58,9 @@ final class SimCluster {
     void save(Action.SaveRecord save) {
         if (record.version().equals(save.expectedVersion())) {
             record = save.record().withVersion(Integer.toString(++version));
-            save.events().forEach(event -> world.trace().add("operator", event.reason().name(), event.message()));
+            save.events()
+                    .forEach(event ->
+                            world.trace().add("operator", event.reason().name(), event.message()));
         }
     }
 

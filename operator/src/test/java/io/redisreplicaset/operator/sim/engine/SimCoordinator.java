@@ -118,7 +118,8 @@ final class SimCoordinator {
                 }
             }
             case Action.SaveRecord save -> save(save);
-            case Action.WaitUntil(Instant at, String _) -> stepIn(Duration.between(time.instant(), at).toNanos());
+            case Action.WaitUntil(Instant at, String _) ->
+                stepIn(Duration.between(time.instant(), at).toNanos());
             case Action.Emit _, Action.DeferStop _ -> {}
         }
     }
