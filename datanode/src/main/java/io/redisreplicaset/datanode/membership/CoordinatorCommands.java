@@ -24,10 +24,7 @@ public final class CoordinatorCommands {
     /// Handles `REPLICASET FENCE`, the operator's request for a vote in epoch `newEpoch`. From then on, this node
     /// refuses to be a master or replica in any earlier epoch.
     public Outcome fence(String setId, long newEpoch, String coordinator, long nowNanos) {
-        Optional<Refused> refusal = node.config
-                .refusalOf(setId)
-                .or(() -> node.promises.refusalToPromise(newEpoch, coordinator))
-                .or(() -> node.permits.refusalToFence(newEpoch));
+        Optional<Refused> refusal = refusalToFence(setId, newEpoch, coordinator);
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -35,6 +32,18 @@ public final class CoordinatorCommands {
             return new Accepted(node.promises.writeIfNeeded());
         }
         return new Accepted(promise(newEpoch, coordinator, nowNanos));
+    }
+
+    /// Whether [#fence] would cast a vote, rather than refuse or repeat one.
+    public boolean asksForNewPromise(String setId, long newEpoch, String coordinator) {
+        return refusalToFence(setId, newEpoch, coordinator).isEmpty() && newEpoch != node.promises.promisedEpoch();
+    }
+
+    private Optional<Refused> refusalToFence(String setId, long newEpoch, String coordinator) {
+        return node.config
+                .refusalOf(setId)
+                .or(() -> node.promises.refusalToPromise(newEpoch, coordinator))
+                .or(() -> node.permits.refusalToFence(newEpoch));
     }
 
     List<Effect> promise(long newEpoch, String coordinator, long nowNanos) {

@@ -12,6 +12,7 @@ final class LocalHistory {
     private Intactness intactness;
     private boolean isLost;
     private boolean wasIntactBeforeRefusal;
+    private Optional<DataPosition> discarded = Optional.empty();
 
     // The epoch of the latest data that this process knows to be fsynced.
     private long storedEpoch;
@@ -56,6 +57,21 @@ final class LocalHistory {
         return offset;
     }
 
+    /// The position of the data, or else the one that it had when it was discarded.
+    Optional<DataPosition> lastPosition() {
+        return marker.map(last -> DataPosition.of(last, offset)).or(() -> discarded);
+    }
+
+    /// Whether this node's data provably has every write up to `other`.
+    boolean contains(DataPosition other) {
+        if (other.rootEpoch() != rootEpoch() || other.epoch() > epoch()) {
+            return false;
+        }
+        return other.epoch() == epoch()
+                ? other.offset() <= offset
+                : ancestryEpoch >= epoch() && ancestry.contains(other.epoch(), other.offset());
+    }
+
     boolean isIntact() {
         return intactness.isIntact();
     }
@@ -83,6 +99,7 @@ final class LocalHistory {
         if (marker.isEmpty() && offset == 0) {
             return false;
         }
+        discarded = lastPosition();
         marker = Optional.empty();
         offset = 0;
         intactness = new Intactness(false, promisedEpoch, nowNanos);

@@ -164,8 +164,8 @@ public final class ReplicaSide {
 
     // ---- Deciding whether a full sync may replace this node's data
 
-    /// Whether this replica must keep its old data until a full sync has completed, because a failover may need
-    /// that data. If not, the caller may drop the data first and call [#historyDiscarded].
+    /// Whether this replica must keep its old data until a full sync has completed, because its vote proves what a
+    /// quorum has. If not, a caller that lacks space may drop the data first and call [#historyDiscarded].
     public boolean mustKeepData() {
         return node.history.holdsAllThatWasAcked() && node.history.voters().contains(node.nodeId());
     }
@@ -180,6 +180,28 @@ public final class ReplicaSide {
                 .filter(marker -> node.promises.isTooFarAhead(marker.epoch()))
                 .isPresent();
         return !isForgery && node.history.mayBeReplacedBy(snapshotMarker, snapshotOffset);
+    }
+
+    /// The position of this node's data, or else the one that it had when it was discarded. Empty if this process has
+    /// had no data of the set.
+    public Optional<DataPosition> lastPosition() {
+        return node.history.lastPosition();
+    }
+
+    /// Whether this node's data provably has every write up to `other`.
+    public boolean contains(DataPosition other) {
+        return node.history.contains(other);
+    }
+
+    /// Whether the data of the last full sync may lack acknowledged writes that this node had at `replaced`.
+    ///
+    /// An accepted loss dismisses every voter whose data it did not consider. So in the quorum modes, a node that
+    /// is still a voter gives up only writes that were never acknowledged.
+    public boolean mayLackAckedWritesOf(DataPosition replaced) {
+        boolean wasOutvotedSafely = node.config.holdsReplies()
+                && replaced.rootEpoch() == node.history.rootEpoch()
+                && node.history.voters().contains(node.nodeId());
+        return !wasOutvotedSafely && !contains(replaced);
     }
 
     /// Marks this node's data as invalid, because a replicated command failed or the data was dropped for a full

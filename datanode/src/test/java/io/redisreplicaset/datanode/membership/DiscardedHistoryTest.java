@@ -113,6 +113,51 @@ final class DiscardedHistoryTest {
     }
 
     @Test
+    void discarded_data_keeps_its_last_position() {
+        assertThat(withoutHistory().node.replica().lastPosition()).contains(new DataPosition(1, 3, 150));
+    }
+
+    @Test
+    void in_a_quorum_mode_only_a_dismissed_voter_or_another_lineage_may_lose_acknowledged_writes() {
+        DataPosition old = new DataPosition(1, 3, 150);
+        assertThat(mayLose(old, new HistoryMarker(SET, 4, THREE_VOTERS, 2, 1))).isFalse();
+        assertThat(mayLose(old, new HistoryMarker(SET, 4, THREE_VOTERS, 2, 4))).isTrue();
+        assertThat(mayLose(old, new HistoryMarker(SET, 4, List.of(NodeUnderTest.ONE), 1, 1)))
+                .isTrue();
+    }
+
+    @Test
+    void the_masters_ancestry_proves_which_writes_of_an_earlier_epoch_a_full_sync_has() {
+        NodeUnderTest replica = replicaAt(150);
+        replica.execute(replica.node.replica().markerApplied(new HistoryMarker(SET, 4, THREE_VOTERS, 2, 1), 400));
+        assertThat(replica.node.replica().contains(new DataPosition(1, 3, 150))).isFalse();
+
+        var master = new HeartbeatAnswer(
+                NodeUnderTest.ONE,
+                "cache-1",
+                4,
+                "master",
+                4,
+                400,
+                0,
+                0,
+                4,
+                0,
+                Optional.empty(),
+                Ancestry.parse("3:150"));
+        replica.execute(replica.node.heartbeatAnswered("cache-1", replica.now, master, replica.now));
+
+        assertThat(replica.node.replica().contains(new DataPosition(1, 3, 150))).isTrue();
+        assertThat(replica.node.replica().contains(new DataPosition(1, 3, 151))).isFalse();
+    }
+
+    private static boolean mayLose(DataPosition old, HistoryMarker ofFullSync) {
+        NodeUnderTest replica = replicaAt(old.offset());
+        replica.execute(replica.node.replica().markerApplied(ofFullSync, 140));
+        return replica.node.replica().mayLackAckedWritesOf(old);
+    }
+
+    @Test
     void a_marker_of_an_older_epoch_or_another_replica_set_is_rejected() {
         NodeUnderTest replica = replicaAt(150);
 

@@ -4,6 +4,7 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.port.BusyLimits;
 import io.redisreplicaset.datanode.engine.state.BusyClock;
+import io.redisreplicaset.datanode.engine.state.DatasetState;
 import io.redisreplicaset.datanode.engine.state.PauseGate;
 import io.redisreplicaset.datanode.membership.Effect;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
@@ -17,13 +18,15 @@ final class MemberElection {
     private final Settings settings;
     private final BusyClock busy;
     private final PauseGate pause;
+    private final DatasetState state;
     private final MemberMachine machine;
     private final long busyTimeoutMillis;
 
-    MemberElection(Settings settings, BusyClock busy, PauseGate pause, MemberMachine machine) {
+    MemberElection(Settings settings, BusyClock busy, PauseGate pause, DatasetState state, MemberMachine machine) {
         this.settings = settings;
         this.busy = busy;
         this.pause = pause;
+        this.state = state;
         this.machine = machine;
         this.busyTimeoutMillis = BusyLimits.of(settings).busyMillis();
     }
@@ -42,6 +45,7 @@ final class MemberElection {
         boolean runsScript = busy.work() != BusyClock.Work.COMMAND;
         boolean canChangeRole = !runsScript
                 && !machine.ports().replication().isReplacingData()
+                && !state.hasUnloadedFiles()
                 && machine.disk().canPromise();
         var conditions = new SelfElection.Conditions(
                 canChangeRole, settings.getLong(Directives.REPLICA_PRIORITY), busyTimeoutMillis);

@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.source.SourcePorts;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.login.InternalPassword;
+import io.redisreplicaset.datanode.membership.DataPosition;
 import io.redisreplicaset.datanode.membership.Effect;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.MasterRoute;
@@ -157,6 +158,21 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
     @Override
     public boolean mustKeepData() {
         return replica().mustKeepData();
+    }
+
+    @Override
+    public Optional<DataPosition> lastPosition() {
+        return replica().lastPosition();
+    }
+
+    @Override
+    public boolean contains(DataPosition other) {
+        return replica().contains(other);
+    }
+
+    @Override
+    public boolean mayLackAckedWritesOf(DataPosition replaced) {
+        return replica().mayLackAckedWritesOf(replaced);
     }
 
     @Override

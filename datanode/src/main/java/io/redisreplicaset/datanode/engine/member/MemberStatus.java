@@ -16,6 +16,7 @@ import io.redisreplicaset.datanode.membership.HeardMaster;
 import io.redisreplicaset.datanode.membership.MembershipStatus;
 import io.redisreplicaset.datanode.membership.PeerStatus;
 import io.redisreplicaset.datanode.membership.Permit;
+import io.redisreplicaset.datanode.persistence.disk.DisplacedFiles;
 import io.redisreplicaset.datanode.replication.BacklogReport;
 import io.redisreplicaset.datanode.replication.FullSyncLog;
 import io.redisreplicaset.datanode.resp.MapWriter;
@@ -72,7 +73,7 @@ final class MemberStatus {
         fields.integer("secondOffset", replication.secondOffset());
         fields.integer("offset", status.offset());
         fields.flag("intact", status.intact());
-        fields.flag("empty", !dataset.holdsData());
+        fields.flag("empty", !dataset.holdsData() && !dataset.state().hasUnloadedFiles());
         fields.flag("loading", dataset.state().isLoading());
         fields.integer("loadedPercent", loadedPercent(dataset.state(), dataset.loadProgress()));
         fields.text(
@@ -102,6 +103,9 @@ final class MemberStatus {
         }
         if (disk.awaitsCutover()) {
             fields.flag("awaitsCutover", true);
+        }
+        if (!replication.displacedCopies().isEmpty()) {
+            displaced(fields.field("displaced"), replication.displacedCopies());
         }
         fields.integer("diskBytes", disk.space().totalBytes());
         fields.integer("diskUsedPercent", disk.space().usedPercent());
@@ -163,6 +167,15 @@ final class MemberStatus {
             reply.bulk(sync.reason().word());
             reply.integer(sync.attempts());
             reply.integer(sync.unixMillis());
+        }
+    }
+
+    private static void displaced(RespWriter reply, List<DisplacedFiles.Copy> copies) {
+        reply.array(copies.size());
+        for (DisplacedFiles.Copy copy : copies) {
+            reply.array(2);
+            reply.bulk(copy.name());
+            reply.integer(copy.epoch());
         }
     }
 

@@ -79,6 +79,7 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
     private final MemberPeers peers;
     private final MemberBusy busy;
     private final BusyResponder responder;
+    private final ReloadByRestart reload;
     private final ReplicasetCommand command;
 
     // The text from which `storedEpoch` was last parsed. Cached to avoid parsing on every fsync.
@@ -100,9 +101,11 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         diagnostics.busy().onReturn(busy);
         responder = new BusyResponder(
                 env.settings(), env.clock(), diagnostics.busy(), writePath.stream(), password, machine);
-        var election = new MemberElection(env.settings(), diagnostics.busy(), clientState.pause(), machine);
+        var election =
+                new MemberElection(env.settings(), diagnostics.busy(), clientState.pause(), dataset.state(), machine);
         peers = new MemberPeers(env.clock(), env.log(), machine, busy, election);
-        command = new ReplicasetCommand(env.clock(), password, machine);
+        reload = new ReloadByRestart(dataset.state(), config.detectionTimeoutNanos());
+        command = new ReplicasetCommand(env.clock(), password, machine, reload);
         dataset.runtimeState().enable(this::replicatesRuntimeState);
         writePath.propagation().recordTimesWith(new TimeRecords(env.clock(), config.setId()));
     }
@@ -434,6 +437,11 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
     public boolean mayGetSuccessor() {
         NodeMembership membership = machine.membershipIfLoaded();
         return membership != null && membership.mayGetSuccessor();
+    }
+
+    @Override
+    public boolean mustRestart() {
+        return reload.isDue(machine, env.clock().nanos());
     }
 
     @Override

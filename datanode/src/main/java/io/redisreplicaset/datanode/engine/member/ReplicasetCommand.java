@@ -37,13 +37,15 @@ final class ReplicasetCommand implements MembershipControl {
     private final Clock clock;
     private final InternalPassword password;
     private final MemberMachine machine;
+    private final ReloadByRestart reload;
     private @Nullable SourceCommand source;
     private Optional<Consumer<Invocation>> cut = Optional.empty();
 
-    ReplicasetCommand(Clock clock, InternalPassword password, MemberMachine machine) {
+    ReplicasetCommand(Clock clock, InternalPassword password, MemberMachine machine, ReloadByRestart reload) {
         this.clock = clock;
         this.password = password;
         this.machine = machine;
+        this.reload = reload;
     }
 
     void connect(SourceCommand ofSource) {
@@ -204,6 +206,9 @@ final class ReplicasetCommand implements MembershipControl {
     private void fence(CoordinatorCommands commands, Invocation in, long nowNanos) {
         long epoch = epoch(in, 3);
         String coordinator = in.text(4);
+        if (commands.asksForNewPromise(in.text(2), epoch, coordinator)) {
+            reload.requireLoadedFiles();
+        }
         machine.applyOrThrow(commands.fence(in.text(2), epoch, coordinator, nowNanos));
         // Cancel any CLIENT PAUSE, so that it does not delay writes or acks after this failover.
         in.node().control().resumeClients();

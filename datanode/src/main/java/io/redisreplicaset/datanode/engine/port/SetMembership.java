@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine.port;
 
 import io.redisreplicaset.datanode.login.InternalPassword;
+import io.redisreplicaset.datanode.membership.DataPosition;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.membership.ReplicaSide;
 import java.util.Optional;
@@ -77,6 +78,21 @@ public interface SetMembership {
 
     /// Whether other nodes may depend on this node's data. If so, it is kept until a full sync has completely arrived.
     boolean mustKeepData();
+
+    /// See [ReplicaSide#lastPosition].
+    default Optional<DataPosition> lastPosition() {
+        return Optional.empty();
+    }
+
+    /// See [ReplicaSide#contains].
+    default boolean contains(DataPosition other) {
+        return false;
+    }
+
+    /// See [ReplicaSide#mayLackAckedWritesOf].
+    default boolean mayLackAckedWritesOf(DataPosition replaced) {
+        return false;
+    }
 
     /// Called when this node's data is no longer trustworthy, or was dropped to free memory for a full sync.
     void onDataDiscarded();

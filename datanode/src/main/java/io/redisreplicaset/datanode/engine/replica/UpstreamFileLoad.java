@@ -41,6 +41,7 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
     private final String fileName;
     private final BackgroundSnapshotFile file;
     private final boolean keepsFile;
+    private final Runnable onWriteFailure;
     private boolean isChecked;
     private boolean isCommitting;
     private boolean isOnDisk;
@@ -79,6 +80,7 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
     }
 
     /// @param keepsFile whether the file becomes this node's RDB file once loaded
+    /// @param onWriteFailure called if the file cannot be written
     UpstreamFileLoad(
             Settings settings,
             NodeLog log,
@@ -87,7 +89,9 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
             SnapshotLoads loads,
             UpstreamTarget target,
             SnapshotDisk disk,
-            boolean keepsFile) {
+            boolean keepsFile,
+            Runnable onWriteFailure) {
+        this.onWriteFailure = onWriteFailure;
         this.keepsFile = keepsFile;
         this.settings = settings;
         this.log = log;
@@ -164,6 +168,7 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
     @Override
     public void failed(String reason) {
         failure = reason;
+        onWriteFailure.run();
     }
 
     @Override

@@ -6,16 +6,19 @@ import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
+import io.redisreplicaset.datanode.engine.replica.FullSyncLoadMode.OldData;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.membership.DataPosition;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
+import java.io.IOException;
 import java.util.Optional;
 
-/// Chooses how the RDB of a full sync is loaded.
+/// Chooses how the RDB of a full sync is loaded, and what becomes of the old data.
 public final class UpstreamLoads {
     private final Environment env;
     private final Dataset dataset;
@@ -25,6 +28,10 @@ public final class UpstreamLoads {
     private final SetMembership membership;
     private final SnapshotLoads loads;
     private final SnapshotDisk disk;
+    private final DisplacedCopies displaced;
+
+    /// Whether a full sync could not be written to disk since the last one was loaded.
+    private boolean hasDiskFailed;
 
     /// @param stopReaders stops everything that reads the data or the replication stream, such as replicas
     public UpstreamLoads(
@@ -44,6 +51,11 @@ public final class UpstreamLoads {
         this.membership = membership;
         this.loads = loads;
         this.disk = disk;
+        this.displaced = new DisplacedCopies(env, dataset.keyspace(), membership, disk);
+    }
+
+    public DisplacedCopies displaced() {
+        return displaced;
     }
 
     /// Invalidates this node's replication position, so that neither it nor its replicas can resume from it.
@@ -56,7 +68,7 @@ public final class UpstreamLoads {
     /// Forces a full sync after a replicated command failed. If a failover might need this node's data, the data is
     /// kept until the full sync replaces it.
     void requireFullSync() {
-        if (!membership.mustKeepData()) {
+        if (oldData() == OldData.WORTHLESS) {
             discardHistory();
             return;
         }
@@ -65,12 +77,20 @@ public final class UpstreamLoads {
         membership.commandRefused();
     }
 
+    private OldData oldData() {
+        if (membership.mustKeepData()) {
+            return OldData.REQUIRED;
+        }
+        return membership.markerText().isPresent() ? OldData.USEFUL : OldData.WORTHLESS;
+    }
+
     /// Starts loading a full sync.
     ///
     /// @param id the announced replication ID; empty if the upstream predates PSYNC
     UpstreamLoad begin(SnapshotFraming framing, Optional<ReplicationId> id, long offset) {
-        UpstreamTarget target =
-                new UpstreamTarget(env.clock(), env.log(), dataset, lineage, stopReaders, membership, id, offset);
+        var steps = new UpstreamTarget.MemberSteps(this::dataDropped, this::dataReplaced);
+        UpstreamTarget target = new UpstreamTarget(
+                env.clock(), env.log(), dataset, lineage, stopReaders, membership, steps, id, offset);
         long expectedBytes = expectedBytes(framing);
         if (membership.isMember()) {
             return new UpstreamMemberLoad(facts -> forMember(facts, target, expectedBytes));
@@ -84,8 +104,20 @@ public final class UpstreamLoads {
         }
         boolean wantsNoFile = env.settings().isOn(Directives.RDB_DELETE_SYNC_FILES)
                 && env.settings().get(Directives.SAVE).isEmpty();
+        return throughFile(target, !wantsNoFile);
+    }
+
+    private UpstreamLoad throughFile(UpstreamTarget target, boolean keepsFile) {
         return new UpstreamFileLoad(
-                env.settings(), env.log(), dataset.keyspace(), dataset.functions(), loads, target, disk, !wantsNoFile);
+                env.settings(),
+                env.log(),
+                dataset.keyspace(),
+                dataset.functions(),
+                loads,
+                target,
+                disk,
+                keepsFile,
+                () -> hasDiskFailed = true);
     }
 
     static long expectedBytes(SnapshotFraming framing) {
@@ -98,10 +130,18 @@ public final class UpstreamLoads {
         // differently. Only our RDBs have the `marker` field.
         long copyBytes = facts.marker().isPresent() ? facts.memoryBytes() : FullSyncLoadMode.UNKNOWN;
         LoadMemoryBudget budget = memoryUse.loadBudget();
-        return switch (FullSyncLoadMode.of(membership.mustKeepData(), copyBytes, loads.lastLackedMemory(), budget)) {
+        // An RDB is seldom larger than its data in memory.
+        long fileBytes = expectedBytes == SnapshotLoad.Mode.UNKNOWN_SIZE ? copyBytes : expectedBytes;
+        OldData old = oldData();
+        return switch (FullSyncLoadMode.of(
+                old, copyBytes, loads.lastLackedMemory(), budget, () -> canStore(fileBytes))) {
             case REJECT -> throw new UpstreamMemberLoad.Refusal(budget.refusal(copyBytes));
             case FLUSH_FIRST -> {
-                membership.onDataDiscarded();
+                if (old == OldData.USEFUL) {
+                    requireNewer(facts, target);
+                    env.log().warning("No memory or disk space for a second copy: dropping the old data first");
+                }
+                dataDropped();
                 yield new UpstreamMemoryLoad(loads, target, false, expectedBytes);
             }
             case SWAP -> new UpstreamMemoryLoad(loads, target, true, expectedBytes);
@@ -109,9 +149,51 @@ public final class UpstreamLoads {
                 env.log()
                         .notice("Not enough memory for both the old and the new data: saving the full sync to "
                                 + "disk first");
-                yield new UpstreamFileLoad(
-                        env.settings(), env.log(), dataset.keyspace(), dataset.functions(), loads, target, disk, false);
+                displaced.makeSpaceFor(fileBytes == FullSyncLoadMode.UNKNOWN ? memoryUse.usedBytes() : fileBytes);
+                yield throughFile(target, false);
             }
         };
+    }
+
+    private static void requireNewer(RdbMetadata facts, UpstreamTarget target) throws UpstreamMemberLoad.Refusal {
+        String refusal = target.refusal(facts.marker());
+        if (!refusal.isEmpty()) {
+            throw new UpstreamMemberLoad.Refusal(refusal);
+        }
+    }
+
+    private boolean canStore(long fileBytes) {
+        if (hasDiskFailed || fileBytes == FullSyncLoadMode.UNKNOWN) {
+            return false;
+        }
+        MemberFiles files = new MemberFiles(env.settings(), disk);
+        try {
+            return disk.await(() -> files.hasSpaceFor(fileBytes) && !files.isInMemory());
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private void dataDropped() {
+        if (!dataset.state().hasUnloadedFiles()
+                && membership.lastPosition().filter(this::hasFiles).isPresent()) {
+            dataset.state().memberDataLeftOnDisk();
+        }
+        membership.onDataDiscarded();
+    }
+
+    /// Files that cannot be read just now may still be the best copy.
+    private boolean hasFiles(DataPosition inMemory) {
+        MemberFiles files = new MemberFiles(env.settings(), disk);
+        try {
+            return disk.await(() -> files.position(inMemory)).isPresent();
+        } catch (IOException _) {
+            return true;
+        }
+    }
+
+    private void dataReplaced(DataPosition replaced) {
+        hasDiskFailed = false;
+        displaced.dataReplaced(replaced);
     }
 }

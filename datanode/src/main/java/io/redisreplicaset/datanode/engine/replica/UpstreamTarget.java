@@ -7,8 +7,10 @@ import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
 import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.membership.DataPosition;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Replaces a replica's data and replication position in a full sync, and disconnects its own replicas.
 final class UpstreamTarget implements FullSyncListener {
@@ -16,12 +18,19 @@ final class UpstreamTarget implements FullSyncListener {
     /// hangs.
     private static final long BRIEF_NANOS = 2_000_000_000;
 
+    /// Protects a member's snapshot or AOF.
+    ///
+    /// @param dropped called when the old data has left memory, and the new data is not certain to arrive
+    /// @param replaced called with the position of the old data, before the new data is saved
+    record MemberSteps(Runnable dropped, Consumer<DataPosition> replaced) {}
+
     private final Clock clock;
     private final NodeLog log;
     private final Dataset dataset;
     private final ReplicationLineage lineage;
     private final Runnable stopReaders;
     private final SetMembership membership;
+    private final MemberSteps steps;
     private final Optional<ReplicationId> id;
     private final long offset;
     private boolean isHidden;
@@ -38,6 +47,7 @@ final class UpstreamTarget implements FullSyncListener {
             ReplicationLineage lineage,
             Runnable stopReaders,
             SetMembership membership,
+            MemberSteps steps,
             Optional<ReplicationId> id,
             long offset) {
         this.clock = clock;
@@ -46,6 +56,7 @@ final class UpstreamTarget implements FullSyncListener {
         this.lineage = lineage;
         this.stopReaders = stopReaders;
         this.membership = membership;
+        this.steps = steps;
         this.id = id;
         this.offset = offset;
     }
@@ -96,6 +107,7 @@ final class UpstreamTarget implements FullSyncListener {
             return;
         }
         lineage.replacedBy(id.get(), offset, database);
+        Optional<DataPosition> replaced = membership.lastPosition();
         membership.applied(offset);
         facts.marker().ifPresent(marker -> {
             if (!membership.markerApplied(marker, offset)) {
@@ -104,18 +116,19 @@ final class UpstreamTarget implements FullSyncListener {
                         "the RDB's epoch marker was rejected after it passed validation: " + marker);
             }
         });
+        replaced.ifPresent(steps.replaced());
         membership.onFullSyncLoaded();
     }
 
     /// Cleans up after a failed full sync. If the old data is already gone, the partly loaded keys are dropped too.
-    /// A node in a replica set then reports that it has no data.
+    /// A node in a replica set then reports that it has no position.
     @Override
     public void failed() {
         exitLoading();
         if (isEmptied) {
             dataset.dropData();
             if (membership.isMember()) {
-                membership.onDataDiscarded();
+                steps.dropped().run();
             } else {
                 dataset.state().standaloneDataDiscarded();
             }

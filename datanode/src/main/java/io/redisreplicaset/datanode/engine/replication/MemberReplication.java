@@ -5,7 +5,9 @@ import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.PeerAddress;
 import io.redisreplicaset.datanode.membership.Upstream;
+import io.redisreplicaset.datanode.persistence.disk.DisplacedFiles;
 import io.redisreplicaset.datanode.replication.BacklogReport;
+import java.util.List;
 
 /// The operations with which the failover logic controls replication, such as switching to another master. They take
 /// effect in the order in which they are called.
@@ -58,6 +60,9 @@ public interface MemberReplication {
     /// Whether a full sync has dropped the old data and is loading the new data from local disk. Closing the link now
     /// would lose both.
     boolean isReplacingData();
+
+    /// The snapshots and AOFs that were kept aside because a full sync may lack their writes, the oldest first.
+    List<DisplacedFiles.Copy> displacedCopies();
 
     Iterable<AttachedReplica> attachedReplicas();
 

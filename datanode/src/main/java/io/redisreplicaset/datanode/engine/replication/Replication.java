@@ -22,6 +22,7 @@ import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.engine.replica.DisplacedCopies;
 import io.redisreplicaset.datanode.engine.replica.LinkReport;
 import io.redisreplicaset.datanode.engine.replica.ReplicaSink;
 import io.redisreplicaset.datanode.engine.replica.UpstreamConnection;
@@ -98,6 +99,7 @@ public final class Replication
     /// The components that need the engine, and so are created later in `connect`.
     private record Connected(
             UpstreamFollower follower,
+            DisplacedCopies displaced,
             ReplicationInfo info,
             SetReplication memberReplication,
             Failover failover,
@@ -161,6 +163,7 @@ public final class Replication
         CycleProbes cycles = new CycleProbes(diagnostics.identity().runId(), roster, follower);
         connected = new Connected(
                 follower,
+                loads.displaced(),
                 new ReplicationInfo(
                         env.settings(), env.clock(), lineage, roster, follower, failover, this::producesStream),
                 new SetReplication(
@@ -170,7 +173,8 @@ public final class Replication
                         roster,
                         follower,
                         this::becomeReplica,
-                        this::backlogReport),
+                        this::backlogReport,
+                        loads.displaced()::list),
                 failover,
                 cycles,
                 new ReplicaReports(env.log(), ports.membership(), roster, follower, cycles));
@@ -488,6 +492,7 @@ public final class Replication
     public void tick(long nowNanos) {
         sizing.tick(snapshots.unlinkedBytes(), nowNanos);
         follower().tick(nowNanos);
+        connected().displaced().tick(nowNanos);
         cron.ping(nowNanos);
         requests.tick(nowNanos);
         roster.tick(nowNanos);

@@ -11,6 +11,7 @@ import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.PeerAddress;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.membership.Upstream;
+import io.redisreplicaset.datanode.persistence.disk.DisplacedFiles;
 import io.redisreplicaset.datanode.replication.BacklogReport;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
 import io.redisreplicaset.datanode.replication.replica.UpstreamLink;
@@ -34,6 +35,7 @@ final class SetReplication implements MemberReplication {
     private final UpstreamFollower follower;
     private final Runnable becomeReplica;
     private final Supplier<BacklogReport> backlog;
+    private final Supplier<List<DisplacedFiles.Copy>> displaced;
     private final RespWriter scratch = new RespWriter(256);
 
     /// @param becomeReplica stops this node's master-only activities
@@ -44,7 +46,8 @@ final class SetReplication implements MemberReplication {
             ReplicaRegistry roster,
             UpstreamFollower follower,
             Runnable becomeReplica,
-            Supplier<BacklogReport> backlog) {
+            Supplier<BacklogReport> backlog,
+            Supplier<List<DisplacedFiles.Copy>> displaced) {
         this.clock = clock;
         this.stream = stream;
         this.lineage = lineage;
@@ -52,6 +55,7 @@ final class SetReplication implements MemberReplication {
         this.follower = follower;
         this.becomeReplica = becomeReplica;
         this.backlog = backlog;
+        this.displaced = displaced;
     }
 
     // ---- Executing the failover logic's replication actions
@@ -163,6 +167,11 @@ final class SetReplication implements MemberReplication {
     @Override
     public boolean isReplacingData() {
         return follower.isReplacingData();
+    }
+
+    @Override
+    public List<DisplacedFiles.Copy> displacedCopies() {
+        return displaced.get();
     }
 
     @Override

@@ -148,6 +148,10 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
     /// because no script is running. Until now the request could still be cancelled.
     @Override
     public void tick(long nowNanos) {
+        if (stage == Stage.SERVING && participants.member().mustRestart()) {
+            env.log().warning("The full sync cannot finish, and the old data is only on disk. Restarting to load it");
+            leave(1);
+        }
         if (isDeferred && stage == Stage.SERVING) {
             try {
                 shutdown(SaveOnExit.ALWAYS, false, false);

@@ -70,6 +70,11 @@ public record ShutdownParticipants(Writes writes, Replicas replicas, Member memb
         /// Whether a data node that could take over is reachable.
         boolean mayGetSuccessor();
 
+        /// Whether the process must exit without saving, so that the next one loads the snapshot or AOF.
+        default boolean mustRestart() {
+            return false;
+        }
+
         /// Saves the data, records a clean shutdown and stops participating in the replica set.
         ///
         /// @throws IllegalStateException the data could not be saved

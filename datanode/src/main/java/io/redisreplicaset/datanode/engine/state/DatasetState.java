@@ -13,6 +13,7 @@ package io.redisreplicaset.datanode.engine.state;
 public final class DatasetState {
     private boolean isLoading;
     private boolean awaitsFullSync;
+    private boolean hasUnloadedFiles;
     private boolean isOnlyOnDisk;
     private boolean skipsChecksums;
 
@@ -28,12 +29,17 @@ public final class DatasetState {
         awaitsFullSync = true;
     }
 
+    public void memberDataLeftOnDisk() {
+        hasUnloadedFiles = true;
+    }
+
     public void standaloneDataDiscarded() {
         isOnlyOnDisk = true;
     }
 
     public void fullSyncCompleted() {
         awaitsFullSync = false;
+        hasUnloadedFiles = false;
         isOnlyOnDisk = false;
     }
 
@@ -50,6 +56,11 @@ public final class DatasetState {
     /// Whether an RDB or AOF is being loaded, or a full sync must finish before the data may be read or saved.
     public boolean isLoading() {
         return isLoading || awaitsFullSync;
+    }
+
+    /// Whether a member has dropped its data for an unfinished full sync, while its snapshot or AOF still has data.
+    public boolean hasUnloadedFiles() {
+        return hasUnloadedFiles;
     }
 
     /// Whether a failed full sync left a standalone replica empty, so that only its files have the data. They are

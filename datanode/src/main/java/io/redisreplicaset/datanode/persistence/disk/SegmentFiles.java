@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +18,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The segments of the disk backlog, as `backlog-<process id>-<first offset>.resp` in the data directory. They have a
@@ -37,7 +35,7 @@ public final class SegmentFiles implements SegmentStore {
     private final Set<Long> missing = new HashSet<>();
 
     private @Nullable ByteBuffer buffer;
-    private final Tmpfs tmpfs = new Tmpfs();
+    private final DirectoryUsage usage = new DirectoryUsage();
 
     /// @param mainThread runs tasks on the main thread and triggers an event-loop iteration
     public SegmentFiles(
@@ -51,7 +49,7 @@ public final class SegmentFiles implements SegmentStore {
     /// Deletes all segments in the directory, and blocks meanwhile. Another process that shares the directory keeps its
     /// own, since it has them open.
     public static void removeAll(Path directory) {
-        list(directory).filter(SegmentFiles::isSegment).forEach(File::delete);
+        DirectoryUsage.list(directory).filter(SegmentFiles::isSegment).forEach(File::delete);
     }
 
     @Override
@@ -125,34 +123,15 @@ public final class SegmentFiles implements SegmentStore {
         Path data = directory.get();
         Path aof = data.resolve(aofDirectoryName.get());
         disk.execute(() -> {
-            DiskSpace space = space(data, aof);
+            DiskSpace space = usage.measure(
+                    data,
+                    aof,
+                    files.values().stream().mapToLong(SegmentFile::bytes).sum());
             mainThread.execute(() -> done.accept(space));
         });
     }
 
-    private DiskSpace space(Path data, Path aof) {
-        List<File> others = Stream.concat(list(data), list(aof))
-                .filter(file -> !isSegment(file))
-                .toList();
-        long savingBytes = others.stream()
-                .filter(file -> file.getName().startsWith("temp-"))
-                .mapToLong(File::length)
-                .sum();
-        File volume = data.toFile();
-        long usable = volume.getUsableSpace();
-        return new DiskSpace(
-                volume.getTotalSpace() - volume.getFreeSpace() + usable,
-                usable + files.values().stream().mapToLong(SegmentFile::bytes).sum(),
-                others.stream().mapToLong(File::length).sum(),
-                savingBytes,
-                tmpfs.contains(data));
-    }
-
-    private static Stream<File> list(Path directory) {
-        return Stream.ofNullable(directory.toFile().listFiles()).flatMap(Arrays::stream);
-    }
-
-    private static boolean isSegment(File file) {
+    static boolean isSegment(File file) {
         return NAME.matcher(file.getName()).matches();
     }
 }

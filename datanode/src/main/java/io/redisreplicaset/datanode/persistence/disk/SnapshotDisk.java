@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.persistence.disk;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -11,11 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -67,6 +70,46 @@ public final class SnapshotDisk {
 
     Executor mainThread() {
         return mainThread;
+    }
+
+    /// Blocking disk I/O with a result.
+    public interface Query<T> {
+        T run() throws IOException;
+    }
+
+    /// Runs `query` on the disk thread, and waits for its result.
+    ///
+    /// @throws IOException on a disk error or timeout
+    public <T> T await(Query<T> query) throws IOException {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        disk.await(() -> result.complete(query.run()));
+        return result.join();
+    }
+
+    /// Runs `work` on the disk thread, and then `done` on the main thread.
+    public <T> void inBackground(Supplier<T> work, Consumer<T> done) {
+        disk.execute(() -> {
+            T result = work.get();
+            mainThread.execute(() -> done.accept(result));
+        });
+    }
+
+    /// Blocks on disk I/O.
+    public boolean exists(Path file) {
+        return Files.exists(file);
+    }
+
+    /// Reads at most the first `maxBytes` of a snapshot, and nothing if it does not exist. Blocks on disk I/O.
+    public byte[] readHead(Path snapshot, int maxBytes) throws IOException {
+        try (InputStream file = Files.newInputStream(snapshot)) {
+            return file.readNBytes(maxBytes);
+        } catch (NoSuchFileException _) {
+            return new byte[0];
+        }
+    }
+
+    public DisplacedFiles displacedFiles(Path directory) {
+        return new DisplacedFiles(volume, directory);
     }
 
     /// Creates a snapshot file that can be read while another thread writes it with blocking I/O.

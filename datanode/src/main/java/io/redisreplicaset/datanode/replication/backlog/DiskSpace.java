@@ -17,6 +17,13 @@ public record DiskSpace(long capacityBytes, long freeBytes, long otherBytes, lon
     /// On a file system that is fuller than that, it takes 1/16 of the rest.
     private static final int CROWDED_DIVISOR = 16;
 
+    /// Whether a snapshot of this size fits once the backlog has yielded. Unfinished snapshots count as part of it.
+    ///
+    /// @param directoryBytes `dir-max-size`; 0 for no limit
+    public boolean fits(long snapshotBytes, long directoryBytes) {
+        return spareBytes(directoryBytes, 0) + savingBytes >= snapshotBytes;
+    }
+
     /// The size above which segments are deleted even if a replica still needs them.
     long ceilingBytes(BacklogLimits limits) {
         return Math.clamp(spareBytes(limits), 0, wantedBytes(limits));
@@ -37,9 +44,11 @@ public record DiskSpace(long capacityBytes, long freeBytes, long otherBytes, lon
     }
 
     long spareBytes(BacklogLimits limits) {
-        long allowed = limits.directoryBytes() == 0
-                ? Long.MAX_VALUE
-                : limits.directoryBytes() - otherBytes - limits.sendingBytes();
+        return spareBytes(limits.directoryBytes(), limits.sendingBytes());
+    }
+
+    private long spareBytes(long directoryBytes, long sendingBytes) {
+        long allowed = directoryBytes == 0 ? Long.MAX_VALUE : directoryBytes - otherBytes - sendingBytes;
         return Math.min(freeBytes, allowed) - MARGIN_BYTES;
     }
 }

@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.PeerAddress;
 import io.redisreplicaset.datanode.membership.Upstream;
+import io.redisreplicaset.datanode.persistence.disk.DisplacedFiles;
 import io.redisreplicaset.datanode.replication.BacklogReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,6 +89,11 @@ final class FakeReplication implements MemberReplication {
     @Override
     public boolean isReplacingData() {
         return false;
+    }
+
+    @Override
+    public List<DisplacedFiles.Copy> displacedCopies() {
+        return List.of();
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.replication.BacklogReport;
 import io.redisreplicaset.datanode.replication.backlog.Backlogs;
 import io.redisreplicaset.datanode.replication.replica.LinkEvent;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Tests replication under the control of the replica set's failover protocol.
@@ -73,7 +74,8 @@ final class SetReplicationTest {
             registry,
             follower,
             () -> {},
-            () -> BacklogReport.NONE);
+            () -> BacklogReport.NONE,
+            List::of);
 
     private void fails(String what) {
         follower.link().next(new LinkEvent.Follow("10.0.0.1", 6379), node.clock.nanos());

@@ -86,6 +86,12 @@ final class ShutdownTest {
         boolean isMaster;
         boolean hasReplica = true;
         boolean canSave = true;
+        boolean mustRestart;
+
+        @Override
+        public boolean mustRestart() {
+            return mustRestart;
+        }
 
         @Override
         public boolean isMember() {
@@ -149,6 +155,18 @@ final class ShutdownTest {
 
     private void runIteration() {
         shutdown.endOfIteration(node.clock.nanos());
+    }
+
+    @Test
+    void a_member_that_must_reload_its_files_exits_once_without_saving() {
+        member.isMember = true;
+        member.mustRestart = true;
+
+        shutdown.tick(0);
+        shutdown.tick(0);
+
+        assertThat(done).containsExactly("exit 1");
+        assertThat(disk.file()).doesNotExist();
     }
 
     @Test

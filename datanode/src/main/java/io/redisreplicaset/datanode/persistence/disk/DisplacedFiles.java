@@ -1,0 +1,123 @@
+package io.redisreplicaset.datanode.persistence.disk;
+
+import io.redisreplicaset.datanode.persistence.aof.AofFormatException;
+import io.redisreplicaset.datanode.persistence.aof.Manifest;
+import io.redisreplicaset.datanode.persistence.aof.ManifestText;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Keeps a snapshot or an AOF under a second name in the data directory, so that it outlives its replacement.
+///
+/// ```
+///   displaced-<epoch>-<offset>.rdb     a snapshot
+///   displaced-<epoch>-<offset>.aof/    the manifest and the files of an AOF
+/// ```
+/// The files are hard links, so the originals stay valid for a restart until they are replaced. Every method blocks on
+/// disk I/O.
+public final class DisplacedFiles {
+    private static final Pattern NAME = Pattern.compile("displaced-(\\d{1,18})-(\\d{1,18})\\.(rdb|aof)");
+
+    /// An AOF is assembled under this name, so that a crash leaves no partial copy under a final one.
+    private static final String UNFINISHED = "temp-displaced.aof";
+
+    /// One snapshot or AOF, with the position of its last write.
+    public record Copy(String name, long epoch, long offset) {}
+
+    private final Volume volume;
+    private final Path directory;
+
+    DisplacedFiles(Volume volume, Path directory) {
+        this.volume = volume;
+        this.directory = directory;
+    }
+
+    static boolean isDisplaced(File file) {
+        return NAME.matcher(file.getName()).matches();
+    }
+
+    /// Returns the copies, the oldest first.
+    public List<Copy> list() {
+        return DirectoryUsage.list(directory)
+                .map(file -> NAME.matcher(file.getName()))
+                .filter(Matcher::matches)
+                .map(name -> new Copy(name.group(), Long.parseLong(name.group(1)), Long.parseLong(name.group(2))))
+                .sorted(Comparator.comparingLong(Copy::epoch).thenComparingLong(Copy::offset))
+                .toList();
+    }
+
+    /// Keeps `snapshot`, unless a copy at this position exists.
+    public Copy keepSnapshot(Path snapshot, long epoch, long offset) throws IOException {
+        Copy copy = copy(epoch, offset, "rdb");
+        if (!Files.exists(pathOf(copy))) {
+            Files.createLink(pathOf(copy), snapshot);
+            volume.syncDirectory(directory);
+        }
+        return copy;
+    }
+
+    /// Keeps the AOF that `manifest` describes, unless a copy at this position exists.
+    public Copy keepAof(Path manifest, long epoch, long offset) throws IOException {
+        Copy copy = copy(epoch, offset, "aof");
+        if (Files.exists(pathOf(copy))) {
+            return copy;
+        }
+        Path unfinished = directory.resolve(UNFINISHED);
+        delete(unfinished);
+        try {
+            volume.makeDirectory(unfinished);
+            // Read the link, because the AOF's disk thread may replace the original meanwhile.
+            Path linked = Files.createLink(unfinished.resolve(manifest.getFileName()), manifest);
+            for (Manifest.Part part : parts(linked)) {
+                Files.createLink(unfinished.resolve(part.name()), manifest.resolveSibling(part.name()));
+            }
+            volume.syncDirectory(unfinished);
+            volume.rename(unfinished, pathOf(copy));
+            volume.syncDirectory(directory);
+            return copy;
+        } finally {
+            delete(unfinished);
+        }
+    }
+
+    private static List<Manifest.Part> parts(Path manifest) throws IOException {
+        try {
+            return ManifestText.parse(Files.readString(manifest)).parts();
+        } catch (AofFormatException damaged) {
+            throw new IOException("invalid AOF manifest: " + damaged.getMessage(), damaged);
+        }
+    }
+
+    public void remove(Copy copy) throws IOException {
+        delete(pathOf(copy));
+    }
+
+    /// Removes what a process left that ended during [#keepAof].
+    public void removeUnfinished() throws IOException {
+        delete(directory.resolve(UNFINISHED));
+    }
+
+    private void delete(Path path) throws IOException {
+        if (!Files.isDirectory(path)) {
+            volume.remove(path);
+            return;
+        }
+        for (File part : DirectoryUsage.list(path).toList()) {
+            volume.remove(part.toPath());
+        }
+        Files.deleteIfExists(path);
+    }
+
+    private static Copy copy(long epoch, long offset, String extension) {
+        return new Copy("displaced-" + epoch + "-" + offset + "." + extension, epoch, offset);
+    }
+
+    private Path pathOf(Copy copy) {
+        return directory.resolve(copy.name());
+    }
+}

@@ -1,0 +1,96 @@
+package io.redisreplicaset.datanode.engine.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.engine.MembershipUnderTest;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotFixture;
+import io.redisreplicaset.datanode.membership.DataPosition;
+import io.redisreplicaset.datanode.persistence.disk.DisplacedFiles.Copy;
+import io.redisreplicaset.datanode.persistence.disk.ManualDiskWorker;
+import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tests a member whose AOF a full sync displaces.
+final class DisplacedCopiesTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final DataPosition REPLACED = new DataPosition(1, 3, 150);
+    private static final Copy KEPT = new Copy("displaced-3-150.aof", 3, 150);
+
+    private final SnapshotFixture node = new SnapshotFixture();
+    private final ManualDiskWorker worker = new ManualDiskWorker();
+    private final Path directory;
+    private boolean masterHasItsWrites;
+
+    DisplacedCopiesTest(@TempDir Path directory) throws IOException {
+        this.directory = directory;
+        node.settings.set(Directives.DIR, directory.toString());
+        node.settings.set(Directives.APPEND_ONLY, true);
+        Path aof = Files.createDirectory(directory.resolve("appendonlydir"));
+        Files.writeString(aof.resolve("appendonly.aof.manifest"), "file base seq 1 type b\n");
+        Files.writeString(aof.resolve("base"), "data");
+    }
+
+    private DisplacedCopies start() {
+        MembershipUnderTest membership = new MembershipUnderTest() {
+            @Override
+            public boolean isMember() {
+                return true;
+            }
+
+            @Override
+            public boolean contains(DataPosition other) {
+                return masterHasItsWrites;
+            }
+
+            @Override
+            public boolean mayLackAckedWritesOf(DataPosition replaced) {
+                return !masterHasItsWrites;
+            }
+        };
+        return new DisplacedCopies(
+                node.core.env(),
+                node.core.dataset().keyspace(),
+                membership,
+                new SnapshotDisk(worker, Runnable::run, 1));
+    }
+
+    @Test
+    void the_next_process_reports_a_kept_aof() {
+        start().dataReplaced(REPLACED);
+        DisplacedCopies next = start();
+
+        next.tick(0);
+        worker.run();
+
+        assertThat(next.list()).containsExactly(KEPT);
+    }
+
+    @Test
+    void a_copy_is_deleted_once_a_heartbeat_proves_that_the_master_has_its_writes() {
+        DisplacedCopies copies = start();
+        copies.dataReplaced(REPLACED);
+        worker.run();
+        assertThat(copies.list()).containsExactly(KEPT);
+
+        masterHasItsWrites = true;
+        copies.tick(SECOND);
+        worker.run();
+
+        assertThat(copies.list()).isEmpty();
+        assertThat(directory.resolve(KEPT.name())).doesNotExist();
+    }
+
+    @Test
+    void a_disk_that_hangs_does_not_fail_the_full_sync() {
+        worker.hangs = true;
+
+        start().dataReplaced(REPLACED);
+
+        assertThat(node.logged).anyMatch(line -> line.contains("its files cannot be kept"));
+    }
+}

@@ -1,0 +1,60 @@
+package io.redisreplicaset.datanode.persistence.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class DisplacedFilesTest {
+    private static final int BASE_BYTES = 1 << 20;
+
+    private final Path directory;
+    private final Path aof;
+    private final Path manifest;
+    private final DisplacedFiles files;
+
+    DisplacedFilesTest(@TempDir Path directory) throws IOException {
+        this.directory = directory;
+        aof = Files.createDirectory(directory.resolve("appendonlydir"));
+        manifest = Files.writeString(aof.resolve("a.manifest"), "file base seq 1 type b\nfile incr seq 1 type i\n");
+        Files.write(aof.resolve("base"), new byte[BASE_BYTES]);
+        Files.writeString(aof.resolve("incr"), "commands");
+        files = new DisplacedFiles(new SystemVolume(Runnable::run), directory);
+    }
+
+    private long usedBytes() {
+        return new DirectoryUsage().measure(directory, aof).otherBytes();
+    }
+
+    @Test
+    void a_kept_aof_outlives_its_original_and_counts_once_as_used_space() throws IOException {
+        DisplacedFiles.Copy copy = files.keepAof(manifest, 3, 150);
+        assertThat(files.keepAof(manifest, 3, 150)).isEqualTo(copy);
+        assertThat(usedBytes() / BASE_BYTES).isOne();
+
+        Files.delete(aof.resolve("base"));
+
+        assertThat(files.list()).containsExactly(new DisplacedFiles.Copy("displaced-3-150.aof", 3, 150));
+        assertThat(directory.resolve(copy.name()).toFile().list())
+                .containsExactlyInAnyOrder("a.manifest", "base", "incr");
+        assertThat(usedBytes() / BASE_BYTES).isOne();
+
+        files.remove(copy);
+
+        assertThat(directory.toFile().list()).containsExactly("appendonlydir");
+        assertThat(aof.resolve("incr")).hasContent("commands");
+    }
+
+    @Test
+    void an_incomplete_aof_leaves_no_copy() throws IOException {
+        Files.delete(aof.resolve("incr"));
+
+        assertThatIOException().isThrownBy(() -> files.keepAof(manifest, 3, 150));
+
+        assertThat(directory.toFile().list()).containsExactly("appendonlydir");
+    }
+}
