@@ -112,6 +112,10 @@ public enum Reason {
             "ReplicatedDataLost",
             Severity.WARNING,
             "Follows DataLost if more may be missing than the last writes of an Async master."),
+    DISPLACED_DATA_KEPT(
+            "DisplacedDataKept",
+            Severity.WARNING,
+            "A data node has kept a snapshot or AOF that may hold lost writes; the message names it."),
     STALE_MASTER_DEMOTED(
             "StaleMasterDemoted", Severity.WARNING, "A node that still thought it was master was demoted."),
     MASTER_UPDATE_WAITING(

@@ -12,11 +12,28 @@ import java.util.Optional;
 final class ReplicationReportReader {
     private static final String FULL_SYNCS = "fullSyncs";
     private static final int SYNC_FIELDS = 4;
+    private static final String DISPLACED = "displaced";
+    private static final int COPY_FIELDS = 2;
 
     private ReplicationReportReader() {}
 
     static ReplicationReport read(StatusMap map) throws StatusMap.MissingField {
-        return new ReplicationReport(map.has(FULL_SYNCS) ? fullSyncs(map) : List.of(), backlog(map));
+        return new ReplicationReport(
+                map.has(FULL_SYNCS) ? fullSyncs(map) : List.of(),
+                backlog(map),
+                map.has(DISPLACED) ? displaced(map) : List.of());
+    }
+
+    private static List<ReplicationReport.DisplacedCopy> displaced(StatusMap map) throws StatusMap.MissingField {
+        List<ReplicationReport.DisplacedCopy> copies = new ArrayList<>();
+        for (List<RespReply> row : map.rows(DISPLACED)) {
+            if (row.size() < COPY_FIELDS) {
+                throw new StatusMap.MissingField(DISPLACED, "rows of " + COPY_FIELDS);
+            }
+            copies.add(new ReplicationReport.DisplacedCopy(
+                    StatusMap.text(row.get(0), DISPLACED), StatusMap.integer(row.get(1), DISPLACED)));
+        }
+        return copies;
     }
 
     private static List<ReplicationReport.FullSync> fullSyncs(StatusMap map) throws StatusMap.MissingField {

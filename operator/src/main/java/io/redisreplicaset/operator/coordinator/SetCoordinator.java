@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.ObservedSet;
+import io.redisreplicaset.operator.topology.model.ReplicationReport;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.model.StopFacts;
@@ -308,6 +309,15 @@ public final class SetCoordinator implements AutoCloseable {
                     ReplicationEvents.between(before.status(), known, node.name(), view.observed())
                             .forEach(emit);
                 }
+                ReplicationReport earlier = before == null
+                        ? ReplicationReport.NONE
+                        : before.status().replication();
+                DisplacedCopyEvents.between(
+                                earlier,
+                                known.replication(),
+                                node.name(),
+                                view.record().lastDataLoss())
+                        .forEach(emit);
             });
         }
         // Forget only the nodes that were scaled away. Any other missing node will be re-created, and its new status is

@@ -268,6 +268,14 @@ final class NodeStatusReaderTest {
     }
 
     @Test
+    void parses_the_files_that_a_data_node_has_kept_aside() {
+        fields.put("displaced", array(array(text("displaced-3-150.rdb"), integer(3))));
+
+        assertThat(parsed().replication().displaced())
+                .containsExactly(new ReplicationReport.DisplacedCopy("displaced-3-150.rdb", 3));
+    }
+
+    @Test
     void a_reply_that_is_not_a_map_is_invalid() {
         for (RespReply reply : List.of(new RespReply.Text("OK"), new RespReply.Absent(), array(text("setId")))) {
             assertThat(NodeStatusReader.read(reply, SET_ID, "cache-1"))

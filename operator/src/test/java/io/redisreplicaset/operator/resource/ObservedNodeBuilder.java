@@ -188,13 +188,16 @@ public final class ObservedNodeBuilder {
     public ObservedNodeBuilder served(String replica, int attempts, Instant at) {
         replication = new ReplicationReport(
                 List.of(new ReplicationReport.FullSync(replica, "BacklogExceeded", attempts, at)),
-                replication.backlog());
+                replication.backlog(),
+                replication.displaced());
         return this;
     }
 
     public ObservedNodeBuilder withBacklog(long seconds, String error, String throttledBy) {
         replication = new ReplicationReport(
-                replication.fullSyncs(), Optional.of(new ReplicationReport.Backlog(seconds, error, throttledBy, 0)));
+                replication.fullSyncs(),
+                Optional.of(new ReplicationReport.Backlog(seconds, error, throttledBy, 0)),
+                replication.displaced());
         return this;
     }
 

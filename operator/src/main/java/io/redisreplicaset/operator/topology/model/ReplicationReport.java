@@ -4,12 +4,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What a data node reports about serving its replicas. No failover decision depends on it.
+/// What a data node reports about full syncs and its backlog. No failover decision depends on it.
 ///
 /// @param fullSyncs the last full sync that this process served to each replica
 /// @param backlog empty for a release without a disk backlog
-public record ReplicationReport(List<FullSync> fullSyncs, Optional<Backlog> backlog) {
-    public static final ReplicationReport NONE = new ReplicationReport(List.of(), Optional.empty());
+/// @param displaced the files that it kept aside when it received a full sync
+public record ReplicationReport(List<FullSync> fullSyncs, Optional<Backlog> backlog, List<DisplacedCopy> displaced) {
+    public static final ReplicationReport NONE = new ReplicationReport(List.of(), Optional.empty(), List.of());
 
     /// One full sync.
     ///
@@ -25,7 +26,14 @@ public record ReplicationReport(List<FullSync> fullSyncs, Optional<Backlog> back
     /// @param dirMaxBytes `dir-max-size`; 0 for no limit
     public record Backlog(long reachSeconds, String diskError, String throttledBy, long dirMaxBytes) {}
 
+    /// A snapshot or AOF whose writes the set may lack.
+    ///
+    /// @param name its name in the data directory
+    /// @param epoch the epoch of its last write
+    public record DisplacedCopy(String name, long epoch) {}
+
     public ReplicationReport {
+        displaced = List.copyOf(displaced);
         fullSyncs = List.copyOf(fullSyncs);
     }
 
@@ -41,6 +49,7 @@ public record ReplicationReport(List<FullSync> fullSyncs, Optional<Backlog> back
     public ReplicationReport withoutReach() {
         return new ReplicationReport(
                 fullSyncs,
-                backlog.map(known -> new Backlog(0, known.diskError(), known.throttledBy(), known.dirMaxBytes())));
+                backlog.map(known -> new Backlog(0, known.diskError(), known.throttledBy(), known.dirMaxBytes())),
+                displaced);
     }
 }
