@@ -5,6 +5,7 @@ import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.port.BusyLimits;
 import io.redisreplicaset.datanode.engine.replication.MemberReplication;
 import io.redisreplicaset.datanode.engine.state.BusyClock;
+import io.redisreplicaset.datanode.engine.state.DatasetState;
 import io.redisreplicaset.datanode.engine.state.PauseGate;
 import io.redisreplicaset.datanode.membership.Effect;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
@@ -18,13 +19,15 @@ final class MemberElection {
     private final Settings settings;
     private final BusyClock busy;
     private final PauseGate pause;
+    private final DatasetState state;
     private final MemberMachine machine;
     private final long busyTimeoutMillis;
 
-    MemberElection(Settings settings, BusyClock busy, PauseGate pause, MemberMachine machine) {
+    MemberElection(Settings settings, BusyClock busy, PauseGate pause, DatasetState state, MemberMachine machine) {
         this.settings = settings;
         this.busy = busy;
         this.pause = pause;
+        this.state = state;
         this.machine = machine;
         this.busyTimeoutMillis = BusyLimits.of(settings).busyMillis();
     }
@@ -42,8 +45,12 @@ final class MemberElection {
     void peerAnswered(HeartbeatAnswer answer, long nowNanos) {
         boolean runsScript = busy.work() != BusyClock.Work.COMMAND;
         MemberReplication replication = machine.ports().replication();
+        boolean canChangeRole = !runsScript
+                && !replication.isReplacingData()
+                && !state.hasUnloadedFiles()
+                && machine.disk().canPromise();
         var conditions = new SelfElection.Conditions(
-                !runsScript && !replication.isReplacingData() && machine.disk().canPromise(),
+                canChangeRole,
                 replication.link().isInFullSync(),
                 machine.ports().saves().stopsWrites(),
                 settings.getLong(Directives.REPLICA_PRIORITY),
