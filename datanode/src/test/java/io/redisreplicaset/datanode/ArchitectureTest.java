@@ -196,6 +196,7 @@ final class ArchitectureTest extends ArchitectureRules {
                     "clients",
                     "",
                     "snapshot",
+                    "verify",
                     "aof",
                     "master",
                     "replica",

@@ -17,7 +17,7 @@ public enum InternalUser {
             Set.of("replicaset", "info", "bgsave"),
             Set.of(
                     "status", "watch", "fence", "promote", "follow", "expect", "pause", "peers", "profile", "source",
-                    "slots", "storage", "permit")),
+                    "slots", "storage", "permit", "verify")),
 
     /// The user for other data nodes. They may replicate, acknowledge offsets and transfer client sessions.
     NODE("replicaset:node", Set.of("replicaset", "replconf", "psync"), Set.of("heartbeat", "client", "carry")),

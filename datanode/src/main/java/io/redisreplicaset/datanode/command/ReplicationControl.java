@@ -49,6 +49,9 @@ public interface ReplicationControl {
     /// The number of replicas that have fsynced their AOF up to this replication offset.
     int replicasSyncedTo(long offset);
 
+    /// Runs `REPLICASET VERIFY`, whose permission, arity and set ID have been checked.
+    void verify(Invocation in);
+
     /// Asks all replicas to ack soon.
     void requestAcks();
 

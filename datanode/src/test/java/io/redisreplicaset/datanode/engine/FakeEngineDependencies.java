@@ -247,6 +247,11 @@ public final class FakeEngineDependencies {
         }
 
         @Override
+        public void verify(Invocation in) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public void requestAcks() {
             recordedCalls.add("acks");
         }

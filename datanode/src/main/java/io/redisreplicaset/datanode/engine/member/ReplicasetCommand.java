@@ -129,6 +129,11 @@ final class ReplicasetCommand implements MembershipControl {
             }
             case "permit" -> permit(in);
             case "storage" -> storage(commands, in);
+            case "verify" -> {
+                require(in, 5, 5);
+                machine.applyOrThrow(commands.expect(in.text(2)));
+                in.node().replication().verify(in);
+            }
             case "watch" -> {
                 require(in, 2, 2);
                 in.reply().ok();
@@ -344,6 +349,8 @@ final class ReplicasetCommand implements MembershipControl {
                 "    Let the voters of <epoch> elect a master in an epoch below <limit>, or stop voting.",
                 "STORAGE <setId> <bytes>",
                 "    Set dir-max-size to the space that the pod or its volume allows.",
+                "VERIFY <setId> PREPARE|BEGIN|RESULT <id>",
+                "    Compute a digest of the data at the same replication offset on every member.",
                 "PROFILE [TRY|KEEP <sealed>]",
                 "    Apply settings, users and passwords; return the serial of the active profile.",
                 "SOURCE <setId> <epoch> BEGIN|END|UNLINK|REPLACE <name>|FORCE <name>|LINK <sealed>|CUTOVER <how>",

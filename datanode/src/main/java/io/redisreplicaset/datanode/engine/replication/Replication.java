@@ -37,6 +37,7 @@ import io.redisreplicaset.datanode.engine.source.SourcePorts;
 import io.redisreplicaset.datanode.engine.state.ClientState;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.engine.state.Diagnostics;
+import io.redisreplicaset.datanode.engine.verify.VerifyCommand;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.replication.BacklogReport;
 import io.redisreplicaset.datanode.replication.CommitNotice;
@@ -79,6 +80,7 @@ public final class Replication
     private final PsyncHandler requests;
     private final ReplicaSnapshots snapshots;
     private final ReplicationCron cron;
+    private final VerifyCommand verify;
     private @Nullable EngineWiring engine;
     private @Nullable Connected connected;
 
@@ -129,6 +131,7 @@ public final class Replication
         this.snapshots = new ReplicaSnapshots(
                 env, diagnostics.stats(), dataset.functions(), lineage, roster, ports.snapshotScheduler(), this);
         this.cron = new ReplicationCron(env, writePath.stream(), this, ports.membership(), lineage, roster, snapshots);
+        this.verify = new VerifyCommand(dataset, writePath.stream(), ports.snapshotScheduler());
         writePath.propagation().closedWhile(() -> !producesStream());
     }
 
@@ -223,6 +226,7 @@ public final class Replication
         roster.dropAll();
         writePath.replyGate().dropAnnouncements();
         ports.membership().upstreamCommitted(0);
+        verify.cancel("a full sync replaced its data");
         EngineWiring present = engine;
         if (present != null) {
             present.snapshots().dataIsReplaced();
@@ -373,11 +377,17 @@ public final class Replication
     }
 
     @Override
+    public void verify(Invocation in) {
+        verify.run(in);
+    }
+
+    @Override
     public void replconf(Invocation in) {
         if (in.client().isUpstream()) {
             // The only REPLCONF that a master sends is GETACK. Our masters add extra arguments to it to replicate
             // loaded scripts and `notify-keyspace-events`, so apply those.
             dataset.runtimeState().applyRecord(in);
+            verify.applyRecord(in);
             if (in.count() > 1 && in.is(1, "getack")) {
                 sourceLink.orElse(follower()).ackWanted();
             }

@@ -50,6 +50,11 @@ public final class SnapshotScheduler implements EventLoopTask {
             return false;
         }
 
+        /// Whether the job yields to everything else: any other snapshot cancels it, and writes never wait for it.
+        default boolean isExpendable() {
+            return false;
+        }
+
         /// Whether this snapshot is only a side effect of another command, such as the save that follows FLUSHALL.
         default boolean isImplicit() {
             return false;
@@ -116,6 +121,7 @@ public final class SnapshotScheduler implements EventLoopTask {
         final long keys;
         final long dataBytes;
         final long budgetBytes;
+        final boolean isExpendable;
         long heldBytes;
 
         long delaysAtLastTick;
@@ -138,6 +144,7 @@ public final class SnapshotScheduler implements EventLoopTask {
             this.keys = keys;
             this.dataBytes = dataBytes;
             this.budgetBytes = budgetBytes;
+            this.isExpendable = listeners.stream().anyMatch(Listener::isExpendable);
         }
 
         /// Estimates the saved fraction of the data. The key count stalls within a huge collection, and the byte count
@@ -192,13 +199,14 @@ public final class SnapshotScheduler implements EventLoopTask {
 
     // ---- Starting, finishing and cancelling snapshot jobs
 
+    /// Whether a snapshot can begin: no job is running, or only an [expendable][Listener#isExpendable] one.
     public boolean isIdle() {
-        return running == null;
+        return running == null || running.isExpendable;
     }
 
     /// Whether an automatic snapshot may start now.
     public boolean mayBegin(long nowNanos) {
-        return running == null && nowNanos - backoffUntilNanos >= 0 && !awaitsMemory(nowNanos);
+        return isIdle() && nowNanos - backoffUntilNanos >= 0 && !awaitsMemory(nowNanos);
     }
 
     /// Whether save points and rewrites of a grown AOF must wait, because a backup is about to need a snapshot.
@@ -240,13 +248,11 @@ public final class SnapshotScheduler implements EventLoopTask {
                 && (memory.ranOutOfBudget() ? use.isDefragUrgent() : use.isMostlyFragmented());
     }
 
-    /// Starts a snapshot for all waiting consumers. Call it between two commands, while no job is running.
+    /// Starts a snapshot for all waiting consumers. Call it between two commands, while [#isIdle].
     ///
     /// @param facts the replication metadata to write into the RDB
     public void begin(RdbMetadataSource facts) {
-        if (running != null) {
-            throw new IllegalStateException("a snapshot is being written");
-        }
+        requireIdle();
         SharedSnapshotFile file = disk.share(env.settings().get(Directives.DIR));
         List<Listener> joined = new ArrayList<>();
         for (User user : users) {
@@ -258,14 +264,24 @@ public final class SnapshotScheduler implements EventLoopTask {
     }
 
     /// Starts a snapshot job for a single listener, with its own format and file. Call it between two commands, while
-    /// no job is running.
+    /// [#isIdle].
     public void beginFor(Listener listener, KeyWriter writer, SnapshotTarget target) {
+        requireIdle();
         start(job(writer, target, List.of(listener)));
     }
 
-    /// Whether a snapshot job is running, not counting the short save that FLUSHALL triggers.
+    private void requireIdle() {
+        if (!isIdle()) {
+            throw new IllegalStateException("a snapshot is being written");
+        }
+        cancel("a save, AOF rewrite, full sync or slot migration began");
+    }
+
+    /// Whether a snapshot job is running, not counting an expendable one or the short save that FLUSHALL triggers.
     public boolean isBusy() {
-        return running != null && !running.listeners.stream().allMatch(Listener::isImplicit);
+        return running != null
+                && !running.isExpendable
+                && !running.listeners.stream().allMatch(Listener::isImplicit);
     }
 
     /// Whether the running job writes an RDB for a save or a full sync.
@@ -284,6 +300,9 @@ public final class SnapshotScheduler implements EventLoopTask {
         Running begun = new Running(
                 job, target, listeners, stallDetector, dataset.keyspace().size(), memory.usedBytes(), budgetBytes);
         running = begun;
+        if (begun.isExpendable) {
+            throttle.ignoreSnapshot();
+        }
         job.keyDelay(keyDelayNanos());
         return begun;
     }
@@ -348,7 +367,9 @@ public final class SnapshotScheduler implements EventLoopTask {
         switch (ended.job.end()) {
             case SnapshotJob.End.Complete() -> notifyWritten(ended);
             case SnapshotJob.End.Aborted() -> {
-                backoffUntilNanos = env.clock().nanos() + BACKOFF_NANOS;
+                if (!ended.isExpendable) {
+                    backoffUntilNanos = env.clock().nanos() + BACKOFF_NANOS;
+                }
                 notifyListeners(ended, SnapshotFailure.NO_MEMORY);
             }
             case SnapshotJob.End.IoFailure(IOException why) -> notifyListeners(ended, SnapshotFailure.of(why));
@@ -371,10 +392,12 @@ public final class SnapshotScheduler implements EventLoopTask {
     }
 
     private void notifyListeners(Running ended, SnapshotFailure why) {
-        switch (why.kind()) {
-            case MEMORY -> stats.snapshotsOutOfMemory++;
-            case DISK -> stats.snapshotsFailedOnDisk++;
-            case CANCELLED -> stats.snapshotsCancelled++;
+        if (!ended.isExpendable) {
+            switch (why.kind()) {
+                case MEMORY -> stats.snapshotsOutOfMemory++;
+                case DISK -> stats.snapshotsFailedOnDisk++;
+                case CANCELLED -> stats.snapshotsCancelled++;
+            }
         }
         ended.listeners.forEach(listener -> listener.failed(why));
     }
@@ -461,7 +484,7 @@ public final class SnapshotScheduler implements EventLoopTask {
                 memoryLimits.pressure().reclaimForSnapshot();
             }
         }
-        if (present != null || maxWaitNanos() == 0) {
+        if (!isIdle() || maxWaitNanos() == 0) {
             waitStartNanos = nowNanos;
         }
         abortIfStalled(nowNanos);
@@ -519,7 +542,7 @@ public final class SnapshotScheduler implements EventLoopTask {
 
     Progress progress() {
         Running present = running;
-        if (present == null) {
+        if (present == null || present.isExpendable) {
             return Progress.NONE;
         }
         updateHeldBytes(present);

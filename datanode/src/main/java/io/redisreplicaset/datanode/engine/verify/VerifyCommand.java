@@ -1,0 +1,94 @@
+package io.redisreplicaset.datanode.engine.verify;
+
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.replication.ReplicationStream;
+import io.redisreplicaset.datanode.resp.MapWriter;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.text.Ascii;
+import java.util.Optional;
+
+/// `REPLICASET VERIFY <setId> PREPARE|BEGIN|RESULT <id>`. Main thread only.
+///
+/// The operator prepares every member. On BEGIN the master appends a record to the replication stream, and each member
+/// takes a snapshot exactly there. Only a prepared process acts on the record, so it does nothing in a standby, or when
+/// it is replayed from an archive.
+public final class VerifyCommand {
+    private static final String RECORD = "replicaset-verify";
+    private static final int RECORD_NAME = 3;
+    private static final int RECORD_ID = 4;
+    private static final int MAX_ID_BYTES = 64;
+
+    private final Dataset dataset;
+    private final ReplicationStream stream;
+    private final SnapshotScheduler scheduler;
+
+    /// Only the latest verification is kept.
+    private Optional<DigestJob> latest = Optional.empty();
+
+    public VerifyCommand(Dataset dataset, ReplicationStream stream, SnapshotScheduler scheduler) {
+        this.dataset = dataset;
+        this.stream = stream;
+        this.scheduler = scheduler;
+    }
+
+    /// Runs the command, and replies with the state of the verification.
+    public void run(Invocation in) {
+        int length = in.request().length(4);
+        if (length == 0 || length > MAX_ID_BYTES) {
+            throw new ErrorReply("ERR id: expected 1 to " + MAX_ID_BYTES + " bytes, got " + length);
+        }
+        String id = in.text(4);
+        switch (Ascii.lowerCase(in.text(3))) {
+            case "prepare" -> prepare(id);
+            case "begin" -> job(id).filter(DigestJob::isWaiting).ifPresent(job -> begin(in, job));
+            case "result" -> {}
+            default -> throw new ErrorReply("ERR expected PREPARE, BEGIN or RESULT, got '" + in.text(3) + "'");
+        }
+        MapWriter fields = new MapWriter(in.reply());
+        job(id).ifPresentOrElse(job -> job.describe(fields), () -> fields.text("state", "unknown"));
+        fields.integer("offset", stream.offset());
+        fields.end();
+    }
+
+    private Optional<DigestJob> job(String id) {
+        return latest.filter(job -> job.hasId(id));
+    }
+
+    private void prepare(String id) {
+        if (job(id).isEmpty()) {
+            cancel("a later verification replaced it");
+            latest = Optional.of(new DigestJob(id, scheduler));
+        }
+    }
+
+    private void begin(Invocation in, DigestJob job) {
+        // A running script may have made writes that are not in the stream yet.
+        if (in.node().scripts().isBusy()) {
+            throw in.node().scripts().busy();
+        }
+        if (!dataset.runtimeState().mayAppendUnasked()) {
+            throw new ErrorReply("NOTMASTER This node takes no writes: it is not the master, its writes are paused,"
+                    + " or its set follows a source");
+        }
+        RespWriter record = new RespWriter(256);
+        record.request(
+                Ascii.bytes("REPLCONF"), Ascii.bytes("GETACK"), Ascii.bytes("*"), Ascii.bytes(RECORD), in.bytes(4));
+        stream.append(record.buffer(), 0, record.length());
+        job.start(dataset);
+    }
+
+    /// Called for each REPLCONF from the upstream.
+    public void applyRecord(Invocation in) {
+        if (in.count() == RECORD_ID + 1 && in.is(RECORD_NAME, RECORD)) {
+            job(in.text(RECORD_ID)).filter(DigestJob::isWaiting).ifPresent(job -> job.start(dataset));
+        }
+    }
+
+    /// Ends the verification in progress, if any.
+    public void cancel(String reason) {
+        latest.ifPresent(job -> job.cancel(reason));
+    }
+}
