@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.topology.model;
 
+import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 
@@ -8,13 +9,15 @@ import java.util.Set;
 /// @param maxFanOut the maximum number of direct replicas per data node in a replication tree
 /// @param fencedNodes data nodes that the user has taken out of service; they still replicate and vote
 /// @param hibernated whether all data nodes should be stopped
+/// @param mismatchedNodes data nodes whose data a verification found to differ
 public record MaintenanceIntent(
         int maxFanOut,
         RolloutGates rolloutGates,
         Set<String> fencedNodes,
         boolean hibernated,
         Optional<SpreadRequest> spread,
-        RestartLimits restartLimits) {
+        RestartLimits restartLimits,
+        Set<String> mismatchedNodes) {
     public static final MaintenanceIntent DEFAULT = new MaintenanceIntent(2, RolloutGates.DEFAULT, Set.of(), false);
 
     public MaintenanceIntent {
@@ -22,6 +25,17 @@ public record MaintenanceIntent(
             throw new IllegalArgumentException("maxFanOut: expected 1 or more, got " + maxFanOut);
         }
         fencedNodes = Set.copyOf(fencedNodes);
+        mismatchedNodes = Set.copyOf(mismatchedNodes);
+    }
+
+    public MaintenanceIntent(
+            int maxFanOut,
+            RolloutGates rolloutGates,
+            Set<String> fencedNodes,
+            boolean hibernated,
+            Optional<SpreadRequest> spread,
+            RestartLimits restartLimits) {
+        this(maxFanOut, rolloutGates, fencedNodes, hibernated, spread, restartLimits, Set.of());
     }
 
     public MaintenanceIntent(int maxFanOut, RolloutGates rolloutGates, Set<String> fencedNodes, boolean hibernated) {
@@ -34,11 +48,16 @@ public record MaintenanceIntent(
                 rolloutGates.stabilization(),
                 rolloutGates.maxLagBytes(),
                 Optional.of(why));
-        return new MaintenanceIntent(maxFanOut, held, fencedNodes, hibernated, spread, restartLimits);
+        return new MaintenanceIntent(maxFanOut, held, fencedNodes, hibernated, spread, restartLimits, mismatchedNodes);
     }
 
     public MaintenanceIntent withNextPodMemory(Optional<RestartLimits.Memory> memory) {
         RestartLimits limits = new RestartLimits(restartLimits.gracePeriod(), restartLimits.databases(), memory);
-        return new MaintenanceIntent(maxFanOut, rolloutGates, fencedNodes, hibernated, spread, limits);
+        return new MaintenanceIntent(maxFanOut, rolloutGates, fencedNodes, hibernated, spread, limits, mismatchedNodes);
+    }
+
+    public MaintenanceIntent withMismatchedNodes(Collection<String> nodes) {
+        return new MaintenanceIntent(
+                maxFanOut, rolloutGates, fencedNodes, hibernated, spread, restartLimits, Set.copyOf(nodes));
     }
 }

@@ -170,6 +170,10 @@ final class RollingUpdate {
             return replaceOnlyNode(view, master);
         }
         if (!othersServe || SwitchoverTargets.best(view).isEmpty()) {
+            if (othersServe && !view.intent().maintenance().mismatchedNodes().isEmpty()) {
+                String why = "no replica can take over from " + master.name() + "; see the condition DataMismatch";
+                return emitting(Reason.ROLLING_UPDATE_HALTED, why, master.name());
+            }
             return waitOrHalt(view);
         }
         return new Plan(

@@ -18,12 +18,13 @@ public final class SwitchoverTargets {
     /// Returns the replicas that could become master in a switchover. Each must be a responsive, synced voter that
     /// has lost no writes, is not shutting down, and can write its vote to disk.
     ///
-    /// A replica that is still catching up, or that the user has taken out of service or scaled down, qualifies
+    /// A replica that is still catching up, has mismatched data, or was taken out of service or scaled down, qualifies
     /// only if writes would otherwise stop.
     public static List<Voter> all(ClusterView view) {
         return view.record().config().voters().stream()
                 .filter(voter -> !view.record().isMaster(voter.name()))
                 .filter(voter -> view.intent().isInService(voter.name()) || isStopgap(view, voter))
+                .filter(voter -> !isMismatched(view, voter) || isUrgent(view))
                 .filter(voter -> view.observed()
                         .disk(voter)
                         .filter(node -> !node.deleting())
@@ -37,6 +38,10 @@ public final class SwitchoverTargets {
                 .toList();
     }
 
+    private static boolean isMismatched(ClusterView view, Voter voter) {
+        return view.intent().maintenance().mismatchedNodes().contains(voter.name());
+    }
+
     private static boolean isStopgap(ClusterView view, Voter voter) {
         return isUrgent(view)
                 && view.fresh(voter).filter(NodeStatus::hasHealthyDisk).isPresent();
@@ -46,6 +51,7 @@ public final class SwitchoverTargets {
     /// the replica to catch up. In order of importance, prefers a replica that:
     ///
     /// - has a healthy disk, since a master must save;
+    /// - has no mismatched data;
     /// - has caught up;
     /// - is neither scaled down nor taken out of service;
     /// - has no replication error;
@@ -66,6 +72,7 @@ public final class SwitchoverTargets {
         return all(view).stream()
                 .min(Comparator.comparing((Voter voter) ->
                                 !view.fresh(voter).orElseThrow().hasHealthyDisk())
+                        .thenComparing(voter -> isMismatched(view, voter))
                         .thenComparing(voter -> !view.isSynced(view.fresh(voter).orElseThrow()))
                         .thenComparing(isUrgent(view) ? preference : INDIFFERENT)
                         .thenComparing(voter -> !view.intent().isInService(voter.name()))

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Activity;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.SetIntent;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -21,6 +24,28 @@ final class SwitchoverTargetsTest {
         SetFixture set = SetFixture.running(3);
 
         assertThat(SwitchoverTargets.all(set.view())).containsExactly(set.voter(1), set.voter(2));
+    }
+
+    private static ClusterView withMismatch(SetFixture set, String node) {
+        ClusterView view = set.view();
+        SetIntent intent = view.intent().with(view.intent().maintenance().withMismatchedNodes(List.of(node)));
+        return new ClusterView(view.record(), view.observed(), intent, view.now());
+    }
+
+    @Test
+    void a_node_with_mismatched_data_is_not_eligible() {
+        SetFixture set = SetFixture.running(3);
+
+        assertThat(SwitchoverTargets.all(withMismatch(set, "cache-1"))).containsExactly(set.voter(2));
+    }
+
+    @Test
+    void a_node_with_mismatched_data_is_the_last_choice_of_a_master_that_shuts_down() {
+        SetFixture three = SetFixture.running(3).with(0, node -> node.shuttingDown = true);
+        SetFixture pair = SetFixture.running(2).with(0, node -> node.shuttingDown = true);
+
+        assertThat(SwitchoverTargets.best(withMismatch(three, "cache-1"))).contains(three.voter(2));
+        assertThat(SwitchoverTargets.best(withMismatch(pair, "cache-1"))).contains(pair.voter(1));
     }
 
     @Test
