@@ -2878,6 +2878,15 @@ spec:
                         minimum: 1
                         type: integer
                     type: object
+                  verification:
+                    description: When the operator checks that the replicas have the master's data.
+                    properties:
+                      schedule:
+                        description: "A five-field cron expression in UTC, for example \"0 4 * * *\". Default: only on request, by kubectl rrs verify."
+                        maxLength: 128
+                        pattern: "^[-0-9A-Za-z*,/]+( +[-0-9A-Za-z*,/]+){4}$"
+                        type: string
+                    type: object
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .durability
@@ -3437,6 +3446,7 @@ spec:
                       - BackedUp
                       - ConfigApplied
                       - DataLossRisk
+                      - DataMismatch
                       - FaultTolerant
                       - MasterAvailable
                       - MaxMemoryFits

@@ -26,6 +26,14 @@ groups:
         annotations:
           summary: "The TLS certificate of {{ $labels.namespace }}/{{ $labels.set }} expires within a week."
           runbook_url: RUNBOOK.md#rrscertificateending
+      - alert: RrsDataMismatch
+        expr: |
+          rrs_operator_set_data_mismatch == 1
+          unless on (namespace, set) rrs_operator_set_hibernated == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "The data nodes of {{ $labels.namespace }}/{{ $labels.set }} have different data."
+          runbook_url: RUNBOOK.md#rrsdatamismatch
       - alert: RrsBackupOverdue
         expr: |
           time() - rrs_operator_set_backup_overdue_timestamp_seconds > 0

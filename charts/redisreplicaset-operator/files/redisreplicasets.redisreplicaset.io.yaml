@@ -2353,6 +2353,15 @@ spec:
                     minimum: 1
                     type: integer
                 type: object
+              verification:
+                description: When the operator checks that the replicas have the master's data.
+                properties:
+                  schedule:
+                    description: "A five-field cron expression in UTC, for example \"0 4 * * *\". Default: only on request, by kubectl rrs verify."
+                    maxLength: 128
+                    pattern: "^[-0-9A-Za-z*,/]+( +[-0-9A-Za-z*,/]+){4}$"
+                    type: string
+                type: object
             type: object
             x-kubernetes-validations:
             - fieldPath: .durability
@@ -2868,6 +2877,7 @@ spec:
                       - BackedUp
                       - ConfigApplied
                       - DataLossRisk
+                      - DataMismatch
                       - FaultTolerant
                       - MasterAvailable
                       - MaxMemoryFits
@@ -3385,6 +3395,86 @@ spec:
                 description: Target revision of the rolling update in progress.
                 maxLength: 63
                 type: string
+              verification:
+                description: The last check that the replicas have the master's data.
+                properties:
+                  finishedAt:
+                    description: When the verification ended.
+                    format: date-time
+                    type: string
+                  lastEqualAt:
+                    description: When a verification last ended with the result Equal.
+                    format: date-time
+                    type: string
+                  message:
+                    description: What was found.
+                    maxLength: 1024
+                    type: string
+                  mismatched:
+                    description: "The data nodes whose data differed, in this verification or an earlier one, and that have neither matched nor been replaced since. They are kept from planned promotion."
+                    items:
+                      properties:
+                        name:
+                          description: Name of the node.
+                          maxLength: 63
+                          minLength: 1
+                          type: string
+                        nodeId:
+                          description: Identity of the node's disk.
+                          maxLength: 40
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      - nodeId
+                      type: object
+                    maxItems: 18
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  nodes:
+                    description: The digest of each data node.
+                    items:
+                      properties:
+                        digest:
+                          description: Digest of its data.
+                          maxLength: 64
+                          type: string
+                        keys:
+                          description: "Number of its keys, including expired ones that the master had not deleted yet."
+                          format: int64
+                          type: integer
+                        name:
+                          description: Name of the data node.
+                          maxLength: 63
+                          minLength: 1
+                          type: string
+                        problem:
+                          description: Why it has no digest.
+                          maxLength: 256
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    maxItems: 9
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                  request:
+                    description: A hash of the last value of the annotation verify that was handled.
+                    maxLength: 16
+                    type: string
+                  result:
+                    description: "Equal, Mismatch, or Inconclusive if not everything could be compared."
+                    enum:
+                    - Equal
+                    - Inconclusive
+                    - Mismatch
+                    type: string
+                required:
+                - finishedAt
+                - message
+                type: object
               voters:
                 description: The data nodes that vote in elections and count towards the write quorum.
                 properties:

@@ -4,6 +4,7 @@
 - {case: backups to two stores, field: spec.backup.store, spec: {backup: {store: {claimName: c, s3: {bucket: b, secretName: k}}}}}
 - {case: no backup is kept, field: spec.backup.keep, spec: {backup: {keep: 0, store: {claimName: c}}}}
 - {case: a schedule with seconds, field: spec.backup.schedule, spec: {backup: {schedule: "0 0 3 * * *", store: {claimName: c}}}}
+- {case: a verification schedule with seconds, field: spec.verification.schedule, spec: {verification: {schedule: "0 0 3 * * *"}}}
 - {case: a bucket without keys, field: spec.backup.store.s3.secretName, spec: {backup: {store: {s3: {bucket: b}}}}}
 - {case: a password in the endpoint, field: spec.backup.store.s3.endpoint, spec: {backup: {store: {s3: {bucket: b, secretName: k, endpoint: "https://me:secret@s3"}}}}}
 - {case: a password in the proxy, field: spec.backup.store.s3.proxy, spec: {backup: {store: {s3: {bucket: b, secretName: k, proxy: "http://me:secret@proxy:3128"}}}}}

@@ -1,6 +1,8 @@
 # Specs that must be accepted. `SpecRules` and a real API server are asked about each; both must take it.
 - case: nothing but the defaults
   spec: {}
+- case: a verification schedule
+  spec: {verification: {schedule: "0 4 * * *"}}
 - case: backups to a bucket
   spec: {backup: {schedule: "*/30 1-5 * * MON,FRI", keep: 1, store: {s3: {bucket: b.1, prefix: a/b, endpoint: "http://minio.s3:9000", secretName: k}}}}
 - case: backups with an IAM role, a proxy, encryption and Job metadata

@@ -51,6 +51,7 @@ final class ArchitectureTest extends ArchitectureRules {
                             "text",
                             "topology",
                             "transfer")),
+            Map.entry("verify", Set.of("api", "backup", "desired", "text", "topology")),
             Map.entry("sharding", Set.of()),
             Map.entry("node", Set.of()),
             Map.entry("failure", Set.of()),
@@ -58,9 +59,21 @@ final class ArchitectureTest extends ArchitectureRules {
             Map.entry("text", Set.of()),
             Map.entry(
                     "plugin",
-                    Set.of("api", "archive", "topology", "failure", "resource", "desired", "source", "text", "tls")),
+                    Set.of(
+                            "api",
+                            "archive",
+                            "topology",
+                            "failure",
+                            "resource",
+                            "desired",
+                            "source",
+                            "text",
+                            "tls",
+                            "verify")),
             Map.entry("page", Set.of("api", "topology")),
-            Map.entry("coordinator", Set.of("api", "topology", "failover", "failure", "node", "profile", "source")),
+            Map.entry(
+                    "coordinator",
+                    Set.of("api", "topology", "failover", "failure", "node", "profile", "source", "verify")),
             Map.entry(
                     "shardcoordinator",
                     Set.of(
@@ -77,7 +90,8 @@ final class ArchitectureTest extends ArchitectureRules {
                             "backup",
                             "clusterimport",
                             "coordinator",
-                            "text")),
+                            "text",
+                            "verify")),
             Map.entry(
                     "reconcile",
                     Set.of(
@@ -99,7 +113,8 @@ final class ArchitectureTest extends ArchitectureRules {
                             "shardcoordinator",
                             "node",
                             "coordinator",
-                            "text")),
+                            "text",
+                            "verify")),
             Map.entry(
                     "local",
                     Set.of(
@@ -171,7 +186,8 @@ final class ArchitectureTest extends ArchitectureRules {
         "backup",
         "archive",
         "placement",
-        "sharding"
+        "sharding",
+        "verify"
     };
 
     private static final JavaClasses OURS = new ClassFileImporter()

@@ -77,9 +77,13 @@ final class BackupRules {
         }
     }
 
+    void schedule(String field, @Nullable String cron) {
+        text(field, cron, SCHEDULE_CHARS, SCHEDULE_REGEX, "a five-field cron expression");
+    }
+
     private void policy(BackupPolicy policy) {
         store("spec.backup.store", policy.store());
-        text("spec.backup.schedule", policy.schedule(), SCHEDULE_CHARS, SCHEDULE_REGEX, "a five-field cron expression");
+        schedule("spec.backup.schedule", policy.schedule());
         new MetadataRules(rules).metadata("spec.backup.jobMetadata", policy.jobMetadata());
         rules.range("spec.backup.keep", policy.kept(), 1, MAX_KEEP);
         int seconds = (int) BackupPolicy.timeout(policy).toSeconds();

@@ -89,6 +89,10 @@ public enum ConditionType {
     @JsonProperty("DataLossRisk")
     DATA_LOSS_RISK("DataLossRisk"),
 
+    /// A verification found members whose data differs. Absent until the first verification.
+    @JsonProperty("DataMismatch")
+    DATA_MISMATCH("DataMismatch"),
+
     /// The user has paused reconciliation of this replica set.
     @JsonProperty("Paused")
     PAUSED("Paused");
@@ -108,7 +112,7 @@ public enum ConditionType {
     public Optional<ConditionStatus> healthyStatus() {
         return switch (this) {
             case PROGRESSING, RECONCILING, PAUSED -> Optional.empty();
-            case OBSTRUCTED, STALLED, DATA_LOSS_RISK -> Optional.of(ConditionStatus.FALSE);
+            case OBSTRUCTED, STALLED, DATA_LOSS_RISK, DATA_MISMATCH -> Optional.of(ConditionStatus.FALSE);
             // A new type is thus reported without further code.
             default -> Optional.of(ConditionStatus.TRUE);
         };

@@ -42,6 +42,13 @@ public enum Reason {
             "ReplicationFailed",
             Severity.WARNING,
             "A replica could not apply a write from its master, and starts a full sync."),
+    DATA_VERIFIED("DataVerified", Severity.NORMAL, "All data nodes had the same data at one replication offset."),
+    DATA_MISMATCH(
+            "DataMismatch", Severity.WARNING, "Data nodes had different data at one offset; nothing was repaired."),
+    VERIFICATION_INCONCLUSIVE(
+            "VerificationInconclusive",
+            Severity.WARNING,
+            "A verification found no mismatch, but could not compare everything."),
     NODE_BUSY(
             "NodeBusy", Severity.WARNING, "One command or script has occupied a data node for the detection timeout."),
     REPLICA_STALLED(

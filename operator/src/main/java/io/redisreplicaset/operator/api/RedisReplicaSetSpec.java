@@ -217,6 +217,9 @@ public record RedisReplicaSetSpec(
         @Nullable
         ShardSpec shard,
 
+        @JsonPropertyDescription("When the operator checks that the replicas have the master's data.") @Nullable
+        VerificationSpec verification,
+
         @JsonIgnore List<Problem> unreadable) {
 
     public RedisReplicaSetSpec {
@@ -227,6 +230,78 @@ public record RedisReplicaSetSpec(
         podAnnotations = Absent.orEmpty(podAnnotations);
         topologySpreadConstraints = Absent.orEmpty(topologySpreadConstraints);
         unreadable = Absent.orEmpty(unreadable);
+    }
+
+    /// Convenience constructor for a spec without `verification`.
+    public RedisReplicaSetSpec(
+            int replicas,
+            @Nullable String image,
+            @Nullable ImagePullPolicy imagePullPolicy,
+            Durability durability,
+            TopologySpec topology,
+            FailoverSpec failover,
+            PersistenceSpec persistence,
+            Map<String, String> config,
+            @Nullable AuthSpec auth,
+            @Nullable TlsSpec tls,
+            @Nullable SourceSpec source,
+            @Nullable ResourcesSpec resources,
+            Map<String, String> nodeSelector,
+            List<Toleration> tolerations,
+            @Nullable Affinity affinity,
+            Map<String, String> podLabels,
+            Map<String, String> podAnnotations,
+            int terminationGracePeriodSeconds,
+            boolean paused,
+            boolean hibernated,
+            @Nullable BackupPolicy backup,
+            @Nullable BootstrapSpec bootstrap,
+            UpdateSpec update,
+            ServicesSpec services,
+            IngressSpec networkPolicy,
+            DisruptionBudgetSpec podDisruptionBudget,
+            @Nullable PodOverrides podTemplate,
+            NodeFailureSpec nodeFailure,
+            List<TopologySpreadConstraint> topologySpreadConstraints,
+            @Nullable MetadataSpec inheritedMetadata,
+            @Nullable MetadataSpec pvcMetadata,
+            @Nullable ShardSpec shard,
+            List<Problem> unreadable) {
+        this(
+                replicas,
+                image,
+                imagePullPolicy,
+                durability,
+                topology,
+                failover,
+                persistence,
+                config,
+                auth,
+                tls,
+                source,
+                resources,
+                nodeSelector,
+                tolerations,
+                affinity,
+                podLabels,
+                podAnnotations,
+                terminationGracePeriodSeconds,
+                paused,
+                hibernated,
+                backup,
+                bootstrap,
+                update,
+                services,
+                networkPolicy,
+                podDisruptionBudget,
+                podTemplate,
+                nodeFailure,
+                topologySpreadConstraints,
+                inheritedMetadata,
+                pvcMetadata,
+                shard,
+                null,
+                unreadable);
     }
 
     /// Convenience constructor for a replica set that is not a shard.

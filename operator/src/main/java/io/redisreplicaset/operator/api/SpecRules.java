@@ -53,6 +53,10 @@ public final class SpecRules {
         rules.scheduling(spec);
         rules.shard(spec.shard());
         new BackupRules(rules).check(spec, old);
+        if (spec.verification() != null) {
+            new BackupRules(rules)
+                    .schedule("spec.verification.schedule", spec.verification().schedule());
+        }
         new MetadataRules(rules).check(spec);
         new OperationalRules(rules).check(spec);
         new PlacementRules(rules).check(spec);

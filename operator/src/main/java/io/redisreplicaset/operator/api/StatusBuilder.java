@@ -36,6 +36,7 @@ public final class StatusBuilder {
     private @Nullable Long permitLimit;
     private @Nullable ArchiveStatus archive;
     private @Nullable Instant restoredTo;
+    private @Nullable VerificationStatus verification;
     private int updatedReplicas;
     private List<DataNodeStatus> nodes = List.of();
     private List<SetCondition> conditions = List.of();
@@ -73,6 +74,7 @@ public final class StatusBuilder {
         permitLimit = from.permitLimit();
         archive = from.archive();
         restoredTo = from.restoredTo();
+        verification = from.verification();
         updatedReplicas = from.updatedReplicas();
         nodes = from.nodes();
         conditions = from.conditions();
@@ -120,6 +122,11 @@ public final class StatusBuilder {
 
     public StatusBuilder restoredTo(@Nullable Instant value) {
         restoredTo = value;
+        return this;
+    }
+
+    public StatusBuilder verification(@Nullable VerificationStatus value) {
+        verification = value;
         return this;
     }
 
@@ -288,6 +295,7 @@ public final class StatusBuilder {
                 acceptedSpec,
                 permitLimit,
                 archive,
-                restoredTo);
+                restoredTo,
+                verification);
     }
 }

@@ -73,6 +73,9 @@ final class LocalRules {
         if (set.getSpec().tls() != null) {
             problems.add(new Problem("spec.tls", "no value (rrs local does not support Secrets)", "TLS settings"));
         }
+        if (set.getSpec().verification() != null) {
+            problems.add(new Problem("spec.verification", "no value (rrs local does not verify)", "a schedule"));
+        }
         String snapshot = set.getSpec().persistence().fromVolumeSnapshot();
         if (snapshot != null) {
             problems.add(new Problem(

@@ -37,6 +37,7 @@ import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.model.StopFacts;
 import io.redisreplicaset.operator.topology.model.Voter;
+import io.redisreplicaset.operator.verify.MismatchReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -123,6 +124,9 @@ final class KubernetesSetRuntime implements SetRuntime {
     public SetIntent intent() {
         RedisReplicaSet set = wanted;
         SetIntent intent = IntentReader.intent(set, parts.newPods.revision(set)).restored(RestorePlan.isWanted(set));
+        intent = intent.with(intent.maintenance()
+                .withMismatchedNodes(
+                        MismatchReport.mismatchedNodes(parts.status.stored().getStatus())));
         // Delay the rolling update until the operator has tried to resize the pods in place. Otherwise it would replace
         // pods that only need different CPU or memory.
         return parts.podWrites.hasTried(set)

@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.coordinator.StorageLimitSync;
 import io.redisreplicaset.operator.reconcile.annotation.AnnotationCommands;
 import io.redisreplicaset.operator.reconcile.annotation.SourceReconciler;
+import io.redisreplicaset.operator.reconcile.annotation.VerifyCommand;
 import io.redisreplicaset.operator.reconcile.backup.ArchiveReconciler;
 import io.redisreplicaset.operator.reconcile.backup.BackupScheduleReconciler;
 import io.redisreplicaset.operator.reconcile.backup.RestoreReconciler;
@@ -56,6 +57,7 @@ final class SetComponents {
     final RuntimeConfigSync profiles;
     final StorageLimitSync storageLimits;
     final SourceReconciler source;
+    final VerifyCommand verify;
 
     /// Each returns when its component next needs a reconcile, capped at the argument.
     final List<UnaryOperator<Instant>> timers = new ArrayList<>();
@@ -103,6 +105,7 @@ final class SetComponents {
         profiles = new RuntimeConfigSync(runtime, secrets, clock);
         storageLimits = new StorageLimitSync(runtime);
         source = new SourceReconciler(runtime, env);
+        verify = new VerifyCommand(env, runtime, wake);
         timers.addAll(List.of(
                 obstacles::nextReconcileAt,
                 secrets::nextReconcileAt,

@@ -59,8 +59,10 @@ final class StatusSteps {
         parts.placement.reconcile(set, view, step.maintenancePhase(view));
         parts.archive.reconcile(
                 set, before.getStatus(), before.getStatus().rootEpoch() > 0 ? List.of(before) : List.of());
+        parts.obstacles.source("scheduling verifications").record(parts.verify.reconcile(set, before.getStatus(), view));
         parts.status.report(set, step.phase(), stored -> describe(set, view, step, stored));
         RedisReplicaSetStatus after = parts.status.stored().getStatus();
+        parts.verify.finishIfStored(set, after);
         parts.requests.warn(set, before.getStatus(), after);
         MemoryReport.events(before.getStatus(), after).forEach(events);
         sourced.usedUp().ifPresent(annotation -> parts.commands.remove(before, annotation));
@@ -83,6 +85,7 @@ final class StatusSteps {
         status = parts.archive.describe(set, status);
         status = parts.requests.describe(set, status);
         status = parts.placement.describe(status);
+        status = parts.verify.describe(status, view);
         return sourced.describe().apply(status);
     }
 

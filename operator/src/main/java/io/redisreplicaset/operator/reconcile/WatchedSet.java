@@ -79,7 +79,7 @@ final class WatchedSet implements AutoCloseable {
     /// set's metrics and cached Secrets.
     void standBy() {
         parts().status.standBy();
-        snapshots.cancel();
+        cancelCommands();
         parts().secrets.expire();
         parts().tls.expire();
         env.metrics().forget(reference);
@@ -110,7 +110,7 @@ final class WatchedSet implements AutoCloseable {
     /// map and in every round.
     void observePaused() throws InterruptedException {
         parts().status.clearObstacles();
-        snapshots.cancel();
+        cancelCommands();
         observe();
         standby.reset();
     }
@@ -205,11 +205,16 @@ final class WatchedSet implements AutoCloseable {
                 runtime.journal());
     }
 
+    private void cancelCommands() {
+        snapshots.cancel();
+        parts().verify.cancel();
+    }
+
     /// Stops monitoring the set, and closes all connections to its data nodes.
     void stopMonitoring() {
         parts().status.clearObstacles();
         standby.reset();
-        snapshots.cancel();
+        cancelCommands();
         SetCoordinator present = coordinator;
         coordinator = null;
         if (present != null) {

@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.desired.ShardSets;
 import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.resource.MaintenanceIntentReader;
 import io.redisreplicaset.operator.source.DesiredSource;
+import io.redisreplicaset.operator.verify.VerifyRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -90,6 +91,11 @@ record RequestRules(ShardedSetSnapshot set, boolean isFile) {
                             !set.shards().isEmpty() && set.shards().stream().noneMatch(shard -> shard.hasNode(node)))
                     .findFirst()
                     .map(node -> "expected " + aDataNode() + ", got " + node);
+        }
+        if (key.equals(VerifyRequest.ANNOTATION) && !isFile) {
+            return Optional.of("applies only to a shard. Use: kubectl rrs verify -n "
+                    + set.resource().getMetadata().getNamespace() + " rrsharded/"
+                    + set.resource().getMetadata().getName());
         }
         if (OF_IMPORT.contains(key)) {
             ClusterSourceStatus source = set.resource().getStatus().source();

@@ -12,6 +12,7 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.api.VerificationStatus;
 import io.redisreplicaset.operator.topology.model.FailoverTimeline;
 import io.redisreplicaset.operator.topology.model.FailoverTimeline.Stage;
 import java.time.Duration;
@@ -168,6 +169,19 @@ public final class OperatorMetrics {
                 "nodes.stalled",
                 "Replicas that answer but do not apply the stream.",
                 set -> set.nodes(DataNodeStatus::stalled));
+        // Exported to Prometheus as rrs_operator_set_data_mismatch{namespace,set}.
+        sets.defineFlag(
+                "data.mismatch",
+                "1 while a verification has found data nodes whose data differs.",
+                set -> set.status.holds(ConditionType.DATA_MISMATCH));
+        // Exported to Prometheus as rrs_operator_set_verified_timestamp_seconds{namespace,set}.
+        sets.define(
+                "verified.timestamp.seconds",
+                "When a verification last found all data nodes equal; 0 for never.",
+                set -> Optional.ofNullable(set.status.verification())
+                        .map(VerificationStatus::lastEqualAt)
+                        .orElse(Instant.EPOCH)
+                        .getEpochSecond());
         // Exported to Prometheus as rrs_operator_set_master_available{namespace,set}.
         sets.defineFlag(
                 "master.available",

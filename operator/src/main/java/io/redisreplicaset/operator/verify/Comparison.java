@@ -1,0 +1,159 @@
+package io.redisreplicaset.operator.verify;
+
+import io.redisreplicaset.operator.api.VerificationResult;
+import io.redisreplicaset.operator.api.VerificationStatus;
+import io.redisreplicaset.operator.api.VerifiedNodeStatus;
+import io.redisreplicaset.operator.api.VoterStatus;
+import io.redisreplicaset.operator.verify.NodeDigest.Computed;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Compares the digests of one verification, and decides which members are mismatched.
+///
+/// The *reference* is the data of a majority of the compared members. Without a majority, as in a pair, it is the
+/// master's, which clients have seen, unless the master is known to be mismatched. A member that differs from the
+/// reference is mismatched, and stays so until it matches a member that is not, or all members are equal.
+public final class Comparison {
+    private final Measurement.Taken taken;
+    private final List<VoterStatus> known;
+    private final Computed ofMaster;
+    private final SortedMap<String, Computed> compared = new TreeMap<>();
+
+    /// Why each of the other members was not compared.
+    private final SortedMap<String, String> problems = new TreeMap<>();
+
+    private record Finding(
+            VerificationResult result, String message, List<VerifiedNodeStatus> nodes, List<VoterStatus> mismatched) {}
+
+    private Comparison(Measurement.Taken taken, List<VoterStatus> known) {
+        if (!(taken.digests().get(taken.master()) instanceof Computed master)) {
+            throw new IllegalStateException("a measurement without the digest of the master " + taken.master());
+        }
+        this.taken = taken;
+        this.known = known;
+        this.ofMaster = master;
+        taken.digests().forEach((name, digest) -> {
+            switch (digest) {
+                case Computed computed when computed.format() == master.format() -> compared.put(name, computed);
+                case Computed _ -> problems.put(name, "its release computes another digest than the master's");
+                case NodeDigest.Missing missing -> problems.put(name, missing.why());
+            }
+        });
+    }
+
+    /// Returns the record that follows `last`.
+    ///
+    /// @param request the [VerifyRequest] that was answered; empty for a scheduled verification
+    public static VerificationStatus record(
+            @Nullable VerificationStatus last, Optional<String> request, Measurement measurement, Instant now) {
+        List<VoterStatus> known = last == null ? List.of() : last.mismatched();
+        Finding found =
+                switch (measurement) {
+                    case Measurement.Taken taken -> new Comparison(taken, known).finding();
+                    case Measurement.Failed failed ->
+                        new Finding(
+                                VerificationResult.INCONCLUSIVE,
+                                "Nothing was compared: " + failed.why(),
+                                List.of(),
+                                known);
+                };
+        Instant lastEqualAt = last == null ? null : last.lastEqualAt();
+        return new VerificationStatus(
+                request.orElse(last == null ? null : last.request()),
+                found.result(),
+                found.message(),
+                now,
+                found.result() == VerificationResult.EQUAL ? now : lastEqualAt,
+                found.nodes(),
+                found.mismatched());
+    }
+
+    private Finding finding() {
+        String reference = reference();
+        List<String> agreeing = names(digest -> digest.data().equals(reference));
+        List<String> differing = names(digest -> !digest.data().equals(reference));
+        List<String> otherExpiries = names(digest -> !digest.expiries().equals(ofMaster.expiries()));
+        String at = " at offset " + taken.offset();
+        List<String> sentences = new ArrayList<>();
+        VerificationResult result = VerificationResult.INCONCLUSIVE;
+        if (!differing.isEmpty()) {
+            result = VerificationResult.MISMATCH;
+            sentences.add("The data of " + String.join(", ", differing) + " differs from that of "
+                    + String.join(", ", agreeing) + at);
+            if (!isMajority(reference)) {
+                sentences.add("No majority agrees, so either side may be wrong");
+            }
+        } else if (!otherExpiries.isEmpty()) {
+            sentences.add("Keys and values are equal" + at + ", but expiry times on " + String.join(", ", otherExpiries)
+                    + " differ from the master's. That is expected only after an import from a Redis older than 7.0");
+        } else if (compared.size() > 1) {
+            result = problems.isEmpty() ? VerificationResult.EQUAL : result;
+            sentences.add(String.join(", ", agreeing) + " have the same " + ofMaster.keys() + " keys" + at);
+        }
+        problems.forEach((name, why) -> sentences.add(name + " was not compared: " + why));
+        return new Finding(result, String.join(". ", sentences), nodes(), mismatched(agreeing, differing));
+    }
+
+    private String reference() {
+        Comparator<String> trustedFirst = Comparator.comparing((String name) -> !isMajority(data(name)))
+                .thenComparing(this::isKnownMismatched)
+                .thenComparing(name -> !name.equals(taken.master()));
+        return data(compared.keySet().stream().min(trustedFirst).orElseThrow());
+    }
+
+    private boolean isMajority(String data) {
+        return 2 * names(digest -> digest.data().equals(data)).size() > compared.size();
+    }
+
+    private List<VoterStatus> mismatched(List<String> agreeing, List<String> differing) {
+        boolean isConfirmed = agreeing.size() == taken.digests().size()
+                || agreeing.stream().anyMatch(name -> !isKnownMismatched(name));
+        Stream<VoterStatus> standing = known.stream()
+                .filter(node -> !differing.contains(node.name()))
+                .filter(node -> !(isConfirmed && agreeing.contains(node.name())));
+        return Stream.concat(standing, differing.stream().map(this::disk))
+                .sorted(Comparator.comparing(VoterStatus::name))
+                .toList();
+    }
+
+    private boolean isKnownMismatched(String name) {
+        return known.contains(disk(name));
+    }
+
+    private VoterStatus disk(String name) {
+        return new VoterStatus(Objects.requireNonNull(compared.get(name)).nodeId(), name);
+    }
+
+    private String data(String name) {
+        return Objects.requireNonNull(compared.get(name)).data();
+    }
+
+    private List<String> names(Predicate<Computed> matches) {
+        return compared.entrySet().stream()
+                .filter(member -> matches.test(member.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private List<VerifiedNodeStatus> nodes() {
+        return taken.digests().keySet().stream()
+                .sorted()
+                .map(name -> {
+                    Computed digest = compared.get(name);
+                    return digest == null
+                            ? new VerifiedNodeStatus(name, null, null, problems.get(name))
+                            : new VerifiedNodeStatus(name, digest.keys(), digest.data(), null);
+                })
+                .toList();
+    }
+}

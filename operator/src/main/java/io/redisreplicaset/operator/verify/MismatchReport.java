@@ -1,0 +1,93 @@
+package io.redisreplicaset.operator.verify;
+
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.api.VerificationResult;
+import io.redisreplicaset.operator.api.VerificationStatus;
+import io.redisreplicaset.operator.api.VoterStatus;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.Voter;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Derives the condition `DataMismatch`, and its advice, from `status.verification`.
+public final class MismatchReport {
+    private static final String REPLACED = "MismatchedNodesReplaced";
+
+    private MismatchReport() {}
+
+    /// Returns the status with this record and its condition. A member that has another disk or was scaled away is no
+    /// longer mismatched.
+    public static RedisReplicaSetStatus describe(
+            RedisReplicaSetStatus status, VerificationStatus record, ClusterView view) {
+        RedisReplicaSetStatus next = status.toBuilder()
+                .verification(record.withMismatched(record.mismatched().stream()
+                        .filter(node -> exists(node, view))
+                        .toList()))
+                .build();
+        Optional<String> advice = advice(next);
+        String reason = reason(record.result()).word();
+        String message = record.message();
+        if (advice.isPresent()) {
+            reason = Reason.DATA_MISMATCH.word();
+            message = advice.get();
+        } else if (record.result() == VerificationResult.MISMATCH) {
+            reason = REPLACED;
+            message = "The data nodes that differed have been replaced or removed. Verify the set again";
+        }
+        return next.toBuilder()
+                .condition(SetCondition.of(
+                        ConditionType.DATA_MISMATCH,
+                        advice.isPresent(),
+                        reason,
+                        message,
+                        view.now(),
+                        status.observedGeneration()))
+                .build();
+    }
+
+    private static boolean exists(VoterStatus node, ClusterView view) {
+        return !view.isGone(new Voter(node.nodeId(), node.name()))
+                && (view.intent().wants(node.name())
+                        || view.observed().node(node.name()).isPresent());
+    }
+
+    /// The reason of the Event for a result; null stands for one of a later release.
+    public static Reason reason(@Nullable VerificationResult result) {
+        return switch (result) {
+            case EQUAL -> Reason.DATA_VERIFIED;
+            case MISMATCH -> Reason.DATA_MISMATCH;
+            case INCONCLUSIVE -> Reason.VERIFICATION_INCONCLUSIVE;
+            case null -> Reason.VERIFICATION_INCONCLUSIVE;
+        };
+    }
+
+    /// The names of the members that are kept from planned promotion.
+    public static List<String> mismatchedNodes(RedisReplicaSetStatus status) {
+        VerificationStatus record = status.verification();
+        return record == null
+                ? List.of()
+                : record.mismatched().stream().map(VoterStatus::name).toList();
+    }
+
+    /// What to do about the mismatched members; empty if there are none.
+    public static Optional<String> advice(RedisReplicaSetStatus status) {
+        List<String> nodes = mismatchedNodes(status);
+        if (nodes.isEmpty()) {
+            return Optional.empty();
+        }
+        String names = String.join(", ", nodes);
+        String master = status.master();
+        return Optional.of(
+                master != null && nodes.contains(master)
+                        ? "Mismatched: " + names + ". That includes the master, so replace no replica yet: its full"
+                                + " sync would copy the master's data. Inspect both sides and choose one. To keep the"
+                                + " replicas' data, promote one that is not listed, then replace " + names
+                        : "Mismatched, and kept from planned promotion: " + names + ". Inspect the data first, because"
+                                + " replacing a member discards its copy. Then delete the PVC and the pod of one at a"
+                                + " time, and verify again");
+    }
+}

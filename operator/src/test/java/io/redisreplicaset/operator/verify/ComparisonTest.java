@@ -1,0 +1,114 @@
+package io.redisreplicaset.operator.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.api.VerificationResult;
+import io.redisreplicaset.operator.api.VerificationStatus;
+import io.redisreplicaset.operator.api.VoterStatus;
+import io.redisreplicaset.operator.topology.SetFixture;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A verification is written as one letter per member, the master first. A letter stands for its data, `?` for no
+/// digest, `F` for another format, and `T` for the data `a` with other expiry times.
+final class ComparisonTest {
+    private static VerificationStatus verified(@Nullable VerificationStatus last, String letters) {
+        Map<String, NodeDigest> digests = new HashMap<>();
+        for (int i = 0; i < letters.length(); i++) {
+            String disk = SetFixture.disk(i);
+            digests.put(
+                    SetFixture.name(i),
+                    switch (letters.charAt(i)) {
+                        case '?' -> NodeDigest.Missing.lasting("it does not answer");
+                        case 'F' -> new NodeDigest.Computed(disk, 2, 7, "other", "");
+                        case 'T' -> new NodeDigest.Computed(disk, 1, 7, "a", "other");
+                        default -> new NodeDigest.Computed(disk, 1, 7, letters.substring(i, i + 1), "");
+                    });
+        }
+        return Comparison.record(
+                last, Optional.empty(), new Measurement.Taken("cache-0", 100, digests), SetFixture.NOW);
+    }
+
+    private static SetCondition condition(VerificationStatus record, SetFixture set) {
+        RedisReplicaSetStatus status =
+                RedisReplicaSetStatus.empty().toBuilder().master("cache-0").build();
+        return MismatchReport.describe(status, record, set.view())
+                .condition(ConditionType.DATA_MISMATCH)
+                .orElseThrow();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            aaa       | EQUAL        | []                 | cache-0, cache-1, cache-2 have the same 7 keys at offset 100
+            aab       | MISMATCH     | [cache-2]          | cache-2 differs from that of cache-0, cache-1
+            abb       | MISMATCH     | [cache-0]          | cache-0 differs from that of cache-1, cache-2
+            ab        | MISMATCH     | [cache-1]          | either side may be wrong
+            abc       | MISMATCH     | [cache-1, cache-2] | either side may be wrong
+            ab?       | MISMATCH     | [cache-1]          | cache-2 was not compared
+            aa?       | INCONCLUSIVE | []                 | cache-2 was not compared: it does not answer
+            a?        | INCONCLUSIVE | []                 | cache-1 was not compared
+            aaF       | INCONCLUSIVE | []                 | its release computes another digest
+            aaT       | INCONCLUSIVE | []                 | expiry times on cache-2 differ
+            aab aaa   | EQUAL        | []                 | the same
+            aab aa?   | INCONCLUSIVE | [cache-2]          | not compared
+            aab a?a   | INCONCLUSIVE | []                 | not compared
+            abb a??   | INCONCLUSIVE | [cache-0]          | not compared
+            abb ab?   | MISMATCH     | [cache-0]          | cache-0 differs
+            abb aaa   | EQUAL        | []                 | the same
+            """)
+    void each_verification_updates_the_mismatched_members(
+            String verifications, VerificationResult result, String mismatched, String message) {
+        VerificationStatus last = null;
+        for (String letters : verifications.split(" ", -1)) {
+            last = verified(last, letters);
+        }
+
+        VerificationStatus record = Objects.requireNonNull(last);
+        assertThat(record.result()).isEqualTo(result);
+        assertThat(record.mismatched().stream().map(VoterStatus::name).toList()).hasToString(mismatched);
+        assertThat(record.message()).contains(message);
+    }
+
+    @Test
+    void a_failed_verification_keeps_what_is_known() {
+        VerificationStatus before = verified(verified(null, "aaa"), "aab");
+        Measurement failed = Measurement.Failed.lasting("the master changed");
+
+        VerificationStatus asked = Comparison.record(before, Optional.of("request"), failed, SetFixture.NOW);
+        VerificationStatus scheduled = Comparison.record(asked, Optional.empty(), failed, SetFixture.NOW);
+
+        assertThat(scheduled.result()).isEqualTo(VerificationResult.INCONCLUSIVE);
+        assertThat(scheduled.mismatched()).isEqualTo(before.mismatched());
+        assertThat(scheduled.lastEqualAt()).isEqualTo(SetFixture.NOW);
+        assertThat(scheduled.request()).isEqualTo("request");
+    }
+
+    @Test
+    void the_condition_holds_until_the_member_is_replaced_or_scaled_away() {
+        VerificationStatus record = verified(null, "aab");
+
+        assertThat(condition(record, SetFixture.running(3).killed(2)).holds()).isTrue();
+        assertThat(condition(record, SetFixture.running(3).without(2)).holds()).isTrue();
+        assertThat(condition(record, SetFixture.running(2)).holds()).isFalse();
+        assertThat(condition(record, SetFixture.running(3).with(2, node -> node.disk = "f".repeat(40)))
+                        .reason())
+                .isEqualTo("MismatchedNodesReplaced");
+    }
+
+    @Test
+    void the_advice_never_copies_a_mismatched_master() {
+        SetFixture set = SetFixture.running(3);
+
+        assertThat(condition(verified(null, "aab"), set).message()).contains("delete the PVC and the pod");
+        assertThat(condition(verified(null, "abb"), set).message()).contains("replace no replica yet");
+    }
+}
