@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.resource.IntentReader;
+import io.redisreplicaset.operator.verify.MismatchReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,10 @@ final class PromoteCommand extends PluginCommand {
                     owner.name() + " cannot switch over now: " + set.getStatus().phaseReason());
         }
         if (!isMaster(set)) {
+            if (MismatchReport.mismatchedNodes(set.getStatus()).contains(node)) {
+                throw new PluginException(node + " cannot be promoted, because its data differs from that of the"
+                        + " others. See the condition DataMismatch");
+            }
             owner.annotate(Map.of(IntentReader.SWITCHOVER_TO, node));
             set = await(owner);
         }
