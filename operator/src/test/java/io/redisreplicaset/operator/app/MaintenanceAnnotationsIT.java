@@ -54,6 +54,9 @@ final class MaintenanceAnnotationsIT {
             await().atMost(TIMEOUT).until(() -> set.reasons().contains("RollingUpdateCompleted"));
             assertThat(here.podUids()).hasSize(2).doesNotContainAnyElementsOf(pods);
             assertThat(here.call(set.master(), "GET", "key")).isEqualTo("kept");
+
+            set.awaitRunning();
+            new VerifyChecks(here, disks).findOneChangedValue();
         }
     }
 }

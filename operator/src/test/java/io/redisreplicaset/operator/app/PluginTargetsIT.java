@@ -78,6 +78,8 @@ final class PluginTargetsIT {
             promote rrsharded/twin twin-s0-1 | 1 | expected one of []
             restart rrsharded/twin           | 1 | shard twin-s0: it does not exist
             restart held                     | 1 | spec.pausedShards has [held-s1]
+            verify rrsharded/twin            | 4 | twin-s0 was not verified: it does not exist
+            verify orders --timeout 1        | 4 | orders-s1 was not verified: no result within 1 s
             cli rrsharded/twin               | 1 | the set has no master
             backup orders                    | 1 | orders has no spec.backup.store
             backup legacy                    | 1 | kubectl rrs backup -n plugin-targets orders

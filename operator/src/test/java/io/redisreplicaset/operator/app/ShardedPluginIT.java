@@ -97,6 +97,11 @@ final class ShardedPluginIT {
                         .isEqualTo(new Kubectl.Result(0, "1\n"));
             }
 
+            Kubectl.Result verified = kubectl.run("verify", "orders");
+            assertThat(verified.printed())
+                    .containsSubsequence("orders-s0: ", "same 0 keys", "orders-s1: ", "same 1 keys");
+            assertThat(verified.code()).isZero();
+
             orders.merge("spec: {pausedShards: [orders-s1]}");
             orders.awaitPhase(Phase.PAUSED, "orders-s1");
             assertThat(kubectl.run("status", "orders").printed()).containsPattern("\nPaused: .*orders-s1");
