@@ -155,6 +155,7 @@ final class ArchitectureTest extends ArchitectureRules {
     private static final Map<String, Set<String>> ENGINE_MAY_IMPORT = new TreeMap<>(Map.ofEntries(
             row("engine"),
             row("engine.snapshot", "engine"),
+            row("engine.verify", "engine", "engine.snapshot"),
             row("engine.aof", "engine", "engine.snapshot"),
             row("engine.master", "engine", "engine.snapshot"),
             row("engine.replica", "engine", "engine.snapshot"),
@@ -166,6 +167,7 @@ final class ArchitectureTest extends ArchitectureRules {
                     "engine.replication",
                     "engine",
                     "engine.snapshot",
+                    "engine.verify",
                     "engine.master",
                     "engine.source",
                     "engine.replica",
