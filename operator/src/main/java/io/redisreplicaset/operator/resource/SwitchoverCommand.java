@@ -51,7 +51,7 @@ public record SwitchoverCommand(Optional<String> target, Instant since, boolean 
         return since.plus(TIMEOUT).isAfter(now)
                 ? new Verdict.Open()
                 : new Verdict.TimedOut(target.get() + " could not be promoted within " + TIMEOUT.toSeconds()
-                        + " s: it is not ready, not synced, not a voter, has mismatched data or replica-priority 0, or its "
-                        + "Kubernetes node is cordoned or tainted");
+                        + " s: it is not ready, not synced, not a voter, has mismatched data or replica-priority 0,"
+                        + " or its Kubernetes node is cordoned or tainted");
     }
 }

@@ -57,16 +57,11 @@ public final class Comparison {
     public static VerificationStatus record(
             @Nullable VerificationStatus last, Optional<String> request, Measurement measurement, Instant now) {
         List<VoterStatus> known = last == null ? List.of() : last.mismatched();
-        Finding found =
-                switch (measurement) {
-                    case Measurement.Taken taken -> new Comparison(taken, known).finding();
-                    case Measurement.Failed failed ->
-                        new Finding(
-                                VerificationResult.INCONCLUSIVE,
-                                "Nothing was compared: " + failed.why(),
-                                List.of(),
-                                known);
-                };
+        Finding found = switch (measurement) {
+            case Measurement.Taken taken -> new Comparison(taken, known).finding();
+            case Measurement.Failed failed ->
+                new Finding(VerificationResult.INCONCLUSIVE, "Nothing was compared: " + failed.why(), List.of(), known);
+        };
         Instant lastEqualAt = last == null ? null : last.lastEqualAt();
         return new VerificationStatus(
                 request.orElse(last == null ? null : last.request()),

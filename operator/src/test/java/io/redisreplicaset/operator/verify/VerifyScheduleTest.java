@@ -22,8 +22,10 @@ final class VerifyScheduleTest {
 
     @Test
     void the_first_verification_is_due_at_the_first_scheduled_time() {
-        assertThat(daily.isDue(set, null, Instant.parse("2026-05-02T03:59:59Z"))).isFalse();
-        assertThat(daily.isDue(set, null, Instant.parse("2026-05-02T04:00:00Z"))).isTrue();
+        assertThat(daily.isDue(set, null, Instant.parse("2026-05-02T03:59:59Z")))
+                .isFalse();
+        assertThat(daily.isDue(set, null, Instant.parse("2026-05-02T04:00:00Z")))
+                .isTrue();
     }
 
     @Test
@@ -33,7 +35,8 @@ final class VerifyScheduleTest {
                 Comparison.record(null, Optional.empty(), Measurement.Failed.lasting("no replica"), finished);
 
         assertThat(daily.isDue(set, last, finished.plusSeconds(1))).isFalse();
-        assertThat(daily.isDue(set, last, Instant.parse("2026-05-10T04:00:00Z"))).isTrue();
+        assertThat(daily.isDue(set, last, Instant.parse("2026-05-10T04:00:00Z")))
+                .isTrue();
     }
 
     @Test
@@ -41,7 +44,8 @@ final class VerifyScheduleTest {
         VerifySchedule invalid = daily.updated(new VerificationSpec("0 25 * * *"));
 
         assertThat(invalid.problem()).get().asString().contains("spec.verification.schedule", "0 25 * * *");
-        assertThat(invalid.isDue(set, null, Instant.parse("2030-01-01T00:00:00Z"))).isFalse();
+        assertThat(invalid.isDue(set, null, Instant.parse("2030-01-01T00:00:00Z")))
+                .isFalse();
         assertThat(invalid.updated(null).problem()).isEmpty();
     }
 }

@@ -120,12 +120,14 @@ public final class VerifyCommand {
     /// Ends a verification, with an Event, once the stored status has its record.
     public void finishIfStored(RedisReplicaSet set, RedisReplicaSetStatus stored) {
         VerificationStatus last = stored.verification();
-        unstoredRecord().filter(record -> last != null && last.finishedAt().equals(record.finishedAt())).ifPresent(record -> {
-            job = null;
-            env.emit(set, MismatchReport.reason(record.result()), record.message());
-            // Another request may have arrived meanwhile.
-            wake.run();
-        });
+        unstoredRecord()
+                .filter(record -> last != null && last.finishedAt().equals(record.finishedAt()))
+                .ifPresent(record -> {
+                    job = null;
+                    env.emit(set, MismatchReport.reason(record.result()), record.message());
+                    // Another request may have arrived meanwhile.
+                    wake.run();
+                });
     }
 
     private Optional<VerificationStatus> unstoredRecord() {

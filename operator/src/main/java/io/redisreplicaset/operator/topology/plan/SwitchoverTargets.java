@@ -18,8 +18,8 @@ public final class SwitchoverTargets {
     /// Returns the replicas that could become master in a switchover. Each must be a responsive, synced voter that
     /// has lost no writes, is not shutting down, and can write its vote to disk.
     ///
-    /// A replica that is still catching up, has mismatched data, or was taken out of service or scaled down, qualifies
-    /// only if writes would otherwise stop.
+    /// A replica that is still catching up, has mismatched data, or was taken out of service or scaled down,
+    /// qualifies only if writes would otherwise stop.
     public static List<Voter> all(ClusterView view) {
         return view.record().config().voters().stream()
                 .filter(voter -> !view.record().isMaster(voter.name()))
