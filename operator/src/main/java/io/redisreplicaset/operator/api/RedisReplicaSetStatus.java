@@ -145,7 +145,10 @@ public record RedisReplicaSetStatus(
         @JsonPropertyDescription("Acknowledged writes that a write quorum of the voters may lack, until the master has"
                 + " replicated them: after an accepted data loss, or during a change of durability.")
         @Nullable
-        UnreplicatedWritesStatus unreplicatedWrites)
+        UnreplicatedWritesStatus unreplicatedWrites,
+
+        @JsonPropertyDescription("The last check that the replicas have the master's data.") @Nullable
+        VerificationStatus verification)
         implements SetStatus {
 
     /// The limit of `status.nodes`: twice the maximum replica count, because nodes being removed are listed too.
@@ -293,7 +296,7 @@ public record RedisReplicaSetStatus(
                 null);
     }
 
-    /// Convenience constructor for a status without `unreplicatedWrites`.
+    /// Convenience constructor for a status without `unreplicatedWrites` and `verification`.
     public RedisReplicaSetStatus(
             long observedGeneration,
             @Nullable Phase phase,
@@ -362,6 +365,7 @@ public record RedisReplicaSetStatus(
                 permitLimit,
                 archive,
                 restoredTo,
+                null,
                 null);
     }
 

@@ -37,6 +37,7 @@ public final class StatusBuilder {
     private @Nullable UnreplicatedWritesStatus unreplicatedWrites;
     private @Nullable ArchiveStatus archive;
     private @Nullable Instant restoredTo;
+    private @Nullable VerificationStatus verification;
     private int updatedReplicas;
     private List<DataNodeStatus> nodes = List.of();
     private List<SetCondition> conditions = List.of();
@@ -75,6 +76,7 @@ public final class StatusBuilder {
         unreplicatedWrites = from.unreplicatedWrites();
         archive = from.archive();
         restoredTo = from.restoredTo();
+        verification = from.verification();
         updatedReplicas = from.updatedReplicas();
         nodes = from.nodes();
         conditions = from.conditions();
@@ -127,6 +129,11 @@ public final class StatusBuilder {
 
     public StatusBuilder unreplicatedWrites(@Nullable UnreplicatedWritesStatus value) {
         unreplicatedWrites = value;
+        return this;
+    }
+
+    public StatusBuilder verification(@Nullable VerificationStatus value) {
+        verification = value;
         return this;
     }
 
@@ -296,6 +303,7 @@ public final class StatusBuilder {
                 permitLimit,
                 archive,
                 restoredTo,
-                unreplicatedWrites);
+                unreplicatedWrites,
+                verification);
     }
 }

@@ -20,8 +20,8 @@ public final class SwitchoverTargets {
     /// has lost no writes, is not shutting down, and can write its vote to disk. A replica that is cut off from a
     /// quorum does not replace a master that has one.
     ///
-    /// A replica that is still catching up, or that the user has taken out of service or scaled down, qualifies
-    /// only if writes would otherwise stop.
+    /// A replica that is still catching up, has mismatched data, or was taken out of service or scaled down,
+    /// qualifies only if writes would otherwise stop.
     public static List<Voter> all(ClusterView view) {
         PeerLinks links = new PeerLinks(view);
         boolean isMasterCutOff = view.record()
@@ -31,6 +31,7 @@ public final class SwitchoverTargets {
         return view.record().config().voters().stream()
                 .filter(voter -> !view.record().isMaster(voter.name()))
                 .filter(voter -> view.intent().isInService(voter.name()) || isStopgap(view, voter))
+                .filter(voter -> !isMismatched(view, voter) || isUrgent(view))
                 .filter(voter -> view.observed()
                         .disk(voter)
                         .filter(node -> !node.deleting())
@@ -45,6 +46,10 @@ public final class SwitchoverTargets {
                 .toList();
     }
 
+    private static boolean isMismatched(ClusterView view, Voter voter) {
+        return view.intent().maintenance().mismatchedNodes().contains(voter.name());
+    }
+
     private static boolean isStopgap(ClusterView view, Voter voter) {
         return isUrgent(view)
                 && view.fresh(voter).filter(NodeStatus::hasHealthyDisk).isPresent();
@@ -55,6 +60,7 @@ public final class SwitchoverTargets {
     ///
     /// - is not cut off from a quorum;
     /// - has a healthy disk, since a master must save;
+    /// - has no mismatched data;
     /// - has caught up;
     /// - is neither scaled down nor taken out of service;
     /// - has no replication error;
@@ -75,6 +81,7 @@ public final class SwitchoverTargets {
         return all(view).stream()
                 .min(Comparator.comparing((Voter voter) -> new PeerLinks(view).isCutOff(voter.name()))
                         .thenComparing(voter -> !view.fresh(voter).orElseThrow().hasHealthyDisk())
+                        .thenComparing(voter -> isMismatched(view, voter))
                         .thenComparing(voter -> !view.isSynced(view.fresh(voter).orElseThrow()))
                         .thenComparing(isUrgent(view) ? preference : INDIFFERENT)
                         .thenComparing(voter -> !view.intent().isInService(voter.name()))
