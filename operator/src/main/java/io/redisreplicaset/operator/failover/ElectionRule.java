@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.failover;
 
-import io.redisreplicaset.operator.topology.model.HistoryPosition;
 import io.redisreplicaset.operator.api.Durability;
+import io.redisreplicaset.operator.topology.model.HistoryPosition;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +67,8 @@ record ElectionRule(
     }
 
     ElectionRule asInQuorumMode() {
-        return new ElectionRule(Durability.QUORUM, promisedIntact, promised, gone, latestMasterPromised, missingInherited);
+        return new ElectionRule(
+                Durability.QUORUM, promisedIntact, promised, gone, latestMasterPromised, missingInherited);
     }
 
     int needed(VoterGroup group) {

@@ -110,9 +110,7 @@ final class SelfElectedMaster {
                 new ArrayList<>(List.of(Action.emit(Reason.FAILOVER_COMPLETED, words, winner.name())));
         // Only an intact voter can win, and an intact master has all its writes.
         boolean succeedsItself = record.isMaster(winner.name()) && status.epoch() == record.masterEpoch() + 1;
-        if (!succeedsItself
-                && view.mayHaveAsyncWrites()
-                && !view.intent().followsSource()) {
+        if (!succeedsItself && view.mayHaveAsyncWrites() && !view.intent().followsSource()) {
             PossibleLoss loss = PossibleLoss.ofLastWrites(winner.name());
             next = loss.recordedIn(next, status.epoch(), electedAt);
             events.addAll(loss.events());

@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.failover;
 
-import io.redisreplicaset.operator.topology.model.UnreplicatedWrites;
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.api.Phase;
@@ -16,6 +15,7 @@ import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.Reachability;
 import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.UnreplicatedWrites;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import io.redisreplicaset.operator.topology.plan.BusyRestart;
@@ -194,9 +194,10 @@ final class ServingState {
     private Optional<FailoverStep> recordDurability() {
         return view.latestMaster()
                 .map(master -> record.withDurability(master.durability())
-                        .withUnreplicated(master.writes().committedEpoch() < master.epoch()
-                                ? record.unreplicated()
-                                : UnreplicatedWrites.NONE))
+                        .withUnreplicated(
+                                master.writes().committedEpoch() < master.epoch()
+                                        ? record.unreplicated()
+                                        : UnreplicatedWrites.NONE))
                 .filter(next -> !next.equals(record))
                 .map(next ->
                         SetPhase.of(view, List.of(new Action.SaveRecord(record.version(), next, List.of())), memory));

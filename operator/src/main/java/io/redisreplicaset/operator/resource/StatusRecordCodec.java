@@ -1,20 +1,20 @@
 package io.redisreplicaset.operator.resource;
 
-import io.redisreplicaset.operator.api.UnreplicatedWritesStatus;
-import io.redisreplicaset.operator.topology.model.HistoryPosition;
-import io.redisreplicaset.operator.topology.model.UnreplicatedWrites;
 import io.redisreplicaset.operator.api.FailoverStatus;
 import io.redisreplicaset.operator.api.LastDataLossStatus;
 import io.redisreplicaset.operator.api.LastFailoverStatus;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.StatusBuilder;
+import io.redisreplicaset.operator.api.UnreplicatedWritesStatus;
 import io.redisreplicaset.operator.api.VoterGroupStatus;
 import io.redisreplicaset.operator.api.VoterStatus;
 import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.DataLoss;
+import io.redisreplicaset.operator.topology.model.HistoryPosition;
 import io.redisreplicaset.operator.topology.model.LastFailover;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.UnreplicatedWrites;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.time.Instant;

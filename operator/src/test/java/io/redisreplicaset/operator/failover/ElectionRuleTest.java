@@ -1,12 +1,12 @@
 package io.redisreplicaset.operator.failover;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -54,14 +54,16 @@ final class ElectionRuleTest {
 
     @Test
     void the_vote_of_a_node_that_may_have_lost_writes_does_not_count() {
-        ElectionRule rule = new ElectionRule(Durability.QUORUM, disks(1), disks(1, 2), Set.of(), false, Optional.empty());
+        ElectionRule rule =
+                new ElectionRule(Durability.QUORUM, disks(1), disks(1, 2), Set.of(), false, Optional.empty());
 
         assertThat(isEnough(rule, group(2, 0, 1, 2))).isFalse();
     }
 
     @Test
     void quorum_mode_elects_no_master_if_every_voter_may_have_lost_writes() {
-        ElectionRule rule = new ElectionRule(Durability.QUORUM, Set.of(), disks(0, 1), disks(2), false, Optional.empty());
+        ElectionRule rule =
+                new ElectionRule(Durability.QUORUM, Set.of(), disks(0, 1), disks(2), false, Optional.empty());
 
         assertThat(isEnough(rule, group(2, 0, 1, 2))).isFalse();
     }
@@ -107,9 +109,12 @@ final class ElectionRuleTest {
 
     @Test
     void async_mode_elects_once_every_voter_has_voted_or_lost_its_disk() {
-        ElectionRule allThere = new ElectionRule(Durability.ASYNC, Set.of(), disks(0, 1, 2), Set.of(), false, Optional.empty());
-        ElectionRule oneGone = new ElectionRule(Durability.ASYNC, Set.of(), disks(1, 2), disks(0), false, Optional.empty());
-        ElectionRule oneAway = new ElectionRule(Durability.ASYNC, Set.of(), disks(1, 2), Set.of(), false, Optional.empty());
+        ElectionRule allThere =
+                new ElectionRule(Durability.ASYNC, Set.of(), disks(0, 1, 2), Set.of(), false, Optional.empty());
+        ElectionRule oneGone =
+                new ElectionRule(Durability.ASYNC, Set.of(), disks(1, 2), disks(0), false, Optional.empty());
+        ElectionRule oneAway =
+                new ElectionRule(Durability.ASYNC, Set.of(), disks(1, 2), Set.of(), false, Optional.empty());
 
         assertThat(isEnough(allThere, group(2, 0, 1, 2))).isTrue();
         assertThat(isEnough(oneGone, group(2, 0, 1, 2))).isTrue();
@@ -118,7 +123,8 @@ final class ElectionRuleTest {
 
     @Test
     void no_master_is_elected_if_all_disks_are_lost() {
-        ElectionRule rule = new ElectionRule(Durability.ASYNC, Set.of(), Set.of(), disks(0, 1, 2), false, Optional.empty());
+        ElectionRule rule =
+                new ElectionRule(Durability.ASYNC, Set.of(), Set.of(), disks(0, 1, 2), false, Optional.empty());
 
         assertThat(isEnough(rule, group(2, 0, 1, 2))).isFalse();
     }

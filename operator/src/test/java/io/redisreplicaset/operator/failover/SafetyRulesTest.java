@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.failover;
 
-import io.redisreplicaset.operator.topology.model.UnreplicatedWrites;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +11,7 @@ import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.UnreplicatedWrites;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,5 @@
 package io.redisreplicaset.operator.resource;
 
-import io.redisreplicaset.operator.topology.model.HistoryPosition;
-import io.redisreplicaset.operator.topology.model.UnreplicatedWrites;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,9 +11,11 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.DataLoss;
+import io.redisreplicaset.operator.topology.model.HistoryPosition;
 import io.redisreplicaset.operator.topology.model.LastFailover;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.UnreplicatedWrites;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import io.redisreplicaset.testing.TestSeed;

@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.resource;
 
-import io.redisreplicaset.operator.topology.model.UnreplicatedWrites;
 import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.TopologyType;
 import io.redisreplicaset.operator.failover.CoordinatorState;
@@ -14,6 +13,7 @@ import io.redisreplicaset.operator.topology.model.ObservedSet;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.model.StorageKind;
+import io.redisreplicaset.operator.topology.model.UnreplicatedWrites;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.time.Duration;
 import java.time.Instant;

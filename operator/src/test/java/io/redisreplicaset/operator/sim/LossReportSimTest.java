@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.sim.Rules.Rule;
 import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import java.util.Optional;
-import java.util.List;
-import java.util.Set;
 import java.util.EnumSet;
-import io.redisreplicaset.operator.sim.Rules.Rule;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.sim;
 
-import io.redisreplicaset.operator.topology.model.UnreplicatedWrites;
 import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.Phase;
@@ -8,6 +7,7 @@ import io.redisreplicaset.operator.failover.FailoverStep;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.UnreplicatedWrites;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package io.redisreplicaset.operator.sim;
 
-import io.redisreplicaset.operator.topology.model.HistoryPosition;
 import io.redisreplicaset.datanode.membership.MembershipStatus;
 import io.redisreplicaset.datanode.membership.Role;
 import io.redisreplicaset.operator.topology.model.Attempt;
+import io.redisreplicaset.operator.topology.model.HistoryPosition;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.model.StorageKind;
 import io.redisreplicaset.operator.topology.model.Voter;

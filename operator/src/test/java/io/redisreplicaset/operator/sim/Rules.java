@@ -1,20 +1,20 @@
 package io.redisreplicaset.operator.sim;
 
-import io.redisreplicaset.operator.api.Durability;
-import java.util.HashSet;
-import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.NodeMeta;
 import io.redisreplicaset.datanode.membership.Role;
+import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.failover.FailoverStep;
 import io.redisreplicaset.operator.topology.model.Attempt;
+import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -438,7 +438,8 @@ final class Rules {
                 .count();
         boolean hasNoDisk =
                 disks == 0 || (record.hasOpenPermit() && disks < record.config().electionQuorum());
-        boolean isAsyncRule = record.durability().filter(Durability::waitsForQuorum).isEmpty();
+        boolean isAsyncRule =
+                record.durability().filter(Durability::waitsForQuorum).isEmpty();
         return (loss.isApproved() && sim.intent().allowDataLoss().isPresent())
                 || (loss.how().startsWith("acceptDataLossAfterSeconds")
                         && sim.intent().acceptDataLossAfter().isPresent())

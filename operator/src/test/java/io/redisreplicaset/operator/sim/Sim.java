@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.sim;
 
-import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.datanode.membership.StatusEvent;
+import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.SetIntent;
