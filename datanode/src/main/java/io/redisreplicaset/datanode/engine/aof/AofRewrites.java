@@ -116,7 +116,10 @@ final class AofRewrites {
     // ---- Deciding when an AOF rewrite starts
 
     private boolean mayBegin() {
-        return running == null && snapshotScheduler.isIdle() && hasData();
+        return running == null
+                && snapshotScheduler.isIdle()
+                && hasData()
+                && !dataset.state().isKeepingFiles();
     }
 
     /// Whether the in-memory data set may replace the AOF.

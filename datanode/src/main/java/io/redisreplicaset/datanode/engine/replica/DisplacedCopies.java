@@ -2,7 +2,7 @@ package io.redisreplicaset.datanode.engine.replica;
 
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
-import io.redisreplicaset.datanode.keyspace.Keyspace;
+import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.membership.DataPosition;
 import io.redisreplicaset.datanode.persistence.disk.DiskErrorText;
 import io.redisreplicaset.datanode.persistence.disk.DisplacedFiles.Copy;
@@ -14,17 +14,19 @@ import java.util.Optional;
 
 /// Keeps a member's snapshot or AOF aside when a full sync brings data that may lack its acknowledged writes.
 ///
-/// A copy stays until the user deletes it, newer copies outnumber it, or the next snapshot needs its space. So it
-/// never makes a save or a full sync fail. Main thread only.
+/// A copy stays until the user deletes it, newer copies outnumber it, or the next snapshot is expected to need its
+/// space. That is an estimate, made once a second, so a save can still find the disk full. Main thread only; no method
+/// waits for the disk.
 public final class DisplacedCopies {
     private static final int MAX_COPIES = 3;
     private static final long CHECK_INTERVAL_NANOS = 1_000_000_000;
 
     private final Environment env;
-    private final Keyspace keyspace;
+    private final Dataset dataset;
     private final SetMembership membership;
     private final SnapshotDisk disk;
     private List<Copy> copies = List.of();
+    private long spareBytes;
     private boolean isListed;
     private int runningChecks;
     private long checkedNanos;
@@ -35,9 +37,9 @@ public final class DisplacedCopies {
 
     private record Kept(Copy copy, DataPosition position) {}
 
-    DisplacedCopies(Environment env, Keyspace keyspace, SetMembership membership, SnapshotDisk disk) {
+    DisplacedCopies(Environment env, Dataset dataset, SetMembership membership, SnapshotDisk disk) {
         this.env = env;
-        this.keyspace = keyspace;
+        this.dataset = dataset;
         this.membership = membership;
         this.disk = disk;
     }
@@ -47,56 +49,85 @@ public final class DisplacedCopies {
         return copies;
     }
 
-    /// Called once a full sync has replaced the data in memory. It waits for the disk if there may be a loss, because
-    /// the save of the new data must not overtake it.
+    /// [MemberFiles#spareBytes] at the last check; 0 before the first.
+    long spareBytes() {
+        return spareBytes;
+    }
+
+    /// Called once a full sync has replaced the data in memory. If there may be a loss, saves and AOF rewrites wait
+    /// until the files are kept.
     ///
     /// @param replaced the last position of the old data
     void dataReplaced(DataPosition replaced) {
-        if (!membership.mayLackAckedWritesOf(replaced)) {
-            return;
+        if (membership.mayLackAckedWritesOf(replaced)) {
+            MemberFiles files = new MemberFiles(env.settings(), disk);
+            dataset.state().beginKeepingFiles();
+            disk.inBackground(() -> keep(files, replaced), this::finishKeeping);
         }
-        MemberFiles files = new MemberFiles(env.settings(), disk);
+    }
+
+    /// The result of [#keep].
+    ///
+    /// @param kept empty if the files hold no data, or on an error
+    /// @param error empty on success
+    private record Keeping(Optional<Kept> kept, String error) {}
+
+    /// Runs on the disk thread.
+    private static Keeping keep(MemberFiles files, DataPosition replaced) {
         try {
-            Optional<DataPosition> lost =
-                    disk.await(() -> files.position(replaced)).filter(membership::mayLackAckedWritesOf);
-            if (lost.isPresent()) {
-                Copy copy = disk.await(() -> files.keep(lost.get()));
-                latest = Optional.of(new Kept(copy, lost.get()));
-                env.log().notice("The full sync may lack writes that this node had saved. Kept them in " + copy.name());
-                makeSpaceFor(nextSnapshotBytes());
-            }
+            Optional<DataPosition> saved = files.position(replaced);
+            return saved.isEmpty()
+                    ? new Keeping(Optional.empty(), "")
+                    : new Keeping(Optional.of(new Kept(files.keep(saved.get()), saved.get())), "");
         } catch (IOException refused) {
-            env.log()
-                    .warning("The full sync may lack writes that this node had saved, and its files cannot be kept: "
-                            + DiskErrorText.of(refused));
+            return new Keeping(Optional.empty(), DiskErrorText.of(refused));
         }
+    }
+
+    private void finishKeeping(Keeping result) {
+        dataset.state().endKeepingFiles();
+        String risk = "The full sync may lack writes that this node had saved";
+        if (!result.error().isEmpty()) {
+            env.log().warning(risk + ", and its files cannot be kept: " + result.error());
+        }
+        result.kept().ifPresent(kept -> {
+            latest = result.kept();
+            env.log().notice(risk + ". Kept them in " + kept.copy().name());
+            makeSpaceFor(0);
+        });
     }
 
     public void tick(long nowNanos) {
-        boolean isDue = !isListed || (!copies.isEmpty() && nowNanos - checkedNanos >= CHECK_INTERVAL_NANOS);
-        if (isDue && runningChecks == 0 && membership.isMember()) {
+        boolean isDue = !isListed || nowNanos - checkedNanos >= CHECK_INTERVAL_NANOS;
+        if (isDue && runningChecks == 0 && !dataset.state().isKeepingFiles() && membership.isMember()) {
             checkedNanos = nowNanos;
-            makeSpaceFor(nextSnapshotBytes());
+            makeSpaceFor(0);
         }
     }
 
-    /// An upper estimate. It is 0 while memory is being freed, or the replaced data would count against its own copy.
-    private long nextSnapshotBytes() {
-        return keyspace.hasPendingLazyFree() ? 0 : keyspace.memory().usedBytes();
-    }
-
-    /// Deletes copies in the background, the oldest first, until a snapshot of this size fits. That happens before any
-    /// file that is created later on the same disk thread.
-    void makeSpaceFor(long snapshotBytes) {
+    /// Deletes copies in the background, the oldest first, until the next snapshot and a file of this size fit. That
+    /// happens before any file that is created later on the same disk thread.
+    void makeSpaceFor(long fileBytes) {
         Optional<Copy> redundant =
                 latest.filter(kept -> membership.contains(kept.position())).map(Kept::copy);
         if (redundant.isPresent()) {
             latest = Optional.empty();
         }
         MemberFiles files = new MemberFiles(env.settings(), disk);
+        long memoryBytes = dataset.keyspace().memory().usedBytes();
+        // Replaced data that is still being freed must not count against its own copy.
+        boolean isFreeing = dataset.keyspace().hasPendingLazyFree();
         runningChecks++;
-        disk.inBackground(() -> trim(files, redundant, snapshotBytes), this::checked);
+        disk.inBackground(
+                () -> {
+                    long snapshotBytes = files.nextSnapshotBytes(memoryBytes);
+                    Trimmed trimmed = trim(files, redundant, fileBytes + (isFreeing ? 0 : snapshotBytes));
+                    return new Check(trimmed, files.spareBytes(snapshotBytes));
+                },
+                this::checked);
     }
+
+    private record Check(Trimmed trimmed, long spareBytes) {}
 
     /// The result of [#trim].
     ///
@@ -105,7 +136,7 @@ public final class DisplacedCopies {
     private record Trimmed(List<Copy> left, List<String> deletions, String error) {}
 
     /// Runs on the disk thread.
-    private static Trimmed trim(MemberFiles files, Optional<Copy> redundant, long snapshotBytes) {
+    private static Trimmed trim(MemberFiles files, Optional<Copy> redundant, long neededBytes) {
         List<Copy> left = new ArrayList<>(files.displaced().list());
         List<String> deletions = new ArrayList<>();
         try {
@@ -115,10 +146,14 @@ public final class DisplacedCopies {
                 left.remove(redundant.get());
                 deletions.add("Deleted " + redundant.get().name() + ": the master has all of its writes");
             }
-            while (left.size() > MAX_COPIES || (!left.isEmpty() && !files.hasSpaceFor(snapshotBytes))) {
-                String why = left.size() > MAX_COPIES ? "there are newer copies" : "the next snapshot needs the space";
-                files.displaced().remove(left.getFirst());
-                deletions.add("Deleted " + left.removeFirst().name() + ": " + why);
+            for (Copy copy : List.copyOf(left)) {
+                boolean isOutnumbered = left.size() > MAX_COPIES;
+                if (isOutnumbered || (files.takesSpace(copy) && !files.hasSpaceFor(neededBytes))) {
+                    files.displaced().remove(copy);
+                    left.remove(copy);
+                    String why = isOutnumbered ? "there are newer copies" : "the next snapshot needs the space";
+                    deletions.add("Deleted " + copy.name() + ": " + why);
+                }
             }
             return new Trimmed(left, deletions, "");
         } catch (IOException refused) {
@@ -126,9 +161,11 @@ public final class DisplacedCopies {
         }
     }
 
-    private void checked(Trimmed result) {
+    private void checked(Check check) {
+        Trimmed result = check.trimmed();
         runningChecks--;
         isListed = true;
+        spareBytes = check.spareBytes();
         copies = List.copyOf(result.left());
         result.deletions().forEach(env.log()::notice);
         if (!result.error().isEmpty() && !result.error().equals(loggedError)) {

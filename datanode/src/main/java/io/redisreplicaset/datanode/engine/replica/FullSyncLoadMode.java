@@ -1,7 +1,6 @@
 package io.redisreplicaset.datanode.engine.replica;
 
 import io.redisreplicaset.datanode.engine.limits.LoadMemoryBudget;
-import java.util.function.BooleanSupplier;
 
 /// How a replica set member loads the RDB of a full sync.
 ///
@@ -15,7 +14,8 @@ import java.util.function.BooleanSupplier;
 ///   yes              USEFUL     no          no                FLUSH_FIRST
 /// ```
 /// So a full sync never needs more memory than is available, and data that an election depends on is never dropped
-/// before its replacement is complete. Other data of the set is dropped early only if the sync would otherwise fail.
+/// before its replacement is complete. Other data of the set is dropped early only if there is no space known to be
+/// free.
 enum FullSyncLoadMode {
     REJECT,
     FLUSH_FIRST,
@@ -43,9 +43,9 @@ enum FullSyncLoadMode {
     ///
     /// @param copyBytes the memory that the new data will use, or [#UNKNOWN]
     /// @param swapFailed whether the last attempt to load next to the old data ran out of memory
-    /// @param hasDiskSpace whether the RDB can be stored; asked only if the answer matters
+    /// @param hasDiskSpace whether the RDB can be stored
     static FullSyncLoadMode of(
-            OldData old, long copyBytes, boolean swapFailed, LoadMemoryBudget budget, BooleanSupplier hasDiskSpace) {
+            OldData old, long copyBytes, boolean swapFailed, LoadMemoryBudget budget, boolean hasDiskSpace) {
         if (copyBytes > budget.hardLimitBytes()) {
             return REJECT;
         }
@@ -56,6 +56,6 @@ enum FullSyncLoadMode {
         if (holdsBoth && !swapFailed) {
             return SWAP;
         }
-        return old == OldData.REQUIRED || hasDiskSpace.getAsBoolean() ? DISK_FIRST : FLUSH_FIRST;
+        return old == OldData.REQUIRED || hasDiskSpace ? DISK_FIRST : FLUSH_FIRST;
     }
 }

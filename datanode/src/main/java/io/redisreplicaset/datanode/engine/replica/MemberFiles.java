@@ -47,10 +47,7 @@ final class MemberFiles {
         if (usesAof) {
             return Optional.of(inMemory).filter(_ -> disk.exists(manifest));
         }
-        byte[] bytes = disk.readHead(snapshot, RdbHead.MAX_BYTES);
-        RdbHead head = new RdbHead();
-        boolean _ = head.take(bytes, 0, bytes.length);
-        RdbMetadata facts = head.metadata();
+        RdbMetadata facts = snapshotMetadata();
         try {
             return facts.marker()
                     .map(HistoryMarker::parse)
@@ -60,6 +57,13 @@ final class MemberFiles {
         }
     }
 
+    private RdbMetadata snapshotMetadata() throws IOException {
+        byte[] bytes = disk.readHead(snapshot, RdbHead.MAX_BYTES);
+        RdbHead head = new RdbHead();
+        boolean _ = head.take(bytes, 0, bytes.length);
+        return head.metadata();
+    }
+
     /// Keeps the files, which are at `position`, beyond the next save or AOF rewrite.
     DisplacedFiles.Copy keep(DataPosition position) throws IOException {
         return usesAof
@@ -67,14 +71,36 @@ final class MemberFiles {
                 : displaced.keepSnapshot(snapshot, position.epoch(), position.offset());
     }
 
-    /// Whether a snapshot of this size, which may have begun, fits on the volume and within `dir-max-size`.
-    boolean hasSpaceFor(long snapshotBytes) {
-        return measure().fits(snapshotBytes, maxDirectoryBytes);
+    /// Whether deleting the copy would free its space.
+    boolean takesSpace(DisplacedFiles.Copy copy) {
+        return !displaced.isLinkedTo(copy, snapshot, aofDirectory);
     }
 
-    /// Whether files here count against the memory limit.
-    boolean isInMemory() {
-        return measure().isMemory();
+    /// Estimates the next snapshot as the last one, plus all that the data has grown in memory since.
+    long nextSnapshotBytes(long memoryBytes) {
+        try {
+            long savedMemoryBytes = Math.max(0, snapshotMetadata().memoryBytes());
+            return Math.min(memoryBytes, disk.sizeOf(snapshot) + Math.max(0, memoryBytes - savedMemoryBytes));
+        } catch (IOException unreadable) {
+            return memoryBytes;
+        }
+    }
+
+    /// Whether snapshots of this total size, which may have begun, fit on the volume and within `dir-max-size`.
+    boolean hasSpaceFor(long snapshotBytes) {
+        DiskSpace space = measure();
+        return space.availableBytes(maxDirectoryBytes) + space.savingBytes() >= snapshotBytes;
+    }
+
+    /// The space that an optional file may take. Save points fire while it exists, so a snapshot must fit beside it.
+    ///
+    /// There is none on a tmpfs, and none without `dir-max-size`: a restarted container does not know the limit at
+    /// which its pod is evicted until the operator sends it.
+    long spareBytes(long nextSnapshotBytes) {
+        DiskSpace space = measure();
+        return maxDirectoryBytes == 0 || space.isMemory()
+                ? 0
+                : space.availableBytes(maxDirectoryBytes) - nextSnapshotBytes;
     }
 
     private DiskSpace measure() {

@@ -51,7 +51,7 @@ public final class UpstreamLoads {
         this.membership = membership;
         this.loads = loads;
         this.disk = disk;
-        this.displaced = new DisplacedCopies(env, dataset.keyspace(), membership, disk);
+        this.displaced = new DisplacedCopies(env, dataset, membership, disk);
     }
 
     public DisplacedCopies displaced() {
@@ -62,7 +62,7 @@ public final class UpstreamLoads {
     void discardHistory() {
         stopReaders.run();
         lineage.forget();
-        membership.onDataDiscarded();
+        dataDropped();
     }
 
     /// Forces a full sync after a replicated command failed. If a failover might need this node's data, the data is
@@ -133,8 +133,7 @@ public final class UpstreamLoads {
         // An RDB is seldom larger than its data in memory.
         long fileBytes = expectedBytes == SnapshotLoad.Mode.UNKNOWN_SIZE ? copyBytes : expectedBytes;
         OldData old = oldData();
-        return switch (FullSyncLoadMode.of(
-                old, copyBytes, loads.lastLackedMemory(), budget, () -> canStore(fileBytes))) {
+        return switch (FullSyncLoadMode.of(old, copyBytes, loads.lastLackedMemory(), budget, canStore(fileBytes))) {
             case REJECT -> throw new UpstreamMemberLoad.Refusal(budget.refusal(copyBytes));
             case FLUSH_FIRST -> {
                 if (old == OldData.USEFUL) {
@@ -163,31 +162,29 @@ public final class UpstreamLoads {
     }
 
     private boolean canStore(long fileBytes) {
-        if (hasDiskFailed || fileBytes == FullSyncLoadMode.UNKNOWN) {
-            return false;
-        }
-        MemberFiles files = new MemberFiles(env.settings(), disk);
-        try {
-            return disk.await(() -> files.hasSpaceFor(fileBytes) && !files.isInMemory());
-        } catch (IOException _) {
-            return false;
-        }
+        return !hasDiskFailed && fileBytes != FullSyncLoadMode.UNKNOWN && fileBytes < displaced.spareBytes();
     }
 
+    /// The files count as the best copy until the disk thread has found that they hold no data.
     private void dataDropped() {
-        if (!dataset.state().hasUnloadedFiles()
-                && membership.lastPosition().filter(this::hasFiles).isPresent()) {
+        Optional<DataPosition> dropped = membership.lastPosition();
+        if (dropped.isPresent() && !dataset.state().hasUnloadedFiles()) {
             dataset.state().memberDataLeftOnDisk();
+            MemberFiles files = new MemberFiles(env.settings(), disk);
+            disk.inBackground(() -> mayHaveData(files, dropped.get()), mayHaveData -> {
+                if (!mayHaveData && dropped.equals(membership.lastPosition())) {
+                    dataset.state().memberFilesFoundEmpty();
+                }
+            });
         }
         membership.onDataDiscarded();
     }
 
-    /// Files that cannot be read just now may still be the best copy.
-    private boolean hasFiles(DataPosition inMemory) {
-        MemberFiles files = new MemberFiles(env.settings(), disk);
+    /// Runs on the disk thread.
+    private static boolean mayHaveData(MemberFiles files, DataPosition inMemory) {
         try {
-            return disk.await(() -> files.position(inMemory)).isPresent();
-        } catch (IOException _) {
+            return files.position(inMemory).isPresent();
+        } catch (IOException unreadable) {
             return true;
         }
     }

@@ -198,7 +198,10 @@ public final class SnapshotScheduler implements EventLoopTask {
 
     /// Whether an automatic snapshot may start now.
     public boolean mayBegin(long nowNanos) {
-        return running == null && nowNanos - backoffUntilNanos >= 0 && !awaitsMemory(nowNanos);
+        return running == null
+                && !dataset.state().isKeepingFiles()
+                && nowNanos - backoffUntilNanos >= 0
+                && !awaitsMemory(nowNanos);
     }
 
     /// Whether save points and rewrites of a grown AOF must wait, because a backup is about to need a snapshot.
@@ -274,6 +277,10 @@ public final class SnapshotScheduler implements EventLoopTask {
     }
 
     private Running job(KeyWriter writer, SnapshotTarget target, List<Listener> listeners) {
+        // Only a job that cannot be postponed, such as a client's save or the one at shutdown, begins in this state.
+        if (dataset.state().isKeepingFiles() && !disk.awaitQueued()) {
+            env.log().warning("The disk is too slow to keep the old snapshot or AOF before it is replaced");
+        }
         stats.snapshotJobs++;
         long budgetBytes = budget.getAsLong();
         throttle.snapshotBegan(env.clock().nanos());

@@ -8,12 +8,17 @@ package io.redisreplicaset.datanode.engine.state;
 /// - Any node replies -LOADING from [#beginLoading] until [#endLoading].
 /// - A node in a replica set replies -LOADING from [#memberDataDiscarded] until [#fullSyncCompleted] or
 ///   [#memberPromoted].
+/// - Such a node casts no vote while only its files have the data: from [#memberDataLeftOnDisk] until
+///   [#fullSyncCompleted] or [#memberFilesFoundEmpty].
+/// - After a full sync that may lack its writes, it replaces no file from [#beginKeepingFiles] until
+///   [#endKeepingFiles].
 /// - A standalone node keeps serving, but protects its files from [#standaloneDataDiscarded] until [#fullSyncCompleted]
 ///   or [#allowOverwritingFiles].
 public final class DatasetState {
     private boolean isLoading;
     private boolean awaitsFullSync;
     private boolean hasUnloadedFiles;
+    private int runningKeeps;
     private boolean isOnlyOnDisk;
     private boolean skipsChecksums;
 
@@ -31,6 +36,18 @@ public final class DatasetState {
 
     public void memberDataLeftOnDisk() {
         hasUnloadedFiles = true;
+    }
+
+    public void memberFilesFoundEmpty() {
+        hasUnloadedFiles = false;
+    }
+
+    public void beginKeepingFiles() {
+        runningKeeps++;
+    }
+
+    public void endKeepingFiles() {
+        runningKeeps--;
     }
 
     public void standaloneDataDiscarded() {
@@ -58,9 +75,14 @@ public final class DatasetState {
         return isLoading || awaitsFullSync;
     }
 
-    /// Whether a member has dropped its data for an unfinished full sync, while its snapshot or AOF still has data.
+    /// Whether a member has discarded its data and awaits a full sync, while its snapshot or AOF may still have data.
     public boolean hasUnloadedFiles() {
         return hasUnloadedFiles;
+    }
+
+    /// Whether the disk thread has yet to give a member's old snapshot or AOF a second name.
+    public boolean isKeepingFiles() {
+        return runningKeeps > 0;
     }
 
     /// Whether a failed full sync left a standalone replica empty, so that only its files have the data. They are

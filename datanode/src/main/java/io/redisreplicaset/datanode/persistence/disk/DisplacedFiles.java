@@ -93,6 +93,21 @@ public final class DisplacedFiles {
         }
     }
 
+    /// Whether the copy still shares its data with the current snapshot or AOF, so that deleting it would free nothing.
+    public boolean isLinkedTo(Copy copy, Path snapshot, Path aofDirectory) {
+        return isSameFile(pathOf(copy), snapshot)
+                || DirectoryUsage.list(pathOf(copy))
+                        .anyMatch(part -> isSameFile(part.toPath(), aofDirectory.resolve(part.getName())));
+    }
+
+    private static boolean isSameFile(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException missing) {
+            return false;
+        }
+    }
+
     public void remove(Copy copy) throws IOException {
         delete(pathOf(copy));
     }

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -72,18 +71,14 @@ public final class SnapshotDisk {
         return mainThread;
     }
 
-    /// Blocking disk I/O with a result.
-    public interface Query<T> {
-        T run() throws IOException;
-    }
-
-    /// Runs `query` on the disk thread, and waits for its result.
-    ///
-    /// @throws IOException on a disk error or timeout
-    public <T> T await(Query<T> query) throws IOException {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        disk.await(() -> result.complete(query.run()));
-        return result.join();
+    /// Waits for the tasks that are queued on the disk thread, and returns false on a timeout.
+    public boolean awaitQueued() {
+        try {
+            disk.await(() -> {});
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /// Runs `work` on the disk thread, and then `done` on the main thread.
@@ -97,6 +92,11 @@ public final class SnapshotDisk {
     /// Blocks on disk I/O.
     public boolean exists(Path file) {
         return Files.exists(file);
+    }
+
+    /// Returns 0 if the file is missing. Blocks on disk I/O.
+    public long sizeOf(Path file) {
+        return file.toFile().length();
     }
 
     /// Reads at most the first `maxBytes` of a snapshot, and nothing if it does not exist. Blocks on disk I/O.

@@ -17,11 +17,11 @@ public record DiskSpace(long capacityBytes, long freeBytes, long otherBytes, lon
     /// On a file system that is fuller than that, it takes 1/16 of the rest.
     private static final int CROWDED_DIVISOR = 16;
 
-    /// Whether a snapshot of this size fits once the backlog has yielded. Unfinished snapshots count as part of it.
+    /// The space for new files once the backlog has yielded.
     ///
     /// @param directoryBytes `dir-max-size`; 0 for no limit
-    public boolean fits(long snapshotBytes, long directoryBytes) {
-        return spareBytes(directoryBytes, 0) + savingBytes >= snapshotBytes;
+    public long availableBytes(long directoryBytes) {
+        return spareBytes(directoryBytes, 0);
     }
 
     /// The size above which segments are deleted even if a replica still needs them.

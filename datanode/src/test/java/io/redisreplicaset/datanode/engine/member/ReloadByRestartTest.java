@@ -45,6 +45,19 @@ final class ReloadByRestartTest {
     }
 
     @Test
+    void a_member_that_never_heard_a_master_restarts_once_its_link_has_stayed_down() {
+        MemberUnderTest alone = new MemberUnderTest();
+        alone.engine.clock.advanceMillis(4000);
+        alone.replication.link = new LinkReport("down", 0, "");
+        alone.engine.core.dataset().state().memberDataLeftOnDisk();
+        assertThat(alone.member.mustRestart()).isFalse();
+
+        alone.engine.clock.advanceMillis(4000);
+
+        assertThat(alone.member.mustRestart()).isTrue();
+    }
+
+    @Test
     void it_does_not_restart_after_the_full_sync() {
         node.coordinator().send("REPLICASET FENCE set-1 2 me");
 

@@ -53,15 +53,13 @@ final class DisplacedCopiesTest {
             }
         };
         return new DisplacedCopies(
-                node.core.env(),
-                node.core.dataset().keyspace(),
-                membership,
-                new SnapshotDisk(worker, Runnable::run, 1));
+                node.core.env(), node.core.dataset(), membership, new SnapshotDisk(worker, Runnable::run, 1));
     }
 
     @Test
     void the_next_process_reports_a_kept_aof() {
         start().dataReplaced(REPLACED);
+        worker.run();
         DisplacedCopies next = start();
 
         next.tick(0);
@@ -86,11 +84,32 @@ final class DisplacedCopiesTest {
     }
 
     @Test
-    void a_disk_that_hangs_does_not_fail_the_full_sync() {
+    void a_slow_disk_delays_the_next_save_and_the_copy_is_still_reported() {
+        DisplacedCopies copies = start();
         worker.hangs = true;
 
-        start().dataReplaced(REPLACED);
+        copies.dataReplaced(REPLACED);
+        assertThat(node.core.dataset().state().isKeepingFiles()).isTrue();
 
-        assertThat(node.logged).anyMatch(line -> line.contains("its files cannot be kept"));
+        worker.hangs = false;
+        worker.run();
+        assertThat(node.core.dataset().state().isKeepingFiles()).isFalse();
+        assertThat(copies.list()).containsExactly(KEPT);
+    }
+
+    @Test
+    void a_copy_is_not_deleted_for_space_while_it_shares_its_files_with_the_aof() throws IOException {
+        node.settings.set(Directives.DIR_MAX_BYTES, 1L);
+        DisplacedCopies copies = start();
+        copies.dataReplaced(REPLACED);
+        worker.run();
+        assertThat(copies.list()).containsExactly(KEPT);
+
+        Files.delete(directory.resolve("appendonlydir/base"));
+        Files.delete(directory.resolve("appendonlydir/appendonly.aof.manifest"));
+        copies.tick(SECOND);
+        worker.run();
+
+        assertThat(copies.list()).isEmpty();
     }
 }

@@ -14,7 +14,7 @@ final class FullSyncLoadModeTest {
     private static FullSyncLoadMode loadMode(
             OldData old, long snapshotMegabytes, long usedMegabytes, boolean hasDiskSpace) {
         LoadMemoryBudget budget = new LoadMemoryBudget(usedMegabytes * MEGABYTE, 1000 * MEGABYTE, 1200 * MEGABYTE);
-        return FullSyncLoadMode.of(old, snapshotMegabytes * MEGABYTE, false, budget, () -> hasDiskSpace);
+        return FullSyncLoadMode.of(old, snapshotMegabytes * MEGABYTE, false, budget, hasDiskSpace);
     }
 
     @ParameterizedTest(name = "copy {0} MB, used {1} of 1000 MB (1200 at most): {2}, {3}")
@@ -38,16 +38,16 @@ final class FullSyncLoadModeTest {
     @Test
     void a_snapshot_of_unknown_size_goes_to_disk_first_if_the_old_data_must_be_kept() {
         LoadMemoryBudget budget = new LoadMemoryBudget(1, 1000 * MEGABYTE, 1200 * MEGABYTE);
-        assertThat(FullSyncLoadMode.of(OldData.REQUIRED, FullSyncLoadMode.UNKNOWN, false, budget, () -> true))
+        assertThat(FullSyncLoadMode.of(OldData.REQUIRED, FullSyncLoadMode.UNKNOWN, false, budget, true))
                 .isEqualTo(FullSyncLoadMode.DISK_FIRST);
-        assertThat(FullSyncLoadMode.of(OldData.WORTHLESS, FullSyncLoadMode.UNKNOWN, false, budget, () -> true))
+        assertThat(FullSyncLoadMode.of(OldData.WORTHLESS, FullSyncLoadMode.UNKNOWN, false, budget, true))
                 .isEqualTo(FullSyncLoadMode.FLUSH_FIRST);
     }
 
     @Test
     void after_running_out_of_memory_the_next_snapshot_goes_to_disk_first() {
         LoadMemoryBudget budget = new LoadMemoryBudget(1, 1000 * MEGABYTE, 1200 * MEGABYTE);
-        assertThat(FullSyncLoadMode.of(OldData.REQUIRED, MEGABYTE, true, budget, () -> true))
+        assertThat(FullSyncLoadMode.of(OldData.REQUIRED, MEGABYTE, true, budget, true))
                 .isEqualTo(FullSyncLoadMode.DISK_FIRST);
     }
 }

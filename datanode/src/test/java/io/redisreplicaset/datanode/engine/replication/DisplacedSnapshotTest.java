@@ -65,6 +65,19 @@ final class DisplacedSnapshotTest {
     }
 
     @Test
+    void no_save_begins_by_itself_until_the_old_snapshot_is_kept() throws IOException {
+        byte[] saved = Files.readAllBytes(directory.resolve("dump.rdb"));
+        replica.engine.core.dataset().state().beginKeepingFiles();
+
+        failOverToLagging();
+        assertThat(directory.resolve("dump.rdb")).hasBinaryContent(saved);
+
+        replica.engine.core.dataset().state().endKeepingFiles();
+        replica.advance(1000);
+        assertThat(Files.readAllBytes(directory.resolve("dump.rdb"))).isNotEqualTo(saved);
+    }
+
+    @Test
     void a_full_sync_within_an_epoch_keeps_nothing() throws IOException {
         link.ofReplica().closes();
         master.ask("DEBUG CHANGE-REPL-ID");
@@ -89,6 +102,21 @@ final class DisplacedSnapshotTest {
 
         assertThat(displaced()).isEmpty();
         assertThat(replica.coordinatorCommand("STATUS")).doesNotContain("displaced");
+    }
+
+    @Test
+    void the_next_snapshot_is_estimated_from_the_last_one_and_not_from_memory() throws IOException {
+        lagging.promote(2);
+        lagging.ask("DEBUG POPULATE 2000 compressible 1000");
+        replica.ask("SAVE");
+        links.follow(replica, lagging, 2);
+        replica.advance(2000);
+
+        assertThat(replica.ask("DBSIZE")).isEqualTo(":2001");
+        replica.engine.core.env().settings().set(Directives.DIR_MAX_BYTES, 65L << 20);
+        replica.advance(2000);
+
+        assertThat(displaced()).hasSize(1);
     }
 
     @Test

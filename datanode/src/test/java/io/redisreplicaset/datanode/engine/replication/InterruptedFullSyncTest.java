@@ -75,10 +75,36 @@ final class InterruptedFullSyncTest {
         assertThat(replica.ask("GET kept")).isEqualTo("\"value\"");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {NO_MEMORY, NO_DISK})
-    void a_member_keeps_its_data_if_memory_or_disk_has_space_for_a_second_copy(String limit) {
-        assertKeepsItsData(disconnectedReplica(limit));
+    @Test
+    void a_member_keeps_its_data_if_memory_has_space_for_a_second_copy() {
+        assertKeepsItsData(disconnectedReplica(NO_DISK));
+    }
+
+    @Test
+    void a_member_keeps_its_data_if_the_disk_has_space_for_a_second_copy() {
+        assertKeepsItsData(disconnectedReplica(NO_MEMORY, "dir-max-size 1gb"));
+    }
+
+    @Test
+    void the_file_of_a_full_sync_does_not_get_the_space_of_a_running_save() throws IOException {
+        WiredNode replica = disconnectedReplica(NO_MEMORY, "dir-max-size 74mb");
+        Files.write(directory.resolve("temp-1-1.rdb"), new byte[10 << 20]);
+
+        interruptFullSync(replica);
+
+        assertThat(replica.status("historyEpoch")).isEqualTo("0");
+    }
+
+    @Test
+    void a_member_does_not_vote_without_its_snapshot_after_a_half_applied_transaction() {
+        WiredNode replica = WiredNode.member(directory, "cache-1");
+        Link link = links.follow(replica, master, 1);
+        replica.advance(1000);
+
+        long _ = link.ofReplica().streams("MULTI", "SET key 1", "RENAME missing other", "EXEC");
+
+        assertThat(replica.status("historyEpoch")).isEqualTo("0");
+        assertThat(replica.coordinatorCommand("FENCE set-1 2 me")).startsWith("-LOADING This node restarts");
     }
 
     @Test
@@ -90,9 +116,10 @@ final class InterruptedFullSyncTest {
         assertKeepsItsData(replica);
     }
 
-    @Test
-    void a_member_that_dropped_saved_data_is_not_empty_and_does_not_vote() throws IOException {
-        WiredNode replica = disconnectedReplica(NO_MEMORY, NO_DISK);
+    @ParameterizedTest
+    @ValueSource(strings = {NO_DISK, "dir-max-size 0"})
+    void a_member_that_dropped_saved_data_is_not_empty_and_does_not_vote(String limit) throws IOException {
+        WiredNode replica = disconnectedReplica(NO_MEMORY, limit);
         byte[] saved = Files.readAllBytes(directory.resolve("dump.rdb"));
 
         interruptFullSync(replica);
