@@ -43,6 +43,7 @@ public class Memory implements DataReader, AutoCloseable {
     private boolean isSnapshotRunning;
     private boolean ranOutOfBudget;
     private boolean isRetry;
+    private boolean isExpendable;
 
     /// A sink for the reads of [#prefetch], which the JIT would otherwise eliminate.
     @SuppressWarnings("UnusedVariable")
@@ -492,11 +493,35 @@ public class Memory implements DataReader, AutoCloseable {
         }
         allocator.beginSnapshot();
         isSnapshotRunning = true;
+        isExpendable = false;
         isRetry = ranOutOfBudget;
         ranOutOfBudget = false;
         SnapshotView view = copyOnWrite.begin(budget, unitShift);
         shared.forEachDetached(allocator::excludeFromSnapshot);
         return view;
+    }
+
+    /// Like [#beginSnapshot], for a snapshot that yields to any need for memory. It leaves [#ranOutOfBudget] as it is.
+    public final SnapshotView beginExpendableSnapshot(long budget) {
+        SnapshotView view = beginSnapshot(budget);
+        ranOutOfBudget = isRetry;
+        isRetry = false;
+        isExpendable = true;
+        return view;
+    }
+
+    public final boolean hasExpendableSnapshot() {
+        return isSnapshotRunning && isExpendable;
+    }
+
+    /// Ends the running snapshot if it is expendable, and returns whether it did. That helps even if the snapshot holds
+    /// no memory, because it blocks lazy free and defragmentation.
+    public final boolean endExpendableSnapshot() {
+        boolean ends = hasExpendableSnapshot();
+        if (ends) {
+            endSnapshot();
+        }
+        return ends;
     }
 
     /// Ends the running snapshot, whether its view was read to the end or not.
@@ -511,14 +536,14 @@ public class Memory implements DataReader, AutoCloseable {
     /// Ends the running snapshot for lack of memory.
     public final void abortSnapshot() {
         endSnapshot();
-        ranOutOfBudget = true;
+        ranOutOfBudget |= !isExpendable;
     }
 
     public final boolean hasSnapshot() {
         return isSnapshotRunning;
     }
 
-    /// Whether the last snapshot ended because it would have held more than its budget.
+    /// Whether the last snapshot that was not expendable ended because it would have held more than its budget.
     public final boolean ranOutOfBudget() {
         return ranOutOfBudget;
     }

@@ -83,6 +83,22 @@ final class SnapshotTest {
     }
 
     @Test
+    void an_expendable_snapshot_does_not_change_whether_the_next_one_is_a_retry() {
+        try (Memory memory = Memory.reserve(Memory.DEFAULT_CAPACITY)) {
+            memory.beginExpendableSnapshot(BUDGET);
+            memory.abortSnapshot();
+            memory.beginSnapshot(BUDGET);
+            assertThat(memory.isSnapshotRetry()).isFalse();
+
+            memory.abortSnapshot();
+            memory.beginExpendableSnapshot(BUDGET);
+            memory.endSnapshot();
+            memory.beginSnapshot(BUDGET);
+            assertThat(memory.isSnapshotRetry()).isTrue();
+        }
+    }
+
+    @Test
     void an_allocation_aborts_the_snapshot_when_memory_is_full() {
         try (Memory memory = new Memory(new AddressSpace(16 << 20, Reservation::of))) {
             int old = memory.allocate(10 << 20);

@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine.limits;
 
 import io.redisreplicaset.datanode.keyspace.Keyspace;
+import io.redisreplicaset.datanode.memory.Memory;
 import java.util.function.BooleanSupplier;
 
 /// The space below `maxmemory` that waiting writes need. Most writes run first, and keys are evicted afterwards. A
@@ -35,26 +36,30 @@ public final class EvictionDemand {
     }
 
     /// Returns the condition under which a large argument must wait before it is received. It also waits for
-    /// defragmentation, because it cannot use the fragmented memory that evicted keys leave.
+    /// defragmentation, because it cannot use the fragmented memory that evicted keys leave. A snapshot blocks
+    /// that, so an expendable one is ended.
     BooleanSupplier forUpload(int length, Storage storage) {
         long freeBytes = storage == Storage.COPIED ? 2L * length : length;
         // A stored element must leave memory for a copy: see MemoryBudget.bytesBesideElement.
         long bytes = Math.max(length, freeBytes + use.maxBytes() - use.budget().loadBytes() + marginBytes());
+        Memory memory = keyspace.memory();
         return new BooleanSupplier() {
             private boolean hasEvicted;
             private boolean defragments;
 
             @Override
             public boolean getAsBoolean() {
-                if (storage == Storage.NONE || keyspace.memory().hasSnapshot()) {
+                if (storage == Storage.NONE || (memory.hasSnapshot() && !memory.hasExpendableSnapshot())) {
                     return false;
                 }
                 if (holds(bytes, freeBytes)) {
+                    memory.endExpendableSnapshot();
                     hasEvicted = true;
                     return true;
                 }
                 if (hasEvicted && !defragments && !isFree(freeBytes)) {
                     defragments = true;
+                    memory.endExpendableSnapshot();
                     keyspace.beginCompaction(true);
                 }
                 return defragments && keyspace.isCompacting() && !isFree(freeBytes);

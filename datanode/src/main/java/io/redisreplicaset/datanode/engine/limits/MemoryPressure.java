@@ -10,7 +10,8 @@ import java.util.function.BooleanSupplier;
 /// Keeps the process within its [MemoryBudget]. Large allocations are checked in advance, and total use is measured
 /// every millisecond. When memory runs short, these steps run in order until enough is free:
 ///
-/// 1. Free deleted values and run a GC. Meanwhile the [WriteThrottle] delays writes.
+/// 1. Free deleted values and run a GC. Meanwhile the [WriteThrottle] delays writes. If that is not enough, end an
+///    expendable snapshot.
 /// 2. Disconnect the clients with large buffers, and slow readers beyond the allowance of the [SocketBudget].
 /// 3. Abort the running snapshot, which is retried later.
 /// 4. Disconnect the replicas that are furthest behind.
@@ -242,7 +243,9 @@ public final class MemoryPressure {
         if (isForced) {
             nextForcedNanos = clock.nanos() + FORCED_PAUSE_NANOS;
         }
-        return reclaim(wanted, isForced) || (!yieldsToSnapshot && endSnapshotFor(wanted));
+        return reclaim(wanted, isForced)
+                || repeat(memory::endExpendableSnapshot, wanted)
+                || (!yieldsToSnapshot && endSnapshotFor(wanted));
     }
 
     /// Defragments synchronously if memory is low, because replicated commands cannot wait for background
@@ -270,6 +273,7 @@ public final class MemoryPressure {
     /// @param toleratedBytes a shortage that is worth closing only slow readers and large clients
     private boolean recover(long bytes, long toleratedBytes, boolean isInCommand) {
         return reclaim(bytes, bytes > use.budget().marginBytes())
+                || repeat(memory::endExpendableSnapshot, bytes)
                 || repeat(sockets::closeSlowReaders, bytes)
                 || repeat(() -> closeLargest(bytes - use.freeBytes(), LARGE_CLIENT_BYTES, isInCommand), bytes)
                 || use.freeBytes() >= bytes - toleratedBytes

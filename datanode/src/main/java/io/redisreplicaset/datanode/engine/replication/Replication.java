@@ -131,7 +131,7 @@ public final class Replication
         this.snapshots = new ReplicaSnapshots(
                 env, diagnostics.stats(), dataset.functions(), lineage, roster, ports.snapshotScheduler(), this);
         this.cron = new ReplicationCron(env, writePath.stream(), this, ports.membership(), lineage, roster, snapshots);
-        this.verify = new VerifyCommand(dataset, writePath.stream(), ports.snapshotScheduler());
+        this.verify = new VerifyCommand(dataset, writePath.stream(), ports.snapshotScheduler(), env.clock());
         writePath.propagation().closedWhile(() -> !producesStream());
     }
 

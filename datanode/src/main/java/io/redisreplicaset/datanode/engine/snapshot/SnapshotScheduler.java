@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -110,6 +111,7 @@ public final class SnapshotScheduler implements EventLoopTask {
     private long backoffUntilNanos;
     private long lastHeldBytes;
     private boolean isReserved;
+    private BooleanSupplier isReservedForDigest = () -> false;
     private long waitStartNanos;
 
     /// The state of the running snapshot job.
@@ -136,7 +138,8 @@ public final class SnapshotScheduler implements EventLoopTask {
                 SnapshotStallDetector stallDetector,
                 long keys,
                 long dataBytes,
-                long budgetBytes) {
+                long budgetBytes,
+                boolean isExpendable) {
             this.job = job;
             this.target = target;
             this.listeners = new ArrayList<>(listeners);
@@ -144,7 +147,7 @@ public final class SnapshotScheduler implements EventLoopTask {
             this.keys = keys;
             this.dataBytes = dataBytes;
             this.budgetBytes = budgetBytes;
-            this.isExpendable = listeners.stream().anyMatch(Listener::isExpendable);
+            this.isExpendable = isExpendable;
         }
 
         /// Estimates the saved fraction of the data. The key count stalls within a huge collection, and the byte count
@@ -209,9 +212,13 @@ public final class SnapshotScheduler implements EventLoopTask {
         return isIdle() && nowNanos - backoffUntilNanos >= 0 && !awaitsMemory(nowNanos);
     }
 
-    /// Whether save points and rewrites of a grown AOF must wait, because a backup is about to need a snapshot.
+    /// Whether save points and rewrites of a grown AOF must wait, because a backup or a digest needs the snapshot.
     public boolean isReserved() {
-        return isReserved;
+        return isReserved || isReservedForDigest.getAsBoolean();
+    }
+
+    public void reserveForDigestWhile(BooleanSupplier condition) {
+        isReservedForDigest = condition;
     }
 
     public void setReserved(boolean enabled) {
@@ -293,14 +300,16 @@ public final class SnapshotScheduler implements EventLoopTask {
         stats.snapshotJobs++;
         long budgetBytes = budget.getAsLong();
         throttle.snapshotBegan(env.clock().nanos());
-        KeyspaceReader keyspace = new KeyspaceReader(memory.beginSnapshot(budgetBytes));
+        boolean isExpendable = listeners.stream().anyMatch(Listener::isExpendable);
+        KeyspaceReader keyspace = new KeyspaceReader(
+                isExpendable ? memory.beginExpendableSnapshot(budgetBytes) : memory.beginSnapshot(budgetBytes));
         SnapshotJob job = new SnapshotJob(keyspace, writer, target, worker, () -> mainThread.execute(this::pollJob));
         SnapshotStallDetector stallDetector =
                 new SnapshotStallDetector(env.clock().nanos());
         Running begun = new Running(
-                job, target, listeners, stallDetector, dataset.keyspace().size(), memory.usedBytes(), budgetBytes);
+                job, target, listeners, stallDetector, dataset.keyspace().size(), memory.usedBytes(), budgetBytes, isExpendable);
         running = begun;
-        if (begun.isExpendable) {
+        if (isExpendable) {
             throttle.ignoreSnapshot();
         }
         job.keyDelay(keyDelayNanos());
@@ -519,7 +528,7 @@ public final class SnapshotScheduler implements EventLoopTask {
 
     private void updateHeldBytes(Running present) {
         present.heldBytes =
-                memory.ranOutOfBudget() ? present.budgetBytes : Math.max(present.heldBytes, memory.heldBySnapshot());
+                memory.ranOutOfBudget() && !present.isExpendable ? present.budgetBytes : Math.max(present.heldBytes, memory.heldBySnapshot());
     }
 
     // ---- Reporting snapshot progress for INFO

@@ -41,6 +41,10 @@ final class DigestJob implements SnapshotScheduler.Listener {
         return state instanceof State.Waiting;
     }
 
+    boolean hasEnded() {
+        return state instanceof State.Done || state instanceof State.Failed;
+    }
+
     /// Takes the snapshot, which cannot wait: the next write changes the data. Call it between two commands.
     void start(Dataset dataset) {
         if (!scheduler.isIdle()) {
@@ -54,7 +58,7 @@ final class DigestJob implements SnapshotScheduler.Listener {
 
     /// Has no effect on a job that has ended.
     void cancel(String reason) {
-        if (isWaiting() || state instanceof State.Running) {
+        if (!hasEnded()) {
             scheduler.leave(this);
             state = new State.Failed(reason);
         }

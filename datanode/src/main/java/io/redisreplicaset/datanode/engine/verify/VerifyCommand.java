@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.verify;
 
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
@@ -21,17 +22,30 @@ public final class VerifyCommand {
     private static final int RECORD_ID = 4;
     private static final int MAX_ID_BYTES = 64;
 
+    /// The longest that save points and automatic AOF rewrites wait for a digest, which they would cancel.
+    private static final long MAX_SAVE_DELAY_NANOS = 300_000_000_000L;
+
     private final Dataset dataset;
     private final ReplicationStream stream;
     private final SnapshotScheduler scheduler;
+    private final Clock clock;
 
     /// Only the latest verification is kept.
     private Optional<DigestJob> latest = Optional.empty();
 
-    public VerifyCommand(Dataset dataset, ReplicationStream stream, SnapshotScheduler scheduler) {
+    private long saveDelayStartNanos;
+
+    public VerifyCommand(Dataset dataset, ReplicationStream stream, SnapshotScheduler scheduler, Clock clock) {
         this.dataset = dataset;
         this.stream = stream;
         this.scheduler = scheduler;
+        this.clock = clock;
+        scheduler.reserveForDigestWhile(this::delaysSaves);
+    }
+
+    private boolean delaysSaves() {
+        return latest.filter(job -> !job.hasEnded()).isPresent()
+                && clock.nanos() - saveDelayStartNanos < MAX_SAVE_DELAY_NANOS;
     }
 
     /// Runs the command, and replies with the state of the verification.
@@ -59,6 +73,10 @@ public final class VerifyCommand {
 
     private void prepare(String id) {
         if (job(id).isEmpty()) {
+            // A verification that replaces an unfinished one inherits its delay, so that the limit holds.
+            if (!delaysSaves()) {
+                saveDelayStartNanos = clock.nanos();
+            }
             cancel("a later verification replaced it");
             latest = Optional.of(new DigestJob(id, scheduler));
         }

@@ -87,6 +87,47 @@ final class MemoryPressureTest {
     }
 
     @Test
+    void an_expendable_snapshot_ends_before_any_client_is_evicted() {
+        int piece = memory.allocate(10 * MIB);
+        memory.beginExpendableSnapshot(50L * MIB);
+        memory.free(piece);
+        large.connection.pendingBytes = 10 * MIB;
+        liveBytes = 80 * MIB;
+
+        node.advanceTime(1);
+
+        assertThat(memory.hasSnapshot()).isFalse();
+        assertThat(large.isDisconnected()).isFalse();
+    }
+
+    @Test
+    void an_expendable_snapshot_that_blocks_lazy_free_ends_so_that_a_write_succeeds() {
+        for (int i = 0; i < 3000; i++) {
+            writer.send("HSET big " + i + " " + "x".repeat(8000));
+        }
+        memory.beginExpendableSnapshot(50L * MIB);
+        writer.send("UNLINK big");
+        liveBytes = 60 * MIB;
+        node.core.memoryLimits().use().measure();
+
+        assertThat(writer.send("SETRANGE key " + 20 * MIB + " x")).isEqualTo(":" + (20 * MIB + 1));
+        assertThat(memory.hasSnapshot()).isFalse();
+    }
+
+    @Test
+    void an_expendable_snapshot_ends_so_that_keys_are_evicted_for_an_upload() {
+        writer.send("CONFIG SET maxmemory-policy allkeys-lru maxmemory 60mb");
+        for (int i = 0; i < 55; i++) {
+            writer.send("SETRANGE key" + i + " 1000000 x");
+        }
+        memory.beginExpendableSnapshot(50L * MIB);
+
+        assertThat(node.sessions.uploads().pauses(writer.client(), 30 * MIB, Storage.COPIED))
+                .isTrue();
+        assertThat(memory.hasSnapshot()).isFalse();
+    }
+
+    @Test
     void a_client_is_evicted_to_make_room_for_replication_but_not_for_the_request_of_another_client() {
         liveBytes = 60 * MIB;
         large.connection.inputBytes = 24 * MIB;

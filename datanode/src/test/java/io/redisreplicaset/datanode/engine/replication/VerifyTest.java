@@ -226,6 +226,36 @@ final class VerifyTest {
         assertThat(directory.resolve("cache-0/dump.rdb")).exists();
     }
 
+    private void prepareWhileASavePointBecomesDue() {
+        prepare();
+        master.ask("CONFIG", "SET", "save", "1 1");
+        writeData();
+        master.advance(3000);
+        assertThat(directory.resolve("cache-0/dump.rdb")).doesNotExist();
+    }
+
+    @Test
+    void a_save_point_waits_for_the_digest() {
+        prepareWhileASavePointBecomesDue();
+
+        verify(master, "BEGIN");
+        master.advance(1000);
+
+        assertThat(result(master, "state")).isEqualTo("done");
+        assertThat(directory.resolve("cache-0/dump.rdb")).exists();
+    }
+
+    @Test
+    void abandoned_verifications_delay_a_save_point_by_at_most_five_minutes() {
+        prepareWhileASavePointBecomesDue();
+
+        master.advance(200_000);
+        prepare();
+        master.advance(100_000);
+
+        assertThat(directory.resolve("cache-0/dump.rdb")).exists();
+    }
+
     @Test
     void a_running_save_is_not_disturbed() {
         prepare();
