@@ -60,7 +60,7 @@ final class StatusSteps {
         parts.archive.reconcile(
                 set, before.getStatus(), before.getStatus().rootEpoch() > 0 ? List.of(before) : List.of());
         parts.obstacles
-                .source("scheduling verifications")
+                .source("verifying the replicas")
                 .record(parts.verify.reconcile(set, before.getStatus(), view));
         parts.status.report(set, step.phase(), stored -> describe(set, view, step, stored));
         RedisReplicaSetStatus after = parts.status.stored().getStatus();

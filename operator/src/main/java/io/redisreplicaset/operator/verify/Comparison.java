@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Compares the digests of one verification, and decides which members are mismatched.
 ///
-/// The *reference* is the data of a majority of the compared members. Without a majority, as in a pair, it is the
-/// master's, which clients have seen, unless the master is known to be mismatched. A member that differs from the
-/// reference is mismatched, and stays so until it matches a member that is not, or all members are equal.
+/// The *reference* is the data of a member that is not [suspect][#isSuspect], if there is one. Among those it is the
+/// data of a majority of the compared members, or else the master's, which clients have seen. A member that differs
+/// from the reference is mismatched, and stays so until it matches one that is not suspect, or all members are equal.
 public final class Comparison {
     private final Measurement.Taken taken;
     private final List<VoterStatus> known;
@@ -85,7 +85,9 @@ public final class Comparison {
             result = VerificationResult.MISMATCH;
             sentences.add("The data of " + String.join(", ", differing) + " differs from that of "
                     + String.join(", ", agreeing) + at);
-            if (!isMajority(reference)) {
+            if (differing.stream().map(this::data).anyMatch(this::isMajority)) {
+                sentences.add("The majority does not count, because it has the data of a mismatched data node");
+            } else if (!isMajority(reference)) {
                 sentences.add("No majority agrees, so either side may be wrong");
             }
         } else if (!otherExpiries.isEmpty()) {
@@ -100,8 +102,8 @@ public final class Comparison {
     }
 
     private String reference() {
-        Comparator<String> trustedFirst = Comparator.comparing((String name) -> !isMajority(data(name)))
-                .thenComparing(this::isKnownMismatched)
+        Comparator<String> trustedFirst = Comparator.comparing(this::isSuspect)
+                .thenComparing(name -> !isMajority(data(name)))
                 .thenComparing(name -> !name.equals(taken.master()));
         return data(compared.keySet().stream().min(trustedFirst).orElseThrow());
     }
@@ -112,13 +114,18 @@ public final class Comparison {
 
     private List<VoterStatus> mismatched(List<String> agreeing, List<String> differing) {
         boolean isConfirmed = agreeing.size() == taken.digests().size()
-                || agreeing.stream().anyMatch(name -> !isKnownMismatched(name));
+                || agreeing.stream().anyMatch(name -> !isSuspect(name));
         Stream<VoterStatus> standing = known.stream()
                 .filter(node -> !differing.contains(node.name()))
                 .filter(node -> !(isConfirmed && agreeing.contains(node.name())));
         return Stream.concat(standing, differing.stream().map(this::disk))
                 .sorted(Comparator.comparing(VoterStatus::name))
                 .toList();
+    }
+
+    /// Whether the member is known to be mismatched, or may have copied a mismatched master in a full sync.
+    private boolean isSuspect(String name) {
+        return isKnownMismatched(name) || (isKnownMismatched(taken.master()) && data(name).equals(ofMaster.data()));
     }
 
     private boolean isKnownMismatched(String name) {

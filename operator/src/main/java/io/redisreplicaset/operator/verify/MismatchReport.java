@@ -20,12 +20,12 @@ public final class MismatchReport {
     private MismatchReport() {}
 
     /// Returns the status with this record and its condition. A member that has another disk or was scaled away is no
-    /// longer mismatched.
+    /// longer mismatched, nor is the only member that remains.
     public static RedisReplicaSetStatus describe(
             RedisReplicaSetStatus status, VerificationStatus record, ClusterView view) {
         RedisReplicaSetStatus next = status.toBuilder()
                 .verification(record.withMismatched(record.mismatched().stream()
-                        .filter(node -> exists(node, view))
+                        .filter(node -> exists(node, view) && !hasOneMember(view))
                         .toList()))
                 .build();
         Optional<String> advice = advice(next);
@@ -53,6 +53,22 @@ public final class MismatchReport {
         return !view.isGone(new Voter(node.nodeId(), node.name()))
                 && (view.intent().wants(node.name())
                         || view.observed().node(node.name()).isPresent());
+    }
+
+    private static boolean hasOneMember(ClusterView view) {
+        return view.intent().replicas() == 1
+                && view.observed().nodes().stream().allMatch(node -> view.intent().wants(node.name()));
+    }
+
+    /// Why the master cannot be scaled away, if only mismatched members would remain.
+    public static Optional<String> blockedScaleDown(RedisReplicaSetStatus status, ClusterView view) {
+        return view.record()
+                .master()
+                .map(master -> master.node().name())
+                .filter(master -> !view.intent().wants(master)
+                        && mismatchedNodes(status).containsAll(view.intent().names()))
+                .map(master -> "The scale-down cannot remove the master " + master + ", because only mismatched data"
+                        + " nodes would remain. Raise spec.replicas again, and follow the condition DataMismatch");
     }
 
     /// The reason of the Event for a result; null stands for one of a later release.

@@ -4,6 +4,8 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.VerificationSpec;
 import io.redisreplicaset.operator.api.VerificationStatus;
 import io.redisreplicaset.operator.backup.Schedule;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 /// @param times empty without a valid cron expression
 public record VerifySchedule(Optional<String> cron, Optional<Schedule> times) {
     public static final VerifySchedule NONE = new VerifySchedule(Optional.empty(), Optional.empty());
+
+    /// The longest that a scheduled verification waits for replicas that are starting or syncing.
+    private static final Duration MAX_REPLICA_WAIT = Duration.ofMinutes(10);
 
     /// Returns the schedule of `spec`. An unchanged one is not parsed again, which costs more than an idle reconcile.
     public VerifySchedule updated(@Nullable VerificationSpec spec) {
@@ -26,6 +31,22 @@ public record VerifySchedule(Optional<String> cron, Optional<Schedule> times) {
                         last == null ? Instant.parse(set.getMetadata().getCreationTimestamp()) : last.finishedAt()))
                 .filter(due -> !due.isAfter(now))
                 .isPresent();
+    }
+
+    /// Whether a verification is due and should start now. It waits for a master, and for a limited time for the
+    /// replicas. The limit also counts from the master's start, because after hibernation the due time is long past.
+    public boolean startsNow(RedisReplicaSet set, @Nullable VerificationStatus last, ClusterView view, Instant now) {
+        if (!isDue(set, last, now) || view.servingMaster().isEmpty() || view.record().attempt().isPresent()) {
+            return false;
+        }
+        boolean areSynced = view.intent().names().stream()
+                .filter(name -> !view.record().isMaster(name))
+                .allMatch(name -> view.fresh(name).filter(view::isSynced).isPresent());
+        return areSynced
+                || (isDue(set, last, now.minus(MAX_REPLICA_WAIT))
+                        && view.observed().nodes().stream()
+                                .filter(node -> view.record().isMaster(node.name()))
+                                .anyMatch(master -> view.hasBeenReady(master, MAX_REPLICA_WAIT)));
     }
 
     public Optional<String> problem() {

@@ -35,6 +35,9 @@ final class DigestCollectorTest implements DigestCollector.Io {
         if (letter == 'O') {
             return new RespReply.Failure("ERR unknown subcommand 'VERIFY'. Try REPLICASET HELP.");
         }
+        if (letter == 'P' && step.equals("BEGIN")) {
+            return new RespReply.Failure("NOTMASTER This node takes no writes");
+        }
         if (!step.equals("RESULT")) {
             return state("waiting", "");
         }
@@ -74,11 +77,12 @@ final class DigestCollectorTest implements DigestCollector.Io {
             Xaa         | 1 | INCONCLUSIVE | the master cache-0 has no digest: it stopped answering
             aaW         | 1 | INCONCLUSIVE | it did not reach the master's offset within 60 s
             Saa aSa aaa | 3 | EQUAL        | the same
+            Paa aaa     | 2 | EQUAL        | the same
             aaS         | 5 | INCONCLUSIVE | cache-2 was not compared: a save began
             abS aSa     | 5 | MISMATCH     | cache-1 differs
             abS abb     | 2 | MISMATCH     | cache-0 differs
             """)
-    void only_a_member_whose_snapshot_was_taken_away_causes_another_attempt(
+    void only_a_transient_failure_causes_another_attempt(
             String script, int attemptCount, VerificationResult result, String message) throws InterruptedException {
         attempts = List.of(script.split(" ", -1));
 

@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.api.VerificationResult;
 import io.redisreplicaset.operator.api.VerificationStatus;
 import io.redisreplicaset.operator.api.VoterStatus;
 import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -63,6 +64,9 @@ final class ComparisonTest {
             aab a?a   | INCONCLUSIVE | []                 | not compared
             abb a??   | INCONCLUSIVE | [cache-0]          | not compared
             abb ab?   | MISMATCH     | [cache-0]          | cache-0 differs
+            abb aab   | MISMATCH     | [cache-0, cache-1] | The majority does not count
+            abb aa?   | INCONCLUSIVE | [cache-0]          | not compared
+            abc abb   | MISMATCH     | [cache-1, cache-2] | The majority does not count
             abb aaa   | EQUAL        | []                 | the same
             """)
     void each_verification_updates_the_mismatched_members(
@@ -102,6 +106,31 @@ final class ComparisonTest {
         assertThat(condition(record, SetFixture.running(3).with(2, node -> node.disk = "f".repeat(40)))
                         .reason())
                 .isEqualTo("MismatchedNodesReplaced");
+    }
+
+    @Test
+    void the_only_member_that_remains_is_not_mismatched() {
+        VerificationStatus record = verified(null, "abb");
+        SetFixture shrinking = SetFixture.running(3);
+        shrinking.replicas = 1;
+
+        assertThat(condition(record, shrinking).holds()).isTrue();
+        assertThat(condition(record, SetFixture.running(1)).holds()).isFalse();
+    }
+
+    @Test
+    void a_scale_down_that_would_leave_only_mismatched_members_is_reported() {
+        RedisReplicaSetStatus status = RedisReplicaSetStatus.empty().toBuilder()
+                .verification(verified(null, "abb"))
+                .build();
+        SetFixture set = SetFixture.running(3);
+        set.record(record -> record.withMaster(new MasterRecord(set.voter(2), 2), 1));
+
+        set.replicas = 2;
+        assertThat(MismatchReport.blockedScaleDown(status, set.view())).isEmpty();
+        set.replicas = 1;
+        assertThat(MismatchReport.blockedScaleDown(status, set.view()).orElseThrow())
+                .contains("cannot remove the master cache-2");
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.VerificationSpec;
 import io.redisreplicaset.operator.api.VerificationStatus;
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,23 @@ final class VerifyScheduleTest {
         assertThat(daily.isDue(set, last, finished.plusSeconds(1))).isFalse();
         assertThat(daily.isDue(set, last, Instant.parse("2026-05-10T04:00:00Z")))
                 .isTrue();
+    }
+
+    private boolean startsAfter(long seconds, SetFixture members) {
+        return daily.startsNow(
+                set, null, members.view(), Instant.parse("2026-05-02T04:00:00Z").plusSeconds(seconds));
+    }
+
+    @Test
+    void a_due_verification_waits_ten_minutes_for_a_replica() {
+        SetFixture syncing = SetFixture.running(3).with(2, node -> node.synced = false);
+
+        assertThat(startsAfter(0, SetFixture.running(3))).isTrue();
+        assertThat(startsAfter(3600, syncing)).as("the master has just started").isFalse();
+
+        syncing.with(0, node -> node.readySince = Optional.of(SetFixture.NOW.minusSeconds(600)));
+        assertThat(startsAfter(599, syncing)).isFalse();
+        assertThat(startsAfter(600, syncing)).isTrue();
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.redisreplicaset.operator.verify.VerifySchedule;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Verifies a set when its annotation or `spec.verification.schedule` asks for it, and puts the result in the status.
@@ -58,24 +59,17 @@ public final class VerifyCommand {
 
     /// Starts a verification that is due, or evaluates the one that has ended.
     ///
-    /// @return an obstacle if the schedule is invalid
+    /// @return obstacles: an invalid schedule, or a scale-down that a mismatch blocks
     public List<Obstacle> reconcile(RedisReplicaSet set, RedisReplicaSetStatus stored, ClusterView view) {
         schedule = schedule.updated(set.getSpec().verification());
         Job present = job;
         Optional<String> request = VerifyRequest.pending(set, stored);
         if (present != null) {
             evaluate(present, stored, view);
-        } else if (request.isPresent() || isScheduled(set, stored, view)) {
+        } else if (request.isPresent() || schedule.startsNow(set, stored.verification(), view, env.wallClock().instant())) {
             begin(new Job(request, view.record().masterEpoch()), view);
         }
-        return schedule.problem().map(Obstacle::other).stream().toList();
-    }
-
-    /// A scheduled verification waits for a master.
-    private boolean isScheduled(RedisReplicaSet set, RedisReplicaSetStatus stored, ClusterView view) {
-        return view.servingMaster().isPresent()
-                && view.record().attempt().isEmpty()
-                && schedule.isDue(set, stored.verification(), env.wallClock().instant());
+        return Stream.of(schedule.problem(), MismatchReport.blockedScaleDown(stored, view)).flatMap(Optional::stream).map(Obstacle::other).toList();
     }
 
     private void begin(Job fresh, ClusterView view) {
