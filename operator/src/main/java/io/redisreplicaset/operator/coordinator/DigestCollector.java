@@ -178,6 +178,8 @@ public final class DigestCollector {
     private static Missing refusal(String error) {
         return error.startsWith("ERR unknown subcommand")
                 ? Missing.lasting("its release cannot compute digests. Update its image to one after 0.4.0")
-                : new Missing(error, error.startsWith("BUSY") || error.startsWith("LOADING") || error.startsWith("NOTMASTER"));
+                : new Missing(
+                        error,
+                        error.startsWith("BUSY") || error.startsWith("LOADING") || error.startsWith("NOTMASTER"));
     }
 }

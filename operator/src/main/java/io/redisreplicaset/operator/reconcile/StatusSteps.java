@@ -59,9 +59,7 @@ final class StatusSteps {
         parts.placement.reconcile(set, view, step.maintenancePhase(view));
         parts.archive.reconcile(
                 set, before.getStatus(), before.getStatus().rootEpoch() > 0 ? List.of(before) : List.of());
-        parts.obstacles
-                .source("verifying the replicas")
-                .record(parts.verify.reconcile(set, before.getStatus(), view));
+        parts.obstacles.source("verifying the replicas").record(parts.verify.reconcile(set, before.getStatus(), view));
         parts.status.report(set, step.phase(), stored -> describe(set, view, step, stored));
         RedisReplicaSetStatus after = parts.status.stored().getStatus();
         parts.verify.finishIfStored(set, after);

@@ -113,8 +113,8 @@ public final class Comparison {
     }
 
     private List<VoterStatus> mismatched(List<String> agreeing, List<String> differing) {
-        boolean isConfirmed = agreeing.size() == taken.digests().size()
-                || agreeing.stream().anyMatch(name -> !isSuspect(name));
+        boolean isConfirmed =
+                agreeing.size() == taken.digests().size() || agreeing.stream().anyMatch(name -> !isSuspect(name));
         Stream<VoterStatus> standing = known.stream()
                 .filter(node -> !differing.contains(node.name()))
                 .filter(node -> !(isConfirmed && agreeing.contains(node.name())));
@@ -125,7 +125,8 @@ public final class Comparison {
 
     /// Whether the member is known to be mismatched, or may have copied a mismatched master in a full sync.
     private boolean isSuspect(String name) {
-        return isKnownMismatched(name) || (isKnownMismatched(taken.master()) && data(name).equals(ofMaster.data()));
+        return isKnownMismatched(name)
+                || (isKnownMismatched(taken.master()) && data(name).equals(ofMaster.data()));
     }
 
     private boolean isKnownMismatched(String name) {

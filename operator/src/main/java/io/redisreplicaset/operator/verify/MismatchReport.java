@@ -57,7 +57,8 @@ public final class MismatchReport {
 
     private static boolean hasOneMember(ClusterView view) {
         return view.intent().replicas() == 1
-                && view.observed().nodes().stream().allMatch(node -> view.intent().wants(node.name()));
+                && view.observed().nodes().stream()
+                        .allMatch(node -> view.intent().wants(node.name()));
     }
 
     /// Why the master cannot be scaled away, if only mismatched members would remain.

@@ -34,9 +34,11 @@ public record VerifySchedule(Optional<String> cron, Optional<Schedule> times) {
     }
 
     /// Whether a verification is due and should start now. It waits for a master, and for a limited time for the
-    /// replicas. The limit also counts from the master's start, because after hibernation the due time is long past.
+    /// replicas. The limit also counts from the master's start, since hibernation can outlast it.
     public boolean startsNow(RedisReplicaSet set, @Nullable VerificationStatus last, ClusterView view, Instant now) {
-        if (!isDue(set, last, now) || view.servingMaster().isEmpty() || view.record().attempt().isPresent()) {
+        if (!isDue(set, last, now)
+                || view.servingMaster().isEmpty()
+                || view.record().attempt().isPresent()) {
             return false;
         }
         boolean areSynced = view.intent().names().stream()

@@ -307,7 +307,14 @@ public final class SnapshotScheduler implements EventLoopTask {
         SnapshotStallDetector stallDetector =
                 new SnapshotStallDetector(env.clock().nanos());
         Running begun = new Running(
-                job, target, listeners, stallDetector, dataset.keyspace().size(), memory.usedBytes(), budgetBytes, isExpendable);
+                job,
+                target,
+                listeners,
+                stallDetector,
+                dataset.keyspace().size(),
+                memory.usedBytes(),
+                budgetBytes,
+                isExpendable);
         running = begun;
         if (isExpendable) {
             throttle.ignoreSnapshot();
@@ -527,8 +534,9 @@ public final class SnapshotScheduler implements EventLoopTask {
     }
 
     private void updateHeldBytes(Running present) {
-        present.heldBytes =
-                memory.ranOutOfBudget() && !present.isExpendable ? present.budgetBytes : Math.max(present.heldBytes, memory.heldBySnapshot());
+        present.heldBytes = memory.ranOutOfBudget() && !present.isExpendable
+                ? present.budgetBytes
+                : Math.max(present.heldBytes, memory.heldBySnapshot());
     }
 
     // ---- Reporting snapshot progress for INFO

@@ -66,10 +66,15 @@ public final class VerifyCommand {
         Optional<String> request = VerifyRequest.pending(set, stored);
         if (present != null) {
             evaluate(present, stored, view);
-        } else if (request.isPresent() || schedule.startsNow(set, stored.verification(), view, env.wallClock().instant())) {
+        } else if (request.isPresent()
+                || schedule.startsNow(
+                        set, stored.verification(), view, env.wallClock().instant())) {
             begin(new Job(request, view.record().masterEpoch()), view);
         }
-        return Stream.of(schedule.problem(), MismatchReport.blockedScaleDown(stored, view)).flatMap(Optional::stream).map(Obstacle::other).toList();
+        return Stream.of(schedule.problem(), MismatchReport.blockedScaleDown(stored, view))
+                .flatMap(Optional::stream)
+                .map(Obstacle::other)
+                .toList();
     }
 
     private void begin(Job fresh, ClusterView view) {
