@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 final class LossReportSimTest {
     private static final long FIRST = Long.getLong("sim.first", 1);
     private static final long SEEDS = Long.getLong("sim.seeds", 50);
-    private static final int MAX_SEARCHED_SEEDS = 400;
+    private static final int MAX_SEARCHED_SEEDS = 200;
 
     private static SetRecord record(Schedule at) {
         return at.sim().store().record();

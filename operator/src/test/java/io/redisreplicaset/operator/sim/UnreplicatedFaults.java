@@ -26,7 +26,7 @@ final class UnreplicatedFaults {
         UnreplicatedFaults faults = new UnreplicatedFaults(run.sim(), new SplittableRandom(~seed));
         faults.changeDurability();
         if (!run.mix().isOnlyPlanned() && !run.mix().losesRecord()) {
-            faults.isolateNextUnrecordedMaster();
+            faults.isolateUnrecordedMaster();
             faults.destroyFirstSurvivor();
         }
         return run;
@@ -42,14 +42,24 @@ final class UnreplicatedFaults {
                 .forEach(delay -> sim.time().after(delay, change));
     }
 
-    /// Only clients still reach the master.
-    private void isolateNextUnrecordedMaster() {
+    /// Isolates the first master that runs another mode than the recorded one. Only clients still reach it.
+    private void isolateUnrecordedMaster() {
         sim.when(() -> unrecordedMaster().isPresent(), () -> {
-            String host = unrecordedMaster().orElseThrow().pod().host();
+            Pod pod = unrecordedMaster().orElseThrow().pod();
+            String host = pod.host();
+            ScriptedClient client = new ScriptedClient(sim, pod);
+            sim.time().after(random.nextLong(VirtualTime.SECOND), client::write);
             sim.trace().add("-", "ISOLATES", host);
             sim.cluster().processes().forEach(other -> cut(host, other.pod().host()));
             sim.coordinators().forEach(coordinator -> cut(host, coordinator.name()));
+            sim.coordinators().stream().filter(Coordinator::isAlive).forEach(UnreplicatedFaults::restart);
         });
+    }
+
+    /// Drops the reply to `PROMOTE`, which is already on its way.
+    private static void restart(Coordinator coordinator) {
+        coordinator.crash();
+        coordinator.begin();
     }
 
     private void cut(String host, String other) {
@@ -63,7 +73,8 @@ final class UnreplicatedFaults {
                 .flatMap(Attempt::target)
                 .filter(target -> record.master().isPresent() && !record.isMaster(target.name()))
                 .flatMap(target -> sim.cluster().process(target.name()))
-                .filter(NodeProcess::isMaster);
+                .filter(process ->
+                        process.isMaster() && !record.durability().equals(Optional.of(sim.durabilityOf(process.pod()))));
     }
 
     /// Destroys the disk of the first winner that is chosen with an accepted loss.
