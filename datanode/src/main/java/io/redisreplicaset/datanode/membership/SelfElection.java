@@ -32,9 +32,12 @@ public final class SelfElection {
     private final CoordinatorCommands commands;
     private final WriteStall stall;
     private final long timeoutNanos;
-    private Conditions conditions = new Conditions(false, false, false, 0, 0);
+    private Conditions conditions = new Conditions(false, false, 0, false, 0, 0);
     private long lastStepNanos = PeerTable.NEVER;
     private long masterSeenNanos;
+    /// How far this data node has received the replication stream, and when that last changed.
+    private long receivedOffset;
+    private long receivedNanos = PeerTable.NEVER;
     /// Since when this data node could have stood in the current round.
     private long supportedSinceNanos = NOT_YET;
     private int rounds;
@@ -43,12 +46,14 @@ public final class SelfElection {
     ///
     /// @param canChangeRole false during a script, the loading of a full sync, or a disk failure
     /// @param isInFullSync whether it is receiving or loading a full sync
+    /// @param pendingBytes how much of the replication stream it has received but not applied, as of a large value
     /// @param isDiskFailing whether a disk error would make it reject writes as master
     /// @param priority `replica-priority`
     /// @param busyTimeoutMillis how long a master may run one command
     public record Conditions(
             boolean canChangeRole,
             boolean isInFullSync,
+            long pendingBytes,
             boolean isDiskFailing,
             long priority,
             long busyTimeoutMillis) {}
@@ -67,6 +72,7 @@ public final class SelfElection {
         boolean wasDeaf = lastStepNanos < nowNanos - timeoutNanos;
         lastStepNanos = nowNanos;
         stall.observe(current.isDiskFailing(), wasDeaf, nowNanos);
+        observeStream(nowNanos);
         if (wasDeaf || node.isMaster() || isServing(received)) {
             masterSeenNanos = nowNanos;
             supportedSinceNanos = NOT_YET;
@@ -83,6 +89,14 @@ public final class SelfElection {
                 .flatMap(permit -> Elector.of(node.heartbeatAnswer(ballot(nowNanos)), permit)
                         .map(self -> decide(permit, self, nowNanos)))
                 .orElse(List.of());
+    }
+
+    private void observeStream(long nowNanos) {
+        long offset = node.history.offset() + conditions.pendingBytes();
+        if (offset != receivedOffset) {
+            receivedOffset = offset;
+            receivedNanos = nowNanos;
+        }
     }
 
     /// Whether this stalled master completes a willing majority. It has the latest data, so that majority can elect it
@@ -117,14 +131,23 @@ public final class SelfElection {
         }
         return answer.isBusy()
                 ? answer.busyMillis() < conditions.busyTimeoutMillis()
-                : answer.ballot().map(ballot -> isWorthKeeping(ballot.stance())).orElse(true);
+                : answer.ballot().map(ballot -> isWorthKeeping(ballot, answer.offset())).orElse(true);
     }
 
     /// A stalled master may be waiting for this data node's full sync, which an election would only begin again. A
     /// data node with a failing disk would do no better than that master.
-    private boolean isWorthKeeping(Stance master) {
-        return master == Stance.SERVING
-                || (master == Stance.STALLED && (conditions.isInFullSync() || conditions.isDiskFailing()));
+    private boolean isWorthKeeping(Ballot master, long masterOffset) {
+        if (master.stance() != Stance.STALLED) {
+            return master.stance() == Stance.SERVING;
+        }
+        return conditions.isInFullSync() || conditions.isDiskFailing() || mustCatchUp(master, masterOffset);
+    }
+
+    /// In `Async`, an election would lose the acknowledged writes that this data node lacks. In the quorum modes, a
+    /// master whose writes are still arriving is only slow.
+    private boolean mustCatchUp(Ballot master, long masterOffset) {
+        boolean isBehind = node.history.epoch() < master.historyEpoch() || node.history.offset() < masterOffset;
+        return isBehind && (!node.config.holdsReplies() || receivedNanos >= lastStepNanos - timeoutNanos);
     }
 
     Optional<Ballot> ballot(long nowNanos) {

@@ -14,16 +14,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class PermitsTest {
-    private final NodeUnderTest at = NodeUnderTest.async().withTwoPeers().asMasterOf(1);
-    private final Permits permits = at.node.permits();
+    private NodeUnderTest at = NodeUnderTest.async().withTwoPeers().asMasterOf(1);
+    private Permits permits = at.node.permits();
+    private long peerOffset;
+    private long pendingBytes;
     private boolean isInFullSync;
     private boolean isDiskFailing;
 
     private void hear(String name, String nodeId, String role, long promisedEpoch, long busyMillis, String ballot) {
-        var answer = new HeartbeatAnswer(nodeId, name, promisedEpoch, role, 1, 0, busyMillis, 0)
+        var answer = new HeartbeatAnswer(nodeId, name, promisedEpoch, role, 1, peerOffset, busyMillis, 0)
                 .withBallot(Ballot.parse(ballot));
         at.execute(at.node.heartbeatAnswered(name, at.now, answer, at.now));
-        var conditions = new SelfElection.Conditions(true, isInFullSync, isDiskFailing, 100, 30_000);
+        var conditions = new SelfElection.Conditions(true, isInFullSync, pendingBytes, isDiskFailing, 100, 30_000);
         at.execute(at.node.election().step(answer, conditions, at.now));
     }
 
@@ -108,6 +110,40 @@ final class PermitsTest {
         }
 
         assertThat(at.status().promisedEpoch()).isEqualTo(promisedEpoch);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # the voter                | durability | lag  | applies | receives | stance
+        has caught up              | async      | 0    | false   | false    | WILLING
+        lacks acknowledged writes  | async      | 9000 | false   | false    | CONTENT
+        receives nothing           | quorum     | 9000 | false   | false    | WILLING
+        works through a backlog    | quorum     | 9000 | true    | false    | CONTENT
+        receives one large value   | quorum     | 9000 | false   | true     | CONTENT
+        keeps up with every write  | quorum     | 0    | true    | false    | WILLING
+        """)
+    void a_voter_that_is_behind_keeps_a_stalled_master_in_async_or_while_writes_arrive(
+            String name, String durability, long lag, boolean applies, boolean receives, Ballot.Stance stance) {
+        if (durability.equals("quorum")) {
+            at = NodeUnderTest.quorum().withTwoPeers().asMasterOf(1);
+            permits = at.node.permits();
+        }
+        at.accept(permits.grant(SET, 1, 101, durability));
+        at.execute(at.node.resign(at.now));
+
+        for (int seconds = 0; seconds <= 20; seconds++) {
+            at.pass(SECOND);
+            if (applies) {
+                at.write();
+            }
+            pendingBytes += receives ? 10 : 0;
+            peerOffset = at.offset + lag;
+            hear("cache-1", ONE, "master", 1, 0, "STALLED 1 100 -");
+        }
+
+        assertThat(at.node.heartbeatAnswer(at.now).ballot().orElseThrow().stance())
+                .as(name)
+                .isEqualTo(stance);
     }
 
     @ParameterizedTest

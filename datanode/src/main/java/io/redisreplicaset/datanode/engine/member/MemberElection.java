@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.engine.member;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.port.BusyLimits;
+import io.redisreplicaset.datanode.engine.replica.LinkReport;
 import io.redisreplicaset.datanode.engine.replication.MemberReplication;
 import io.redisreplicaset.datanode.engine.state.BusyClock;
 import io.redisreplicaset.datanode.engine.state.DatasetState;
@@ -49,9 +50,11 @@ final class MemberElection {
                 && !replication.isReplacingData()
                 && !state.hasUnloadedFiles()
                 && machine.disk().canPromise();
+        LinkReport link = replication.link();
         var conditions = new SelfElection.Conditions(
                 canChangeRole,
-                replication.link().isInFullSync(),
+                link.isInFullSync(),
+                link.pendingBytes(),
                 machine.ports().saves().stopsWrites(),
                 settings.getLong(Directives.REPLICA_PRIORITY),
                 busyTimeoutMillis);

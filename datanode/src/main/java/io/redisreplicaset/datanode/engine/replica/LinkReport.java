@@ -9,20 +9,22 @@ import io.redisreplicaset.datanode.replication.replica.UpstreamLink;
 /// @param unreachableMillis like `downMillis`, but since the last interrupted full sync if that was later
 /// @param failure describes replicated data that this node could not apply; see [UpstreamLink#failure]
 /// @param stalledMillis see [StreamStall]; 0 for no stall
+/// @param pendingBytes see [UpstreamFollower#pendingBytes]
 public record LinkReport(
         String status,
         long downMillis,
         long unreachableMillis,
         String failure,
         long stalledMillis,
-        String stallReason) {
+        String stallReason,
+        int pendingBytes) {
     private static final String UP = "up";
     private static final String SYNC = "sync";
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     /// A link that is not stalled.
     public LinkReport(String status, long downMillis, String failure) {
-        this(status, downMillis, downMillis, failure, 0, "");
+        this(status, downMillis, downMillis, failure, 0, "", 0);
     }
 
     public static LinkReport of(UpstreamFollower follower, long nowNanos) {
@@ -34,7 +36,7 @@ public record LinkReport(
         long stalledMillis = follower.stall().millis(nowNanos);
         String stallReason = follower.stall().reason(nowNanos);
         if (link.isConnected()) {
-            return new LinkReport(UP, -1, -1, failure, stalledMillis, stallReason);
+            return new LinkReport(UP, -1, -1, failure, stalledMillis, stallReason, follower.pendingBytes());
         }
         return new LinkReport(
                 link.state().isSync() ? SYNC : "down",
@@ -42,7 +44,8 @@ public record LinkReport(
                 link.unreachableNanos(nowNanos) / NANOS_PER_MILLI,
                 failure,
                 stalledMillis,
-                stallReason);
+                stallReason,
+                0);
     }
 
     /// The link is up or in a full sync.
