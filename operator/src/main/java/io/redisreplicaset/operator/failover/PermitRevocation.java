@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.failover;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.PeerLinks;
 import io.redisreplicaset.operator.topology.model.Voter;
+import io.redisreplicaset.operator.topology.plan.EpochChangeRequest;
 import java.util.Optional;
 
 /// Keeps the operator from ending self-election for a master that may take no writes.
@@ -23,11 +24,21 @@ final class PermitRevocation {
                 || DataLossElection.isApproved(view)
                 || memory.outage().dueLoss(view).isPresent()
                 || links.reachesQuorum(winner.name())
-                || (hasSelfElectionFailed(view, memory) && links.mayReachQuorum(winner.name()));
+                || (hasSelfElectionFailed(view, memory)
+                        && (links.mayReachQuorum(winner.name()) || !links.anyVoterHearsQuorum()));
         return mayStart
                 ? Optional.empty()
                 : Optional.of(winner.name() + " reaches too few of the voters that answer the operator, so the "
                         + "election is left to the data nodes");
+    }
+
+    /// The same for a planned election. A change of voters may give the winner a quorum that it lacks now.
+    static Optional<String> obstacle(
+            EpochChangeRequest request, Voter winner, ClusterView view, CoordinatorState memory) {
+        return request instanceof EpochChangeRequest.ChangeVoters change
+                        && new PeerLinks(view).reachesQuorum(winner.name(), change.group())
+                ? Optional.empty()
+                : obstacle(winner, view, memory);
     }
 
     private static boolean hasSelfElectionFailed(ClusterView view, CoordinatorState memory) {

@@ -277,11 +277,11 @@ final class ServingState {
                         .or(() -> memory.missed()
                                 .backoffEnd(request, view)
                                 .map(_ -> memory.missed().message()))
-                        .or(() -> PermitRevocation.obstacle(intendedMaster(request), view, memory));
+                        .or(() -> PermitRevocation.obstacle(request, intendedMaster(request), view, memory));
             case FAILOVER, BOOTSTRAP -> {
                 ElectionResult forecast = reelection();
                 yield forecast instanceof ElectionResult.Won won
-                        ? PermitRevocation.obstacle(won.target(), view, memory)
+                        ? PermitRevocation.obstacle(request, won.target(), view, memory)
                         : forecast.obstacle();
             }
         };

@@ -49,8 +49,21 @@ final class StrandedMaster {
     }
 
     private boolean mayFollow(String voter) {
-        return !links.isLost(master, voter)
+        return (!links.isLost(master, voter) || mayHaveJustLoaded(voter))
                 && view.fresh(voter).map(status -> !cannotStore(status)).orElseGet(this::silentVotersMayFollow);
+    }
+
+    /// A voter learns its peers only after loading its data, so the age of its process does not show for how long it
+    /// has tried to reach the master. Its replication link or its readiness does.
+    private boolean mayHaveJustLoaded(String voter) {
+        Duration wait = view.intent().detectionTimeout().multipliedBy(2);
+        return view.fresh(voter)
+                .filter(status -> status.link().downMillis() < wait.toMillis())
+                .flatMap(status -> status.peer(master))
+                .filter(report -> report.heardMillis() < 0)
+                .flatMap(_ -> view.observed().node(voter))
+                .filter(node -> !view.hasBeenReady(node, wait))
+                .isPresent();
     }
 
     /// Whether the data node's disk keeps it from acknowledging the master's writes.

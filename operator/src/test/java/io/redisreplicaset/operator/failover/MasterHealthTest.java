@@ -98,6 +98,39 @@ final class MasterHealthTest {
     }
 
     @Test
+    void restarted_replicas_get_twice_the_timeout_for_the_first_reply_of_an_unready_master() {
+        SetFixture set = unready(SetFixture.running(3).async());
+        set.node(1).reportsPeer(0, false, -1);
+        set.node(2).reportsPeer(0, false, -1);
+        CoordinatorState memory = StepUnderTest.watching(set);
+
+        set.node(1).seenSince = SetFixture.NOW.minusMillis(3_999);
+        set.node(2).seenSince = SetFixture.NOW.minusMillis(3_999);
+        assertThat(MasterHealth.judge(set.view(), memory)).isInstanceOf(Verdict.Suspected.class);
+
+        set.node(1).seenSince = SetFixture.NOW.minusMillis(4_000);
+        set.node(2).seenSince = SetFixture.NOW.minusMillis(4_000);
+        assertThat(MasterHealth.judge(set.view(), memory)).isInstanceOf(Verdict.Dead.class);
+    }
+
+    @Test
+    void the_time_that_restarted_replicas_spend_loading_does_not_count_against_the_master() {
+        SetFixture set = unready(SetFixture.running(3).async());
+        CoordinatorState memory = StepUnderTest.watching(set);
+        for (int voter = 1; voter <= 2; voter++) {
+            NodeFixture node = set.node(voter).reportsPeer(0, false, -1);
+            node.readySince = Optional.empty();
+            node.linkStatus = LinkStatus.DOWN;
+            node.linkDownMillis = 100;
+        }
+        assertThat(MasterHealth.judge(set.view(), memory)).isInstanceOf(Verdict.Suspected.class);
+
+        set.node(1).linkDownMillis = 4_000;
+        set.node(2).linkDownMillis = 4_000;
+        assertThat(MasterHealth.judge(set.view(), memory)).isInstanceOf(Verdict.Dead.class);
+    }
+
+    @Test
     void a_master_that_only_the_operator_cannot_reach_is_only_suspected() {
         assertThat(isSuspected(SetFixture.running(3).with(0, NodeFixture::silent)))
                 .isTrue();

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.Durability;
+import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.SetFixture;
@@ -53,6 +54,26 @@ final class SelfElectedMasterTest {
         assertThat(set.view().latestMaster()).isPresent();
         assertThat(set.with(2, node -> node.promised(2)).view().latestMaster()).isEmpty();
         assertThat(set.with(2, NodeFixture::silent).view().latestMaster()).isEmpty();
+    }
+
+    @Test
+    void a_killed_voter_rules_out_a_successor_only_as_a_replica_in_the_masters_epoch() {
+        SetFixture set = permitted()
+                .reserved(102)
+                .with(0, node -> node.promised(102))
+                .with(1, node -> node.startedAgain().promised(102))
+                .with(2, NodeFixture::silent);
+        assertThat(electionIn102(set)).isInstanceOf(ElectionResult.Lacking.class);
+
+        set.with(1, node -> node.asReplicaIn(2, 2).holds(1, 100).promised(102));
+        assertThat(electionIn102(set)).isInstanceOf(ElectionResult.Lacking.class);
+
+        set.with(1, node -> node.asReplicaIn(1, 0).promised(102));
+        assertThat(ElectionUnderTest.winner(electionIn102(set))).isEqualTo("cache-0");
+    }
+
+    private static ElectionResult electionIn102(SetFixture set) {
+        return ElectionUnderTest.election(set, FailoverKind.FAILOVER).result(102, SetFixture.COORDINATOR);
     }
 
     private static SetFixture wonBy(int ordinal, long epoch) {

@@ -121,6 +121,7 @@ final class PeerSide {
         var conditions = new SelfElection.Conditions(
                 !node.mainThread().isOccupied() && node.disk().canPromise(),
                 node.upstream().isInFullSync(),
+                0,
                 node.log().error().isPresent(),
                 node.pod().priority(),
                 sim.settings().busyMillis());

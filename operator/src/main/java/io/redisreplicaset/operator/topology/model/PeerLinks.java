@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.topology.model;
 
 import io.redisreplicaset.operator.api.Durability;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -11,7 +12,19 @@ import java.util.function.Predicate;
 public record PeerLinks(ClusterView view) {
     /// Whether the voter could take writes as master, with followers that the operator can command.
     public boolean reachesQuorum(String name) {
-        return canAcknowledge(name) && hasQuorum(name, other -> canAcknowledge(other) && isUp(name, other));
+        return view.record().groups().stream().anyMatch(group -> reachesQuorum(name, group));
+    }
+
+    /// The same for one group of voters, which the record need not have yet.
+    public boolean reachesQuorum(String name, VoterGroup group) {
+        return canAcknowledge(name) && hasQuorum(group, name, other -> canAcknowledge(other) && isUp(name, other));
+    }
+
+    /// Whether a voter that answers the operator gets heartbeat replies from a quorum.
+    public boolean anyVoterHearsQuorum() {
+        return view.record().voters().stream()
+                .map(Voter::name)
+                .anyMatch(name -> hasQuorum(name, other -> hears(name, other)));
     }
 
     /// Whether too few of the voter's links are lost to rule out that it takes writes as master.
@@ -30,13 +43,16 @@ public record PeerLinks(ClusterView view) {
     /// Whether `master` and its followers are enough for its lease and its commits, in one of its groups of voters.
     /// Voters count by name, because a new disk under that name gets the vote.
     public boolean hasQuorum(String master, Predicate<String> isFollower) {
-        return view.record().groups().stream()
-                .filter(group -> group.named(master).isPresent())
-                .anyMatch(group -> group.voters().stream()
-                                .map(Voter::name)
-                                .filter(name -> name.equals(master) || isFollower.test(name))
-                                .count()
-                        >= Math.max(group.majority(), view.durability().waitsForQuorum() ? group.writeQuorum() : 0));
+        return view.record().groups().stream().anyMatch(group -> hasQuorum(group, master, isFollower));
+    }
+
+    private boolean hasQuorum(VoterGroup group, String master, Predicate<String> isFollower) {
+        int needed = Math.max(group.majority(), view.durability().waitsForQuorum() ? group.writeQuorum() : 0);
+        long members = group.voters().stream()
+                .map(Voter::name)
+                .filter(name -> name.equals(master) || isFollower.test(name))
+                .count();
+        return group.named(master).isPresent() && members >= needed;
     }
 
     /// Whether `follower` has not reached `master` for twice the detection timeout. Always false if `master` has
@@ -53,14 +69,23 @@ public record PeerLinks(ClusterView view) {
     }
 
     /// Whether `witness` has had no reply from `peer` for that long. A peer that has never replied is missed once
-    /// another one has, because a data node connects to all its peers at once.
+    /// another one has, which shows that the witness sends heartbeats, and both processes have run for that long.
     public boolean misses(String witness, String peer, long millis) {
         return view.fresh(witness)
                 .flatMap(status -> status.peer(peer)
                         .filter(report -> report.heardMillis() >= 0
                                 ? report.heardMillis() >= millis
-                                : status.peers().stream().anyMatch(PeerReport::connected)))
+                                : status.peers().stream().anyMatch(PeerReport::connected)
+                                        && hadRunAtStatus(witness, witness, millis)
+                                        && hadRunAtStatus(peer, witness, millis)))
                 .isPresent();
+    }
+
+    /// Whether the process of `name` was that old when `witness` last reported. A new address means a new process.
+    private boolean hadRunAtStatus(String name, String witness, long millis) {
+        Optional<Instant> due = view.observed().node(name).map(node -> node.seenSince().plusMillis(millis));
+        return due.isEmpty()
+                || view.observed().node(witness).flatMap(node -> node.status().since(due.get())).isPresent();
     }
 
     private boolean isUp(String one, String other) {
