@@ -56,7 +56,7 @@ record LastingFault(
                 cuts(random, size),
                 some(random, size, oneOf(random, List.of(0, 30, 30, 100))),
                 some(random, size, oneOf(random, List.of(0, 0, 25))),
-                some(random, size, selfElection ? 0 : oneOf(random, List.of(0, 0, 50))),
+                some(random, size, oneOf(random, List.of(0, 0, 50))),
                 random.nextInt(3) == 0 ? List.of(random.nextBoolean() ? 0 : random.nextInt(size)) : List.of());
     }
 
