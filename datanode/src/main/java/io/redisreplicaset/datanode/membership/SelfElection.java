@@ -131,7 +131,9 @@ public final class SelfElection {
         }
         return answer.isBusy()
                 ? answer.busyMillis() < conditions.busyTimeoutMillis()
-                : answer.ballot().map(ballot -> isWorthKeeping(ballot, answer.offset())).orElse(true);
+                : answer.ballot()
+                        .map(ballot -> isWorthKeeping(ballot, answer.offset()))
+                        .orElse(true);
     }
 
     /// A stalled master may be waiting for this data node's full sync, which an election would only begin again. A

@@ -83,9 +83,13 @@ public record PeerLinks(ClusterView view) {
 
     /// Whether the process of `name` was that old when `witness` last reported. A new address means a new process.
     private boolean hadRunAtStatus(String name, String witness, long millis) {
-        Optional<Instant> due = view.observed().node(name).map(node -> node.seenSince().plusMillis(millis));
+        Optional<Instant> due =
+                view.observed().node(name).map(node -> node.seenSince().plusMillis(millis));
         return due.isEmpty()
-                || view.observed().node(witness).flatMap(node -> node.status().since(due.get())).isPresent();
+                || view.observed()
+                        .node(witness)
+                        .flatMap(node -> node.status().since(due.get()))
+                        .isPresent();
     }
 
     private boolean isUp(String one, String other) {
