@@ -116,20 +116,23 @@ final class DataNode {
                         line.file().orElseThrow(),
                         line.sentinel().orElseThrow(),
                         files.directory()));
-        List<EventLoopTask> tasks = new ArrayList<>();
-        sentinel.ifPresent(tasks::add);
-        tasks.add(score);
-        tasks.addAll(watchMemory());
-        List<InfoSource> info = new ArrayList<>(List.of(new ServerInfoSection(transport, line.file(), systemd), tls));
-        if (sentinel.isEmpty()) {
-            WarmUpScheduler warmUp = warmUpScheduler();
-            tasks.add(warmUp);
-            info.add(warmUp);
-        }
+        NodeWiring.ProcessParts parts = processParts(line, tls, score);
         CommandTable commands =
                 rename(sentinel.map(SentinelService::commands).orElseGet(AllCommands::table), line.renamedCommands());
-        listeners = wiring.connect(commands, profiles, tasks, info);
+        listeners = wiring.connect(commands, profiles, parts);
         listen(config, tls);
+    }
+
+    private NodeWiring.ProcessParts processParts(CommandLine line, TlsService tls, OomScore score) {
+        List<EventLoopTask> monitors = new ArrayList<>(List.of(score));
+        monitors.addAll(watchMemory());
+        List<InfoSource> info = List.of(new ServerInfoSection(transport, line.file(), systemd), tls);
+        if (sentinel.isPresent()) {
+            return new NodeWiring.ProcessParts(List.of(sentinel.get()), monitors, info, List.of());
+        }
+        WarmUpScheduler warmUp = warmUpScheduler();
+        monitors.add(warmUp);
+        return new NodeWiring.ProcessParts(List.of(), monitors, info, List.of(warmUp));
     }
 
     /// Connects the memory limits to the container and the JVM, and returns the tasks that keep them current.

@@ -58,6 +58,20 @@ import org.jspecify.annotations.Nullable;
 ///   new NodeWiring -> connect -> open the listeners -> load -> run the event loop
 /// ```
 public final class NodeWiring {
+    /// The event-loop tasks and INFO fields that a process adds to those of the components.
+    ///
+    /// @param peerTasks talk to other nodes, and run before the shutdown's task
+    /// @param monitorTasks run after the admin port's task
+    /// @param leadingInfo precedes the components' fields in each section
+    /// @param trailingInfo follows the fields of persistence, replication and membership
+    public record ProcessParts(
+            List<EventLoopTask> peerTasks,
+            List<EventLoopTask> monitorTasks,
+            List<InfoSource> leadingInfo,
+            List<InfoSource> trailingInfo) {
+        public static final ProcessParts NONE = new ProcessParts(List.of(), List.of(), List.of(), List.of());
+    }
+
     private final EngineCore core;
     private final NodeLog log;
     private final ConfigChanges config;
@@ -160,14 +174,8 @@ public final class NodeWiring {
 
     /// Builds the command engine, and returns the listeners that lead to it, still unopened. Call it once.
     ///
-    /// @param processTasks the caller's event-loop tasks, which run after persistence, replication and membership
-    /// @param processInfo the caller's fields of INFO
     /// @throws ConfigException the profile is invalid
-    public Listeners connect(
-            CommandTable commands,
-            ProfileFiles profiles,
-            List<EventLoopTask> processTasks,
-            List<InfoSource> processInfo)
+    public Listeners connect(CommandTable commands, ProfileFiles profiles, ProcessParts process)
             throws ConfigException {
         Settings settings = core.env().settings();
         Snapshots snapshots = services.snapshots();
@@ -178,11 +186,11 @@ public final class NodeWiring {
         Optional<SentinelPort> sentinelPort = membership
                 .filter(_ -> settings.getLong(Directives.REPLICASET_SENTINEL_PORT) != 0)
                 .map(present -> new SentinelPort(settings, core.clientState().clients(), present));
-        List<EventLoopTask> parts = tasksInRunOrder(transfers, sentinelPort);
-        parts.addAll(processTasks);
-        List<InfoSource> info = new ArrayList<>(processInfo);
+        List<EventLoopTask> parts = tasksInRunOrder(transfers, sentinelPort, process);
+        List<InfoSource> info = new ArrayList<>(process.leadingInfo());
         info.addAll(List.of(snapshots, aof, replication, transfers, shutdown));
         membership.ifPresent(present -> info.addAll(List.of(present.member(), present.masterPort())));
+        info.addAll(process.trailingInfo());
         if (membership.isPresent() && core.cluster().isEnabled()) {
             DataServices.Sharding shard =
                     services.newSharding(core, loop, membership.get().member(), commands, this::applier);
@@ -221,12 +229,15 @@ public final class NodeWiring {
 
     /// Returns the event-loop tasks in the order in which they run: persistence and replication, then communication
     /// with the other nodes, then monitoring. Later tasks thus see the changes of the same iteration.
-    private List<EventLoopTask> tasksInRunOrder(MigrateConnectionPool transfers, Optional<SentinelPort> sentinelPort) {
+    private List<EventLoopTask> tasksInRunOrder(
+            MigrateConnectionPool transfers, Optional<SentinelPort> sentinelPort, ProcessParts process) {
         List<EventLoopTask> parts = new ArrayList<>(List.of(
                 services.scheduler(), aof, services.snapshots(), firstSnapshot, loading, replication, transfers));
         membership.ifPresent(present -> parts.addAll(List.of(present.member(), present.peers(), present.masterPort())));
         sentinelPort.ifPresent(parts::add);
+        parts.addAll(process.peerTasks());
         parts.addAll(List.of(shutdown, admin));
+        parts.addAll(process.monitorTasks());
         return parts;
     }
 

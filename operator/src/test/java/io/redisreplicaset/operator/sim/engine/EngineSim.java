@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /// One run: a set starts under load, and must recover and converge after each round of [Faults].
@@ -74,7 +76,7 @@ final class EngineSim {
         long before = history.acknowledgements();
         await("the set has not recovered", () -> cluster.isHealthy() && history.acknowledgements() > before);
         clients.forEach(client -> client.pause(true));
-        await("the members' digests differ", this::haveEqualDigests);
+        await("the members' replication offsets differ", this::verifyDigests);
         await("the set has not stayed healthy", () -> verifyHistory() && cluster.isHealthy());
         countBacklogUse();
         cluster.pods().forEach(Pod::recovered);
@@ -92,16 +94,36 @@ final class EngineSim {
         } while (!condition.getAsBoolean());
     }
 
-    private boolean haveEqualDigests() {
-        List<RespValue> digests = cluster.pods().stream()
-                .map(pod -> ask(pod.address(Pod.PORT), "DEBUG", "DIGEST"))
-                .distinct()
-                .toList();
-        if (digests.size() > 1 || digests.getFirst() instanceof RespValue.Failure) {
+    /// Members that stay at the same offset of the same replication stream must have the same data.
+    ///
+    /// @return false if they were not at one offset throughout, or one has not answered
+    private boolean verifyDigests() {
+        Optional<List<String>> position = commonPosition();
+        if (position.isEmpty()) {
             return false;
         }
-        world.trace().add("checks", "digest", digests.getFirst().asText());
+        List<RespValue> replies = askAll("DEBUG", "DIGEST");
+        if (replies.stream().anyMatch(RespValue.Failure.class::isInstance) || !position.equals(commonPosition())) {
+            return false;
+        }
+        List<String> digests = replies.stream().map(RespValue::asText).toList();
+        if (Set.copyOf(digests).size() > 1) {
+            throw new AssertionError("the members' digests differ at " + position.get() + ": " + digests);
+        }
+        world.trace().add("checks", "digest", digests.getFirst());
         return true;
+    }
+
+    /// The replication id and offset, if all members report the same.
+    private Optional<List<String>> commonPosition() {
+        List<List<String>> positions = askAll("INFO", "replication").stream()
+                .map(info -> info.asText()
+                        .lines()
+                        .filter(line -> line.startsWith("master_replid:") || line.startsWith("master_repl_offset:"))
+                        .toList())
+                .distinct()
+                .toList();
+        return Optional.of(positions.getFirst()).filter(fields -> positions.size() == 1 && fields.size() == 2);
     }
 
     /// @return false if the master has not answered
@@ -123,6 +145,12 @@ final class EngineSim {
                 world.trace().count(field + " above 0", 1);
             }
         }
+    }
+
+    private List<RespValue> askAll(String... command) {
+        return cluster.pods().stream()
+                .map(pod -> ask(pod.address(Pod.PORT), command))
+                .toList();
     }
 
     /// Runs the simulation until the reply arrives. A broken connection is returned as an error reply.

@@ -17,8 +17,14 @@ final class EngineSimTest {
 
     /// What any [#DEFAULT_SEEDS] consecutive seeds must reach. Without these events, the checks would prove little.
     private static final Map<String, Long> MIN_COUNTS = Map.ofEntries(
-            Map.entry("acknowledged write", 300L),
-            Map.entry("checked read", 600L),
+            Map.entry("acknowledged RPUSH", 300L),
+            Map.entry("acknowledged SET", 300L),
+            Map.entry("acknowledged HSET", 50L),
+            Map.entry("acknowledged XADD", 50L),
+            Map.entry("acknowledged ZINCRBY", 50L),
+            Map.entry("linearizable read on port " + Pod.MASTER_PORT, 300L),
+            Map.entry("linearizable read on port " + Pod.PORT, 300L),
+            Map.entry("evicted key", 1L),
             Map.entry("FAILOVER_COMPLETED", 1L),
             Map.entry("full sync", 13L),
             Map.entry("partial sync", 6L),

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /// Injects rounds of overlapping random faults, within what the durability mode promises to survive.
 ///
@@ -113,28 +114,42 @@ final class Faults {
         effect.run();
     }
 
-    /// Deletes, empties, truncates or rolls back one file of a replica's RDB or AOF.
+    /// Deletes, empties, truncates or rolls back one file of a replica's RDB or AOF, if it has one.
     private void damageReplica() {
         Pod pod = time.anyOf(others(cluster.master()));
-        Map<Path, byte[]> earlier = earlierFiles.getOrDefault(pod.name(), Map.of());
-        pod.damage(files -> {
-            List<Path> data = files.keySet().stream()
-                    .filter(path -> !path.endsWith("node.meta") && !name(path).startsWith("temp-"))
-                    .toList();
-            if (data.isEmpty()) {
-                return;
-            }
-            Path path = time.anyOf(data);
-            byte[] content = Objects.requireNonNull(files.remove(path));
-            String damage = time.anyOf(List.of("lost", "emptied", "truncated", "stale"));
-            switch (damage) {
-                case "emptied" -> files.put(path, new byte[0]);
-                case "truncated" -> files.put(path, Arrays.copyOf(content, (int) time.between(0, content.length)));
-                case "stale" -> files.put(path, earlier.getOrDefault(path, content));
-                default -> {}
-            }
-            world.trace().add("faults", "damaged file", pod.name() + " " + name(path) + " " + damage);
-        });
+        inject(Pod.Crash.KILL.name(), pod, () -> pod.crash(Pod.Crash.KILL));
+        List<Path> data =
+                pod.volume().files().keySet().stream().filter(Faults::isLoadedAtStart).toList();
+        if (!data.isEmpty()) {
+            pod.damage(files -> damage(pod, files, time.anyOf(data)));
+        }
+    }
+
+    private static boolean isLoadedAtStart(Path file) {
+        return Stream.of(file, Objects.requireNonNull(file.getParent()))
+                .map(Faults::name)
+                .noneMatch(name -> name.equals("node.meta") || name.startsWith("temp-") || name.startsWith("displaced-"));
+    }
+
+    /// Chooses only among the kinds of damage that change this file.
+    private void damage(Pod pod, Map<Path, byte[]> files, Path path) {
+        byte[] content = Objects.requireNonNull(files.remove(path));
+        byte[] earlier = earlierFiles.getOrDefault(pod.name(), Map.of()).getOrDefault(path, content);
+        List<String> kinds = new ArrayList<>(List.of("lost"));
+        if (content.length > 0) {
+            kinds.addAll(List.of("emptied", "truncated"));
+        }
+        if (!Arrays.equals(earlier, content)) {
+            kinds.add("stale");
+        }
+        String kind = time.anyOf(kinds);
+        switch (kind) {
+            case "emptied" -> files.put(path, new byte[0]);
+            case "truncated" -> files.put(path, Arrays.copyOf(content, time.random().nextInt(content.length)));
+            case "stale" -> files.put(path, earlier);
+            default -> {}
+        }
+        world.trace().add("faults", "damaged file", pod.name() + " " + name(path) + " " + kind);
     }
 
     private static String name(Path file) {

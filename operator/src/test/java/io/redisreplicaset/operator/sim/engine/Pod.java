@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Pod {
     static final int PORT = 6379;
     static final int MASTER_PORT = 6380;
+    private static final int RELOAD_EXIT_CODE = 1;
 
     /// The ways in which a process can end abruptly.
     enum Crash {
@@ -149,16 +150,21 @@ final class Pod {
         scratch.replaceFiles(Map.of());
     }
 
-    /// A data node may refuse to run only on a damaged volume, which the user then replaces.
-    void exited(int code) {
+    /// A data node may fail only to reload its files, or on a damaged volume, which the user then replaces.
+    ///
+    /// @param hasUnloadedFiles whether it had dropped the data of its files for a full sync that did not finish
+    void exited(int code, boolean hasUnloadedFiles) {
         world.trace().add(name, "exit", code);
-        if (code != 0 && !isDamaged) {
-            throw new AssertionError(name + " exited with code " + code + " on an undamaged volume");
-        }
         stop(Crash.KILL);
-        if (code != 0) {
+        if (code == RELOAD_EXIT_CODE && hasUnloadedFiles) {
+            world.trace().add(name, "restart to reload", "keeping the volume");
+        } else if (code != 0) {
+            if (!isDamaged) {
+                throw new AssertionError(name + " exited with code " + code + " on an undamaged volume");
+            }
             world.trace().add(name, "damaged volume refused", "replacing it");
             volume.replaceFiles(Map.of());
+            isDamaged = false;
         }
         restart();
     }
@@ -208,13 +214,13 @@ final class Pod {
         }
     }
 
-    /// Kills the process, and changes its files before the next one starts.
+    /// Kills the process, and changes its files before the next one starts. An empty volume is not a damaged one.
     void damage(Consumer<Map<Path, byte[]>> change) {
         crash(Crash.KILL);
         Map<Path, byte[]> files = volume.files();
         change.accept(files);
         volume.replaceFiles(files);
-        isDamaged = true;
+        isDamaged = !files.isEmpty();
     }
 
     void recovered() {

@@ -86,7 +86,7 @@ record Scenario(
         settings.set(Directives.APPEND_ONLY, appendOnly);
         settings.set(Directives.AOF_REWRITE_MIN_BYTES, 16 * KIB);
         if (isHeavy) {
-            settings.set(Directives.MAX_MEMORY, 8 * MIB);
+            settings.set(Directives.MAX_MEMORY, 4 * MIB);
             settings.set(Directives.MAX_MEMORY_POLICY, "volatile-lru");
         }
         return settings;

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +18,10 @@ final class SimClient {
     private static final List<String> HELLO = List.of("HELLO", "2");
     private static final List<String> LENGTH = List.of("LLEN", History.KEY);
     private static final int KEYS = 200;
+
+    /// The errors of a member that is loading, is not the master, or lacks a quorum.
+    private static final Set<String> EXPECTED_ERRORS =
+            Set.of("LOADING", "MASTERDOWN", "NOQUORUM", "NOREPLICAS", "READONLY");
 
     private final World world;
     private final Timeline time;
@@ -65,7 +69,7 @@ final class SimClient {
         long floor = history.floor();
         call(List.of(List.of("RPUSH", History.KEY, element)), replies -> {
             history.appended(element, floor, number(replies.getFirst()));
-            world.trace().count("acknowledged write", 1);
+            world.trace().count("acknowledged RPUSH", 1);
         });
     }
 
@@ -89,7 +93,9 @@ final class SimClient {
 
     private void checkRead(long floor, RespValue length) {
         history.read(member + ":" + port, floor, number(length));
-        world.trace().count("checked read", 1);
+        if (world.scenario().durability().waitsForQuorum()) {
+            world.trace().count("linearizable read on port " + port, 1);
+        }
     }
 
     /// Fills the backlog, the snapshots and the memory. Only the digests check these keys.
@@ -103,7 +109,7 @@ final class SimClient {
             case 3 -> List.of("SET", "short:" + key, value, "PX", Long.toString(time.between(1, 2_000)));
             default -> List.of("SET", "large:" + key, largeValue(), "EX", "3600");
         };
-        call(List.of(command), _ -> {});
+        call(List.of(command), _ -> world.trace().count("acknowledged " + command.getFirst(), 1));
     }
 
     /// Random, so that the RDB's compression does not shrink it.
@@ -132,15 +138,25 @@ final class SimClient {
     }
 
     private void answered(List<RespValue> replies, Consumer<List<RespValue>> onSuccess) {
-        Optional<RespValue> error =
-                replies.stream().filter(RespValue.Failure.class::isInstance).findFirst();
-        if (error.isPresent()) {
-            world.trace().count("error " + error.get().asText().split(" ", 2)[0], 1);
-            disconnect();
-        } else {
+        List<String> errors = replies.stream()
+                .filter(RespValue.Failure.class::isInstance)
+                .map(RespValue::asText)
+                .toList();
+        errors.forEach(this::checkError);
+        if (errors.isEmpty()) {
             onSuccess.accept(replies);
+        } else {
+            disconnect();
         }
         next();
+    }
+
+    private void checkError(String error) {
+        String code = error.split(" ", 2)[0];
+        if (!EXPECTED_ERRORS.contains(code)) {
+            throw new AssertionError("unexpected error from " + member + ":" + port + ": " + error);
+        }
+        world.trace().count("error " + code, 1);
     }
 
     private void disconnect() {

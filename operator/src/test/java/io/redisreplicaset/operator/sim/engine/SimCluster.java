@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.sim.engine;
 
 import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.coordinator.RuntimeNode;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.SetIntent;
@@ -61,6 +62,16 @@ final class SimCluster {
             save.events()
                     .forEach(event ->
                             world.trace().add("operator", event.reason().name(), event.message()));
+            checkNoLossIsReported(save);
+        }
+    }
+
+    /// The quorum modes promise to survive all [Faults], so a reported loss is either real or a false alarm.
+    private void checkNoLossIsReported(Action.SaveRecord save) {
+        boolean isReported = save.record().lastDataLoss().isPresent()
+                || save.events().stream().anyMatch(event -> event.reason() == Reason.DATA_LOST);
+        if (isReported && world.scenario().durability().waitsForQuorum()) {
+            throw new AssertionError("the operator reported DataLost within the tolerated faults");
         }
     }
 

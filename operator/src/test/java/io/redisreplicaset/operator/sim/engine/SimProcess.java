@@ -13,6 +13,7 @@ import io.redisreplicaset.datanode.engine.port.ProcessExit;
 import io.redisreplicaset.datanode.engine.shutdown.TerminationGrace;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.server.NodeWiring;
+import io.redisreplicaset.datanode.server.files.PasswordFile;
 import io.redisreplicaset.datanode.server.member.ProfileFiles;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
 import io.redisreplicaset.datanode.transport.tls.TlsPolicy;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 
 /// One run of a data node: the production [NodeWiring] on a simulated clock, network and disk.
 final class SimProcess implements ProcessExit {
@@ -28,6 +30,9 @@ final class SimProcess implements ProcessExit {
     private static final long ITERATION_NANOS = 20 * MICROSECOND;
 
     private static final long ADDRESS_SPACE_BYTES = 256L << 20;
+
+    /// The JVM's process id in a log line or a file name, which would make the trace differ between two runs.
+    private static final Pattern PID = Pattern.compile("(?<=pid |temp-|backlog-|spill-)\\d+");
 
     private final Timeline time;
     private final Trace trace;
@@ -55,12 +60,13 @@ final class SimProcess implements ProcessExit {
                 clock,
                 log,
                 time.random().split(),
+                Optional.of(PasswordFile.internalPassword(settings).hashSeed(Scenario.SET_ID)),
                 Memory.reserve(ADDRESS_SPACE_BYTES),
                 SimTransport.ALLOCATOR);
         core.memoryLimits().use().bufferLimits(world.scenario().bufferLimits());
         ConfigChanges config = new ConfigChanges(core, Optional.empty());
         wiring = new NodeWiring(core, config, loop, new SimDisks(this, pod), this, TerminationGrace.UNKNOWN);
-        wiring.connect(AllCommands.table(), new ProfileFiles(settings), List.of(), List.of())
+        wiring.connect(AllCommands.table(), new ProfileFiles(settings), NodeWiring.ProcessParts.NONE)
                 .open(settings);
         wiring.load(() -> {});
         iterateIn(0);
@@ -80,7 +86,8 @@ final class SimProcess implements ProcessExit {
 
     private void log(NodeLog.Level level, String line) {
         if (!hasEnded && level.compareTo(NodeLog.Level.NOTICE) >= 0) {
-            trace.add(pod.name(), "log", line.replace(pod.volume().root().toString(), "/data"));
+            String portable = line.replace(pod.volume().root().toString(), "/data");
+            trace.add(pod.name(), "log", PID.matcher(portable).replaceAll("PID"));
         }
     }
 
@@ -122,7 +129,7 @@ final class SimProcess implements ProcessExit {
             return;
         }
         if (exitCode.isPresent()) {
-            pod.exited(exitCode.getAsInt());
+            pod.exited(exitCode.getAsInt(), core.dataset().state().hasUnloadedFiles());
             return;
         }
         // Tasks that the iteration has queued would end a real sleep at once.

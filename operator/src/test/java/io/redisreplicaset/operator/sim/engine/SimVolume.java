@@ -109,11 +109,13 @@ final class SimVolume implements Volume {
     public void rename(Path from, Path to) throws IOException {
         beginCall();
         new SystemVolume(Runnable::run).rename(from, to);
-        Inode moved = Objects.requireNonNull(entries.get(from));
-        changeEntries(to, names -> {
-            names.remove(from);
-            names.put(to, moved);
-        });
+        // A directory moves with its files.
+        Map<Path, Inode> moved = new HashMap<>(entries);
+        moved.keySet().removeIf(path -> !path.startsWith(from));
+        changeEntries(to, names -> moved.forEach((path, inode) -> {
+            names.remove(path);
+            names.put(to.resolve(from.relativize(path)), inode);
+        }));
     }
 
     @Override
@@ -132,7 +134,26 @@ final class SimVolume implements Volume {
     @Override
     public void syncDirectory(Path directory) throws IOException {
         beginCall();
+        journalHardLinks(directory);
         journal.forEach(change -> change.isSynced |= change.directory.equals(directory));
+    }
+
+    /// The data node creates hard links without the volume. A power cut before this call removes them.
+    private void journalHardLinks(Path directory) throws IOException {
+        List<Path> unknown;
+        try (Stream<Path> listed = Files.list(directory)) {
+            unknown = listed.filter(path -> !entries.containsKey(path)).sorted().toList();
+        }
+        for (Path link : unknown) {
+            for (Path original : List.copyOf(entries.keySet())) {
+                if (Files.exists(original) && Files.isSameFile(link, original)) {
+                    Inode shared = Objects.requireNonNull(entries.get(original));
+                    changeEntries(link, names -> names.put(link, shared));
+                    trace.count("hard link", 1);
+                    break;
+                }
+            }
+        }
     }
 
     /// Leaves what was fsynced, any of the other directory entries, and a part of each file's other writes.
@@ -144,7 +165,8 @@ final class SimVolume implements Volume {
             }
         }
         Map<Path, byte[]> files = new TreeMap<>();
-        kept.forEach((path, inode) -> files.put(path, afterPowerCut(inode)));
+        Map<Inode, byte[]> contents = new HashMap<>();
+        kept.forEach((path, inode) -> files.put(path, contents.computeIfAbsent(inode, this::afterPowerCut)));
         replaceFiles(files);
     }
 
@@ -192,7 +214,7 @@ final class SimVolume implements Volume {
         return files;
     }
 
-    /// Makes these files the whole content of the volume, and fsyncs them.
+    /// Makes these files the whole content of the volume, and fsyncs them. Hard links become separate files.
     void replaceFiles(Map<Path, byte[]> files) {
         entries.clear();
         journal.clear();
