@@ -118,8 +118,9 @@ final class Faults {
     private void damageReplica() {
         Pod pod = time.anyOf(others(cluster.master()));
         inject(Pod.Crash.KILL.name(), pod, () -> pod.crash(Pod.Crash.KILL));
-        List<Path> data =
-                pod.volume().files().keySet().stream().filter(Faults::isLoadedAtStart).toList();
+        List<Path> data = pod.volume().files().keySet().stream()
+                .filter(Faults::isLoadedAtStart)
+                .toList();
         if (!data.isEmpty()) {
             pod.damage(files -> damage(pod, files, time.anyOf(data)));
         }
@@ -128,7 +129,8 @@ final class Faults {
     private static boolean isLoadedAtStart(Path file) {
         return Stream.of(file, Objects.requireNonNull(file.getParent()))
                 .map(Faults::name)
-                .noneMatch(name -> name.equals("node.meta") || name.startsWith("temp-") || name.startsWith("displaced-"));
+                .noneMatch(
+                        name -> name.equals("node.meta") || name.startsWith("temp-") || name.startsWith("displaced-"));
     }
 
     /// Chooses only among the kinds of damage that change this file.
@@ -145,7 +147,8 @@ final class Faults {
         String kind = time.anyOf(kinds);
         switch (kind) {
             case "emptied" -> files.put(path, new byte[0]);
-            case "truncated" -> files.put(path, Arrays.copyOf(content, time.random().nextInt(content.length)));
+            case "truncated" ->
+                files.put(path, Arrays.copyOf(content, time.random().nextInt(content.length)));
             case "stale" -> files.put(path, earlier);
             default -> {}
         }

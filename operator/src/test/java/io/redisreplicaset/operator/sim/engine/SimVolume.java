@@ -112,10 +112,12 @@ final class SimVolume implements Volume {
         // A directory moves with its files.
         Map<Path, Inode> moved = new HashMap<>(entries);
         moved.keySet().removeIf(path -> !path.startsWith(from));
-        changeEntries(to, names -> moved.forEach((path, inode) -> {
-            names.remove(path);
-            names.put(to.resolve(from.relativize(path)), inode);
-        }));
+        changeEntries(
+                to,
+                names -> moved.forEach((path, inode) -> {
+                    names.remove(path);
+                    names.put(to.resolve(from.relativize(path)), inode);
+                }));
     }
 
     @Override
