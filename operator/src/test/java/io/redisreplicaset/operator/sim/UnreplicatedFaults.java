@@ -73,8 +73,8 @@ final class UnreplicatedFaults {
                 .flatMap(Attempt::target)
                 .filter(target -> record.master().isPresent() && !record.isMaster(target.name()))
                 .flatMap(target -> sim.cluster().process(target.name()))
-                .filter(process ->
-                        process.isMaster() && !record.durability().equals(Optional.of(sim.durabilityOf(process.pod()))));
+                .filter(process -> process.isMaster()
+                        && !record.durability().equals(Optional.of(sim.durabilityOf(process.pod()))));
     }
 
     /// Destroys the disk of the first winner that is chosen with an accepted loss.
