@@ -233,8 +233,8 @@ final class ServingState {
                         + String.join(
                                 ", ",
                                 committed.voters().stream().map(Voter::name).toList()));
-        return Optional.of(save(
-                record.withVoters(committed, Optional.empty()), List.of(event), "the change of voters is committed"));
+        SetRecord next = record.withVoters(committed, Optional.empty()).withUnreplicated(UnreplicatedWrites.NONE);
+        return Optional.of(save(next, List.of(event), "the change of voters is committed"));
     }
 
     /// Recovers from a change of the voting nodes that is stuck because too many of them are down. The master uses

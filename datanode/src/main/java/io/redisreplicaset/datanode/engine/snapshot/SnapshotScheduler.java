@@ -300,14 +300,14 @@ public final class SnapshotScheduler implements EventLoopTask {
     }
 
     private Running job(KeyWriter writer, SnapshotTarget target, List<Listener> listeners) {
-        // Only a job that cannot be postponed, such as a client's save or the one at shutdown, begins in this state.
-        if (dataset.state().isKeepingFiles() && !disk.awaitQueued()) {
+        boolean isExpendable = listeners.stream().anyMatch(Listener::isExpendable);
+        // A save that cannot be postponed, such as SAVE or the one at shutdown, waits here. A digest replaces no file.
+        if (!isExpendable && dataset.state().isKeepingFiles() && !disk.awaitQueued()) {
             env.log().warning("The disk is too slow to keep the old snapshot or AOF before it is replaced");
         }
         stats.snapshotJobs++;
         long budgetBytes = budget.getAsLong();
         throttle.snapshotBegan(env.clock().nanos());
-        boolean isExpendable = listeners.stream().anyMatch(Listener::isExpendable);
         KeyspaceReader keyspace = new KeyspaceReader(
                 isExpendable ? memory.beginExpendableSnapshot(budgetBytes) : memory.beginSnapshot(budgetBytes));
         SnapshotJob job = new SnapshotJob(keyspace, writer, target, worker, () -> mainThread.execute(this::pollJob));
@@ -499,7 +499,7 @@ public final class SnapshotScheduler implements EventLoopTask {
     public void tick(long nowNanos) {
         Running present = running;
         boolean hasDelayedWrites = present != null && throttle.snapshotDelays() > present.delaysAtLastTick;
-        cooldown.update(present != null, hasDelayedWrites, nowNanos);
+        cooldown.update(!isIdle(), hasDelayedWrites, nowNanos);
         if (present != null) {
             start(present);
             if (hasDelayedWrites) {

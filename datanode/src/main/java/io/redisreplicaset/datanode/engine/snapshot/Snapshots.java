@@ -206,6 +206,9 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     }
 
     private boolean isPostponed() {
+        if (datasetState.isKeepingFiles()) {
+            return true;
+        }
         return !isExpedited
                 && !fileHasFlushedKeys
                 && (scheduler.isCoolingDown()

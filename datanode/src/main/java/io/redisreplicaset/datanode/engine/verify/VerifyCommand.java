@@ -25,6 +25,9 @@ public final class VerifyCommand {
     /// The longest that save points and automatic AOF rewrites wait for a digest, which they would cancel.
     private static final long MAX_SAVE_DELAY_NANOS = 300_000_000_000L;
 
+    /// The same for a digest that has not begun, whose master may have failed.
+    private static final long MAX_PREPARED_DELAY_NANOS = 60_000_000_000L;
+
     private final Dataset dataset;
     private final ReplicationStream stream;
     private final SnapshotScheduler scheduler;
@@ -44,8 +47,10 @@ public final class VerifyCommand {
     }
 
     private boolean delaysSaves() {
-        return latest.filter(job -> !job.hasEnded()).isPresent()
-                && clock.nanos() - saveDelayStartNanos < MAX_SAVE_DELAY_NANOS;
+        long delayNanos = clock.nanos() - saveDelayStartNanos;
+        return latest.filter(job -> !job.hasEnded())
+                .filter(job -> delayNanos < (job.isWaiting() ? MAX_PREPARED_DELAY_NANOS : MAX_SAVE_DELAY_NANOS))
+                .isPresent();
     }
 
     /// Runs the command, and replies with the state of the verification.

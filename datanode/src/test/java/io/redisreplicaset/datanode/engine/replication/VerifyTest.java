@@ -246,12 +246,12 @@ final class VerifyTest {
     }
 
     @Test
-    void abandoned_verifications_delay_a_save_point_by_at_most_five_minutes() {
+    void abandoned_verifications_delay_a_save_point_by_at_most_a_minute() {
         prepareWhileASavePointBecomesDue();
 
-        master.advance(200_000);
+        master.advance(40_000);
         prepare();
-        master.advance(100_000);
+        master.advance(21_000);
 
         assertThat(directory.resolve("cache-0/dump.rdb")).exists();
     }
