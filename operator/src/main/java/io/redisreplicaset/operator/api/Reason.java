@@ -45,8 +45,8 @@ public enum Reason {
     DATA_VERIFIED("DataVerified", Severity.NORMAL, "All data nodes had the same data at one replication offset."),
     DATA_MISMATCH(
             "DataMismatch", Severity.WARNING, "Data nodes had different data at one offset; nothing was repaired."),
-    VERIFICATION_INCONCLUSIVE(
-            "VerificationInconclusive",
+    VERIFY_INCONCLUSIVE(
+            "VerifyInconclusive",
             Severity.WARNING,
             "A verification found no mismatch, but could not compare everything."),
     NODE_BUSY(

@@ -77,8 +77,8 @@ public final class MismatchReport {
         return switch (result) {
             case EQUAL -> Reason.DATA_VERIFIED;
             case MISMATCH -> Reason.DATA_MISMATCH;
-            case INCONCLUSIVE -> Reason.VERIFICATION_INCONCLUSIVE;
-            case null -> Reason.VERIFICATION_INCONCLUSIVE;
+            case INCONCLUSIVE -> Reason.VERIFY_INCONCLUSIVE;
+            case null -> Reason.VERIFY_INCONCLUSIVE;
         };
     }
 

@@ -22,8 +22,8 @@ final class ShardedStatusTextTest {
             mode = EnumSource.Mode.EXCLUDE,
             names = {"RECONCILING", "STALLED"})
     void every_condition_that_needs_attention_is_printed(ConditionType type) {
-        boolean holds =
-                Set.of("Progressing", "Paused", "Obstructed", "DataLossRisk").contains(type.word());
+        boolean holds = Set.of("Progressing", "Paused", "Obstructed", "DataLossRisk", "DataMismatch")
+                .contains(type.word());
         SetCondition condition =
                 new SetCondition(type, ConditionStatus.of(holds), "Why", "orders-s1: why", Instant.EPOCH, 1);
         RedisShardedSet set = SpecYaml.shardedSet("orders", "shards: 2")

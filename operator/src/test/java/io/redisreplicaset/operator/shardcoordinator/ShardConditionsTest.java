@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class ShardConditionsTest {
-    private static final Set<ConditionType> BAD_IF_TRUE =
-            Set.of(ConditionType.OBSTRUCTED, ConditionType.STALLED, ConditionType.DATA_LOSS_RISK);
+    private static final Set<ConditionType> BAD_IF_TRUE = Set.of(
+            ConditionType.OBSTRUCTED, ConditionType.STALLED, ConditionType.DATA_LOSS_RISK, ConditionType.DATA_MISMATCH);
 
     private final FakeShardedSet set = FakeShardedSet.running(3);
 
