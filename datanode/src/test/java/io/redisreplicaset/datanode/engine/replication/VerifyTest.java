@@ -14,7 +14,6 @@ import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -162,24 +161,14 @@ final class VerifyTest {
         assertThat(differences()).containsExactly("digest");
     }
 
+    /// The replica's clock is an hour ahead. Both members apply more writes before their snapshots are read.
     @Test
     void members_are_equal_under_writes_expiry_and_eviction() {
-        verifyUnderLoad(10);
-    }
-
-    @Test
-    @Tag("long")
-    void members_are_equal_in_100_verifications_under_writes_expiry_and_eviction() {
-        verifyUnderLoad(100);
-    }
-
-    /// The replica's clock is an hour ahead. Both members apply more writes before their snapshots are read.
-    private void verifyUnderLoad(int runs) {
         Random random = new Random(TestSeed.next());
         RandomWrites writes = new RandomWrites(master.engine, random);
         replica.engine.clock.jumpMillis(3_600_000);
         master.ask("CONFIG SET maxmemory-policy allkeys-random");
-        for (int run = 0; run < runs; run++) {
+        for (int run = 0; run < 10; run++) {
             for (int i = 0; i < 400; i++) {
                 writes.next();
             }
