@@ -112,6 +112,17 @@
       <artifactId>datanode</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
+      <!-- Netty's BOM gives these the scope runtime, which would put them into the operator's distribution. -->
+      <exclusions>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-transport-native-epoll</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-transport-native-io_uring</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Makes the CRD of the model, for the test that holds the committed one in step. -->
     <dependency>
