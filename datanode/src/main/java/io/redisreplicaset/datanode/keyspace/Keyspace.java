@@ -247,6 +247,15 @@ public final class Keyspace {
         endCommand();
     }
 
+    /// Runs lazy free until at most `bytes` are in use, and returns whether that succeeded. A load calls this before it
+    /// fails for lack of memory, because background lazy free may not have had time to run.
+    public boolean freeDownTo(long bytes) {
+        while (memory().usedBytes() > bytes && hasPendingLazyFree() && !memory().hasSnapshot()) {
+            lazyFreeStep();
+        }
+        return memory().usedBytes() <= bytes;
+    }
+
     /// Does one step of lazy free in the middle of a command. Unlike [#lazyFreeStep], it leaves the command's
     /// `StoredKey` objects valid.
     public void lazyFreeStepDuringCommand() {

@@ -182,12 +182,8 @@ final class PartReplay {
 
     private void requireMemory() throws Failure {
         Keyspace keyspace = dataset.keyspace();
-        while (keyspace.memory().usedBytes() > loadBudget.hardLimitBytes()) {
-            if (!keyspace.hasPendingLazyFree() || keyspace.memory().hasSnapshot()) {
-                throw new Failure(loadBudget.refusal(keyspace.memory().usedBytes()), true);
-            }
-            // Free deleted values now: replay deletes them faster than the background lazy free can release them.
-            keyspace.lazyFreeStep();
+        if (!keyspace.freeDownTo(loadBudget.hardLimitBytes())) {
+            throw new Failure(loadBudget.refusal(keyspace.memory().usedBytes()), true);
         }
     }
 

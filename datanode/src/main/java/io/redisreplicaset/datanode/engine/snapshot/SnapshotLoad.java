@@ -156,9 +156,7 @@ public final class SnapshotLoad {
                     && reader.offset() < enough
                     && env.clock().nanos() - deadline < 0
                     && step()) {
-                if (!isClearing
-                        && (target.memory().usedBytes() > budget.hardLimitBytes()
-                                || !target.memory().affords(0))) {
+                if (!isClearing && !fitsInMemory()) {
                     failForMemory();
                 }
             }
@@ -171,6 +169,10 @@ public final class SnapshotLoad {
             dataset.loadProgress().reached(percent());
         }
         return state;
+    }
+
+    private boolean fitsInMemory() {
+        return target.freeDownTo(budget.hardLimitBytes()) && target.memory().affords(0);
     }
 
     /// Does the next unit of the load: frees old data, resizes a hash table, or reads RDB input.

@@ -1,5 +1,7 @@
 package io.redisreplicaset.datanode.engine.snapshot;
 
+import io.redisreplicaset.datanode.keyspace.Keyspace;
+import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -99,6 +101,30 @@ final class SnapshotReloadTest {
         node.set(0, "c", "new");
         reload.reload(false, true, false);
         assertThat(node.digest()).isEqualTo(saved);
+    }
+
+    @Test
+    void a_load_takes_the_memory_of_flushed_keys_that_await_lazy_free() {
+        node.core.memoryLimits().use().budget(MemoryBudget.ofContainer(128L << 20));
+        long limitBytes = node.core.memoryLimits().use().loadBudget().hardLimitBytes();
+        Keyspace keyspace = node.core.dataset().keyspace();
+        fillTo(limitBytes / 4);
+        disk.snapshots.saveNow();
+        String saved = node.digest();
+        fillTo(limitBytes - limitBytes / 8);
+        keyspace.clear();
+
+        reload.reload(false, true, false);
+
+        assertThat(node.digest()).isEqualTo(saved);
+    }
+
+    private void fillTo(long bytes) {
+        Keyspace keyspace = node.core.dataset().keyspace();
+        String value = "v".repeat(10_000);
+        while (keyspace.memory().usedBytes() < bytes) {
+            node.set(0, "key" + keyspace.size(), value);
+        }
     }
 
     @Test
