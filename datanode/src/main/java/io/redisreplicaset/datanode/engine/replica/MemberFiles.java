@@ -15,6 +15,9 @@ import java.util.Optional;
 
 /// The snapshot or AOF from which a member would restart. Create it on the main thread, and use it on the disk thread.
 final class MemberFiles {
+    /// Shared, because a new one would read the mount table again at every check.
+    private static final DirectoryUsage USAGE = new DirectoryUsage();
+
     private final SnapshotDisk disk;
     private final Path directory;
     private final Path snapshot;
@@ -23,7 +26,6 @@ final class MemberFiles {
     private final boolean usesAof;
     private final long maxDirectoryBytes;
     private final DisplacedFiles displaced;
-    private final DirectoryUsage usage = new DirectoryUsage();
 
     MemberFiles(Settings settings, SnapshotDisk disk) {
         this.disk = disk;
@@ -104,6 +106,6 @@ final class MemberFiles {
     }
 
     private DiskSpace measure() {
-        return usage.measure(directory, aofDirectory);
+        return USAGE.measure(directory, aofDirectory);
     }
 }

@@ -1,12 +1,12 @@
 package io.redisreplicaset.datanode.engine.snapshot;
 
-import io.redisreplicaset.datanode.keyspace.Keyspace;
-import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
 import io.redisreplicaset.datanode.keyspace.Database;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.script.LibraryFunction;
 import java.io.IOException;
 import java.nio.file.Files;
