@@ -7,18 +7,28 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Reads and installs the CRDs that are committed in this repository.
 final class CommittedCrd {
+    /// The last apply of each CRD, by its UID. Repeating one would cost more than a second of CPU time.
+    private static final Map<String, Applied> APPLIED = new ConcurrentHashMap<>();
+
+    private record Applied(JsonNode crd, long generation) {}
+
     private CommittedCrd() {}
 
     static JsonNode read() {
@@ -53,9 +63,13 @@ final class CommittedCrd {
     }
 
     private static void apply(KubernetesClient client, JsonNode crd, Class<? extends HasMetadata> kind) {
-        client.resource(new ObjectMapper().convertValue(crd, CustomResourceDefinition.class))
-                .forceConflicts()
-                .serverSideApply();
+        if (!isInstalled(client, crd)) {
+            ObjectMeta result = client.resource(new ObjectMapper().convertValue(crd, CustomResourceDefinition.class))
+                    .forceConflicts()
+                    .serverSideApply()
+                    .getMetadata();
+            APPLIED.put(result.getUid(), new Applied(crd.deepCopy(), result.getGeneration()));
+        }
         await().atMost(OperatedSet.TIMEOUT)
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(client.resources(kind)
@@ -63,5 +77,15 @@ final class CommittedCrd {
                                 .list()
                                 .getItems())
                         .isNotNull());
+    }
+
+    private static boolean isInstalled(KubernetesClient client, JsonNode crd) {
+        GenericKubernetesResource present = client.genericKubernetesResources(
+                        ResourceDefinitionContext.fromResourceType(CustomResourceDefinition.class))
+                .withName(crd.at("/metadata/name").asText())
+                .get();
+        return present != null
+                && new Applied(crd, present.getMetadata().getGeneration())
+                        .equals(APPLIED.get(present.getMetadata().getUid()));
     }
 }
