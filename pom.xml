@@ -254,6 +254,8 @@
           <configuration>
             <!-- These JVMs mostly wait for other processes, and C2 would take half of their CPU time. -->
             <argLine>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 -XX:ReservedCodeCacheSize=240m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UseSerialGC ${test.jvm.options} -Drrs.test.fork=${surefire.forkNumber}</argLine>
+            <!-- The same order in every clone. The longest classes, in operator.app, then do not run last and alone. -->
+            <runOrder>alphabetical</runOrder>
             <reportsDirectory>${test.reports}</reportsDirectory>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>

@@ -44,6 +44,15 @@ IN_PROCESS = ("unit", "simulation")
 COMPUTING_JOBS = 2
 WAITING_JOBS = 3
 MAX_FORKS = 4  # the tests divide their ports into this many ranges
+# Cluster tests share one cluster, and so one JVM. Two classes run at once, unless one of them is @Isolated.
+CONCURRENT_CLASSES = {
+    "junit.jupiter.execution.parallel.enabled": "true",
+    "junit.jupiter.execution.parallel.mode.classes.default": "concurrent",
+    # The default executor would start another class whenever a test waits for the API server.
+    "junit.jupiter.execution.parallel.config.executor-service": "worker_thread_pool",
+    "junit.jupiter.execution.parallel.config.strategy": "fixed",
+    "junit.jupiter.execution.parallel.config.fixed.parallelism": "2",
+}
 MISSING_TOOL = 3  # the exit code of config/test/tools and scripts, and of the frameworks, guest and sizes tests
 COMPAT_MISSING_TOOL = 2
 FRAMEWORKS = "config/clients/frameworks"
@@ -145,7 +154,12 @@ def lint(installation: Future[bool] | None = None) -> None:
         check(directory, "test-runner", [sys.executable, "-B", "-m", "unittest", "discover", "-qbs", "config/test"])
 
 
-def junit(tier: str, classes: Sequence[TestClass], forks: int, maven_options: Sequence[str]) -> None:
+def default_forks(tier: str, module: str) -> int:
+    """The operator's integration tests keep an API server and a set running, which take CPU time while a test waits."""
+    return COMPUTING_JOBS if tier in IN_PROCESS or (tier, module) == ("integration", "operator") else WAITING_JOBS
+
+
+def junit(tier: str, classes: Sequence[TestClass], forks: int | None, maven_options: Sequence[str]) -> None:
     """One Maven run per module, so that a crash in one module cannot hide the results of the other."""
     with reporting(tier) as directory:
         for module in MODULES:
@@ -153,7 +167,8 @@ def junit(tier: str, classes: Sequence[TestClass], forks: int, maven_options: Se
                 batch = [each for each in classes if each.module == module and each.is_exclusive == is_exclusive]
                 if batch:
                     name = f"{module}-exclusive" if is_exclusive else module
-                    count = 1 if is_exclusive or tier == "cluster" else min(forks, len(batch))
+                    wanted = 1 if is_exclusive or tier == "cluster" else forks or default_forks(tier, module)
+                    count = min(wanted, len(batch))
                     _forget_failures()
                     step(directory, name, [*_maven_test(batch, count, directory / name), *maven_options])
 

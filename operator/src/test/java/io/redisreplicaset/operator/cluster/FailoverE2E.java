@@ -12,9 +12,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Fails the master in several ways and checks that no acknowledged write is lost. [ClusterBench] measures the write
 /// gaps.
+@Isolated("kills the operator")
 final class FailoverE2E {
     private static final Duration OVER_TWO_DETECTION_TIMEOUTS = Duration.ofSeconds(5);
 

@@ -15,10 +15,12 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 import redis.clients.jedis.Jedis;
 
 /// Follows a new user's path from creating the first set to deleting it.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Isolated("measures the idle operator")
 final class InstallE2E {
     private static final Duration IDLE = Duration.ofSeconds(5);
 

@@ -16,9 +16,11 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// A set with volumes and one without, on three Kubernetes nodes and a spare. [NodeLossBench] measures the times.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Isolated("powers off Kubernetes nodes")
 final class NodeLossE2E {
     private static final String SPARE = "node4";
     private static final Duration PACE = Duration.ofMillis(10);

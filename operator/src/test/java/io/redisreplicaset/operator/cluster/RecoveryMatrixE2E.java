@@ -12,8 +12,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Checks cells of the [RecoveryTable] on a cluster: a sample by default, and all with `make recovery-matrix`.
+@Isolated("runs several sets at once itself")
 final class RecoveryMatrixE2E {
     private static final String SAMPLE = String.join(
             ",",
