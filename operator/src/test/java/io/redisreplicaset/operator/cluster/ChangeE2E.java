@@ -21,7 +21,8 @@ final class ChangeE2E {
 
     @BeforeAll
     static void apply() throws IOException, InterruptedException {
-        CLUSTER.set("ledger").apply("{replicas: 3, durability: Quorum, terminationGracePeriodSeconds: 10}");
+        String spec = "replicas: 3, durability: Quorum, terminationGracePeriodSeconds: 10, " + UserSet.SHORT_LIVED;
+        CLUSTER.set("ledger").apply("{" + spec + "}");
     }
 
     @BeforeEach
