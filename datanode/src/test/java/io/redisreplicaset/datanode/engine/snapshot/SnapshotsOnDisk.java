@@ -46,6 +46,21 @@ public final class SnapshotsOnDisk {
                 RdbMetadataSource.NONE);
     }
 
+    /// Turns save points off, and writes the keys `a` and `b`.
+    static SnapshotsOnDisk withTwoUnsavedKeys(SnapshotFixture node, Path directory) {
+        SnapshotsOnDisk disk = new SnapshotsOnDisk(node, directory);
+        node.settings.set(Directives.SAVE, List.of());
+        disk.write("a", "1");
+        disk.write("b", "2");
+        return disk;
+    }
+
+    /// Sets a key, and counts that as an unsaved change.
+    void write(String key, String value) {
+        node.set(0, key, value);
+        node.core.diagnostics().stats().dirty++;
+    }
+
     public Path file() {
         return directory.resolve("dump.rdb");
     }
