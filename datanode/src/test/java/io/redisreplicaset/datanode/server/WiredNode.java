@@ -54,7 +54,7 @@ public final class WiredNode {
     public final FakeUpstreams upstreams = new FakeUpstreams(this::runUntilIdle);
     public final EngineUnderTest engine;
     private final ManualDiskWorker disk = new ManualDiskWorker();
-    private final ManualSnapshotExecutor snapshotExecutor = new ManualSnapshotExecutor(_ -> {});
+    public final ManualSnapshotExecutor snapshotExecutor = new ManualSnapshotExecutor(_ -> {});
     private final Queue<Runnable> mainThreadTasks = new ArrayDeque<>();
     private final Map<Connection, Long> sentBytes = new HashMap<>();
     private final RealParts parts;
