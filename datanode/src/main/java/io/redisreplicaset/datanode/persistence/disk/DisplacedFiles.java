@@ -55,7 +55,7 @@ public final class DisplacedFiles {
     public Copy keepSnapshot(Path snapshot, long epoch, long offset) throws IOException {
         Copy copy = copy(epoch, offset, "rdb");
         if (!Files.exists(pathOf(copy))) {
-            Files.createLink(pathOf(copy), snapshot);
+            volume.link(snapshot, pathOf(copy));
             volume.syncDirectory(directory);
         }
         return copy;
@@ -72,9 +72,10 @@ public final class DisplacedFiles {
         try {
             volume.makeDirectory(unfinished);
             // Read the link, because the AOF's disk thread may replace the original meanwhile.
-            Path linked = Files.createLink(unfinished.resolve(manifest.getFileName()), manifest);
+            Path linked = unfinished.resolve(manifest.getFileName());
+            volume.link(manifest, linked);
             for (Manifest.Part part : parts(linked)) {
-                Files.createLink(unfinished.resolve(part.name()), manifest.resolveSibling(part.name()));
+                volume.link(manifest.resolveSibling(part.name()), unfinished.resolve(part.name()));
             }
             volume.syncDirectory(unfinished);
             volume.rename(unfinished, pathOf(copy));
@@ -125,7 +126,7 @@ public final class DisplacedFiles {
         for (File part : DirectoryUsage.list(path).toList()) {
             volume.remove(part.toPath());
         }
-        Files.deleteIfExists(path);
+        volume.removeDirectory(path);
     }
 
     private static Copy copy(long epoch, long offset, String extension) {

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.persistence.disk;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// The file system calls that affect crash consistency, abstracted so that tests can inject an error or a power loss at
@@ -38,11 +39,21 @@ public interface Volume {
     /// Replaces `to` atomically.
     void rename(Path from, Path to) throws IOException;
 
+    /// Makes `link`, which must not exist, a hard link to `file`.
+    default void link(Path file, Path link) throws IOException {
+        Files.createLink(link, file);
+    }
+
     /// Deletes a file if it exists.
     void remove(Path file) throws IOException;
 
     /// Creates a directory unless it exists.
     void makeDirectory(Path directory) throws IOException;
+
+    /// Deletes an empty directory if it exists.
+    default void removeDirectory(Path directory) throws IOException {
+        Files.deleteIfExists(directory);
+    }
 
     /// Fsyncs a directory to make its entries durable.
     void syncDirectory(Path directory) throws IOException;

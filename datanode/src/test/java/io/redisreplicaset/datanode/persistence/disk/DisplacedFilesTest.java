@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +49,34 @@ final class DisplacedFilesTest {
 
         assertThat(directory.toFile().list()).containsExactly("appendonlydir");
         assertThat(aof.resolve("incr")).hasContent("commands");
+    }
+
+    @Test
+    void a_kept_snapshot_survives_a_power_loss() throws IOException {
+        Path data = Files.createDirectory(directory.resolve("data"));
+        Path snapshot = Files.writeString(data.resolve("dump.rdb"), "saved");
+        FaultyVolume volume = new FaultyVolume();
+        volume.adopt(data);
+
+        DisplacedFiles.Copy copy = new DisplacedFiles(volume, data).keepSnapshot(snapshot, 3, 150);
+
+        assertThat(volume.crashStates()).containsExactly(Map.of(snapshot, "saved", data.resolve(copy.name()), "saved"));
+    }
+
+    @Test
+    void what_a_failing_disk_leaves_of_an_aof_is_no_copy_and_is_removed_later() throws IOException {
+        FaultyVolume volume = new FaultyVolume();
+        DisplacedFiles failing = new DisplacedFiles(volume, directory);
+        volume.refuses = Set.of("link", "removeDirectory")::contains;
+
+        assertThatIOException().isThrownBy(() -> failing.keepAof(manifest, 3, 150));
+
+        assertThat(failing.list()).isEmpty();
+        assertThat(directory.resolve("temp-displaced.aof")).isEmptyDirectory();
+
+        files.removeUnfinished();
+
+        assertThat(directory.toFile().list()).containsExactly("appendonlydir");
     }
 
     @Test

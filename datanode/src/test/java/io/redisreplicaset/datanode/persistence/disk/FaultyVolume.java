@@ -135,6 +135,13 @@ public final class FaultyVolume implements Volume {
     }
 
     @Override
+    public void link(Path file, Path link) throws IOException {
+        maybeFail("link");
+        system.link(file, link);
+        names.put(link, Objects.requireNonNullElseGet(names.get(file), Content::new));
+    }
+
+    @Override
     public void remove(Path file) throws IOException {
         maybeFail("remove");
         system.remove(file);
@@ -148,6 +155,12 @@ public final class FaultyVolume implements Volume {
             unsyncedDirectories.add(directory);
             system.makeDirectory(directory);
         }
+    }
+
+    @Override
+    public void removeDirectory(Path directory) throws IOException {
+        maybeFail("removeDirectory");
+        system.removeDirectory(directory);
     }
 
     @Override
