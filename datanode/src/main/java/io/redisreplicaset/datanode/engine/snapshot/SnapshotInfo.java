@@ -59,7 +59,7 @@ final class SnapshotInfo {
         }
     }
 
-    private static void progress(InfoLines lines, SnapshotScheduler.Progress job) {
+    private static void progress(InfoLines lines, RunningSnapshot.Progress job) {
         // Peak equals current size: copy-on-write memory only grows until the snapshot ends.
         lines.add("current_cow_peak", job.heldBytes())
                 .add("current_cow_size", job.heldBytes())

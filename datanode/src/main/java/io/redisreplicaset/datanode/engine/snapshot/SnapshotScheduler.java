@@ -4,15 +4,12 @@ import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
-import io.redisreplicaset.datanode.engine.limits.MemoryUse;
-import io.redisreplicaset.datanode.engine.limits.WriteThrottle;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotDelays.Trigger;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
-import io.redisreplicaset.datanode.keyspace.KeyspaceReader;
-import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotExecutor;
@@ -32,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// for the next snapshot.
 ///
 /// A snapshot ends when it is written, hits an I/O error, runs out of memory, or has no consumers left.
-/// The [WriteThrottle] slows writes so that its memory lasts.
+/// [SnapshotPriority] decides which job gives way to another, [SnapshotDelays] when one may begin, and
+/// [SnapshotMemory] slows writes so that its memory lasts.
 public final class SnapshotScheduler implements EventLoopTask {
     /// Receives the outcome of a snapshot job.
     public interface Listener {
@@ -46,13 +44,8 @@ public final class SnapshotScheduler implements EventLoopTask {
             return false;
         }
 
-        /// Whether a full sync or a blocking save may cancel the job. Must be true if the job needs the event loop.
+        /// Whether the job has the priority [SnapshotPriority#PREEMPTIBLE], unless its caller names one.
         default boolean isPreemptible() {
-            return false;
-        }
-
-        /// Whether the job yields to everything else: any other snapshot cancels it, and writes never wait for it.
-        default boolean isExpendable() {
             return false;
         }
 
@@ -79,84 +72,23 @@ public final class SnapshotScheduler implements EventLoopTask {
         }
     }
 
-    /// The delay before the next automatic snapshot, after one ran out of copy-on-write memory.
-    private static final long BACKOFF_NANOS = 5_000_000_000L;
-
     /// The polling interval while the main thread blocks on a snapshot job.
     private static final long POLL_NANOS = 100_000_000;
-
-    /// While client writes are paused to limit a snapshot's copy-on-write memory, how often to check whether they
-    /// may resume.
-    private static final long SCHEDULE_NANOS = 2_000_000;
-
-    private static final long MAX_DEFRAG_WAIT_NANOS = 60_000_000_000L;
-    private static final long MAX_TRANSFER_WAIT_NANOS = 5_000_000_000L;
-
-    /// The snapshot thread stops yielding the CPU once it has used 1/4 of its budget, or a write has had to wait.
-    private static final int HURRY_DIVISOR = 4;
 
     private final Environment env;
     private final NodeStats stats;
     private final Dataset dataset;
     private final MemoryLimits memoryLimits;
-    private final WriteThrottle throttle;
-    private final Memory memory;
     private final SnapshotDisk disk;
     private final SnapshotExecutor worker;
     private final Executor mainThread;
     private final LongSupplier budget;
-    private final SaveCooldown cooldown;
+    private final SnapshotDelays delays;
     private final List<User> users = new ArrayList<>();
-    private @Nullable Running running;
-    private long backoffUntilNanos;
+    private final List<BooleanSupplier> reservations = new ArrayList<>();
+    private @Nullable RunningSnapshot running;
     private long lastHeldBytes;
-    private boolean isReserved;
-    private BooleanSupplier isReservedForDigest = () -> false;
-    private long waitStartNanos;
-
-    /// The state of the running snapshot job.
-    private static final class Running {
-        final SnapshotJob job;
-        final SnapshotTarget target;
-        final List<Listener> listeners;
-        final SnapshotStallDetector stallDetector;
-        final long keys;
-        final long dataBytes;
-        final long budgetBytes;
-        final boolean isExpendable;
-        long heldBytes;
-
-        long delaysAtLastTick;
-
-        /// False while all snapshot threads are still busy with cancelled jobs.
-        boolean hasThread;
-
-        Running(
-                SnapshotJob job,
-                SnapshotTarget target,
-                List<Listener> listeners,
-                SnapshotStallDetector stallDetector,
-                long keys,
-                long dataBytes,
-                long budgetBytes,
-                boolean isExpendable) {
-            this.job = job;
-            this.target = target;
-            this.listeners = new ArrayList<>(listeners);
-            this.stallDetector = stallDetector;
-            this.keys = keys;
-            this.dataBytes = dataBytes;
-            this.budgetBytes = budgetBytes;
-            this.isExpendable = isExpendable;
-        }
-
-        /// Estimates the saved fraction of the data. The key count stalls within a huge collection, and the byte count
-        /// underestimates data that compresses well.
-        double done() {
-            double ofKeys = (double) job.keysWritten() / Math.max(1, keys);
-            return (ofKeys + Math.min(1, (double) job.bytesWritten() / Math.max(1, dataBytes))) / 2;
-        }
-    }
+    private boolean isReservedForBackup;
 
     /// @param mainThread runs tasks on the main thread and wakes the event loop
     public SnapshotScheduler(
@@ -184,15 +116,12 @@ public final class SnapshotScheduler implements EventLoopTask {
         this.stats = stats;
         this.dataset = dataset;
         this.memoryLimits = memoryLimits;
-        this.throttle = memoryLimits.writeThrottle();
-        this.memory = dataset.keyspace().memory();
         this.disk = disk;
         this.worker = worker;
         this.mainThread = mainThread;
         this.budget = budget;
-        this.cooldown = new SaveCooldown(env.clock().nanos());
-        this.backoffUntilNanos = env.clock().nanos();
-        this.waitStartNanos = backoffUntilNanos;
+        this.delays = new SnapshotDelays(dataset, memoryLimits, env.clock().nanos());
+        reserveWhile(() -> isReservedForBackup);
     }
 
     /// Registers a consumer, which is offered every snapshot that starts.
@@ -200,63 +129,51 @@ public final class SnapshotScheduler implements EventLoopTask {
         users.add(user);
     }
 
-    // ---- Starting, finishing and cancelling snapshot jobs
+    // ---- Deciding whether a snapshot may begin
 
-    /// Whether a snapshot can begin: no job is running, or only an [expendable][Listener#isExpendable] one.
+    /// The running job, unless it is [expendable][SnapshotPriority#EXPENDABLE].
+    private @Nullable RunningSnapshot regularJob() {
+        return running == null || running.priority == SnapshotPriority.EXPENDABLE ? null : running;
+    }
+
+    /// Whether a snapshot can begin: no job is running, or only an expendable one.
     public boolean isIdle() {
-        return running == null || running.isExpendable;
+        return regularJob() == null;
+    }
+
+    /// Whether a snapshot job is running, not counting an expendable one or the short save that FLUSHALL triggers.
+    public boolean isBusy() {
+        RunningSnapshot present = regularJob();
+        return present != null && !present.isImplicit();
     }
 
     /// Whether an automatic snapshot may start now.
     public boolean mayBegin(long nowNanos) {
-        return isIdle()
-                && !dataset.state().isKeepingFiles()
-                && nowNanos - backoffUntilNanos >= 0
-                && !awaitsMemory(nowNanos);
+        return isIdle() && !delays.mustWait(Trigger.AUTOMATIC, nowNanos);
     }
 
-    /// Whether save points and rewrites of a grown AOF must wait, because a backup or a digest needs the snapshot.
-    public boolean isReserved() {
-        return isReserved || isReservedForDigest.getAsBoolean();
+    /// Whether a snapshot must wait for something other than a running job.
+    boolean postpones(Trigger trigger) {
+        return delays.mustWait(trigger, env.clock().nanos());
     }
 
-    public void reserveForDigestWhile(BooleanSupplier condition) {
-        isReservedForDigest = condition;
+    /// Makes save points and rewrites of a grown AOF wait whenever `condition` holds, because a backup or a digest
+    /// needs the snapshot. The caller must limit how long that lasts.
+    public void reserveWhile(BooleanSupplier condition) {
+        reservations.add(condition);
     }
 
+    /// Begins or ends the backup's [reservation][#reserveWhile].
     public void setReserved(boolean enabled) {
-        isReserved = enabled;
+        isReservedForBackup = enabled;
     }
 
-    /// Whether to let defragmentation, or the transfer of a large value or pipeline, finish first. A snapshot cannot
-    /// get their memory back, so writes might have to wait from its start to its end.
-    ///
-    /// Both limits count from the same moment, so that the two causes cannot delay a snapshot in turns forever.
-    boolean awaitsMemory(long nowNanos) {
-        long maxNanos = maxWaitNanos();
-        return maxNanos > 0 && nowNanos - waitStartNanos < maxNanos;
+    /// See [#reserveWhile].
+    public boolean isReserved() {
+        return reservations.stream().anyMatch(BooleanSupplier::getAsBoolean);
     }
 
-    private long maxWaitNanos() {
-        if (needsDefrag()) {
-            return MAX_DEFRAG_WAIT_NANOS;
-        }
-        return memoryLimits.use().isShortDuringTransfer()
-                        || memoryLimits.uploads().isOverdrawn()
-                ? MAX_TRANSFER_WAIT_NANOS
-                : 0;
-    }
-
-    /// See [SaveCooldown].
-    boolean isCoolingDown() {
-        return cooldown.isActive();
-    }
-
-    private boolean needsDefrag() {
-        MemoryUse use = memoryLimits.use();
-        return dataset.keyspace().isCompacting()
-                && (memory.ranOutOfBudget() ? use.isDefragUrgent() : use.isMostlyFragmented());
-    }
+    // ---- Starting snapshot jobs
 
     /// Starts a snapshot for all waiting consumers. Call it between two commands, while [#isIdle].
     ///
@@ -270,14 +187,23 @@ public final class SnapshotScheduler implements EventLoopTask {
                 joined.add(user);
             }
         }
-        start(job(writer(env.settings(), env.clock(), dataset, facts), file, joined));
+        start(joined, SnapshotPriority.NORMAL, writer(env.settings(), env.clock(), dataset, facts), file);
     }
 
     /// Starts a snapshot job for a single listener, with its own format and file. Call it between two commands, while
     /// [#isIdle].
-    public void beginFor(Listener listener, KeyWriter writer, SnapshotTarget target) {
+    public void beginFor(Listener listener, SnapshotPriority priority, KeyWriter writer, SnapshotTarget target) {
         requireIdle();
-        start(job(writer, target, List.of(listener)));
+        start(List.of(listener), priority, writer, target);
+    }
+
+    /// Starts a job whose priority follows from [Listener#isPreemptible].
+    public void beginFor(Listener listener, KeyWriter writer, SnapshotTarget target) {
+        beginFor(
+                listener,
+                listener.isPreemptible() ? SnapshotPriority.PREEMPTIBLE : SnapshotPriority.NORMAL,
+                writer,
+                target);
     }
 
     private void requireIdle() {
@@ -287,55 +213,20 @@ public final class SnapshotScheduler implements EventLoopTask {
         cancel("a save, AOF rewrite, full sync or slot migration began");
     }
 
-    /// Whether a snapshot job is running, not counting an expendable one or the short save that FLUSHALL triggers.
-    public boolean isBusy() {
-        return running != null
-                && !running.isExpendable
-                && !running.listeners.stream().allMatch(Listener::isImplicit);
-    }
-
-    /// Whether the running job writes an RDB for a save or a full sync.
-    boolean isShared() {
-        return running != null && running.target instanceof SharedSnapshotFile;
-    }
-
-    private Running job(KeyWriter writer, SnapshotTarget target, List<Listener> listeners) {
-        boolean isExpendable = listeners.stream().anyMatch(Listener::isExpendable);
+    private void start(List<Listener> listeners, SnapshotPriority priority, KeyWriter writer, SnapshotTarget target) {
         // A save that cannot be postponed, such as SAVE or the one at shutdown, waits here. A digest replaces no file.
-        if (!isExpendable && dataset.state().isKeepingFiles() && !disk.awaitQueued()) {
+        if (priority != SnapshotPriority.EXPENDABLE && postpones(Trigger.URGENT) && !disk.awaitQueued()) {
             env.log().warning("The disk is too slow to keep the old snapshot or AOF before it is replaced");
         }
         stats.snapshotJobs++;
-        long budgetBytes = budget.getAsLong();
-        throttle.snapshotBegan(env.clock().nanos());
-        KeyspaceReader keyspace = new KeyspaceReader(
-                isExpendable ? memory.beginExpendableSnapshot(budgetBytes) : memory.beginSnapshot(budgetBytes));
-        SnapshotJob job = new SnapshotJob(keyspace, writer, target, worker, () -> mainThread.execute(this::pollJob));
-        SnapshotStallDetector stallDetector =
-                new SnapshotStallDetector(env.clock().nanos());
-        Running begun = new Running(
-                job,
-                target,
-                listeners,
-                stallDetector,
-                dataset.keyspace().size(),
-                memory.usedBytes(),
-                budgetBytes,
-                isExpendable);
-        running = begun;
-        if (isExpendable) {
-            throttle.ignoreSnapshot();
-        }
+        long nowNanos = env.clock().nanos();
+        SnapshotMemory memory = new SnapshotMemory(dataset.keyspace(), memoryLimits, budget, priority, nowNanos);
+        SnapshotJob job =
+                new SnapshotJob(memory.view(), writer, target, worker, () -> mainThread.execute(this::pollJob));
         job.keyDelay(keyDelayNanos());
-        return begun;
-    }
-
-    /// Starts the snapshot job if a thread is free; otherwise the caller tries again later. After several quick
-    /// FLUSHALLs, cancelled jobs may still occupy all threads.
-    private void start(Running begun) {
-        if (!begun.hasThread) {
-            begun.hasThread = worker.begin(begun.job);
-        }
+        RunningSnapshot begun = new RunningSnapshot(priority, job, memory, target, listeners, nowNanos);
+        running = begun;
+        begun.start(worker);
     }
 
     /// Returns an RDB writer that has already written the header, aux fields, runtime state and functions.
@@ -358,84 +249,60 @@ public final class SnapshotScheduler implements EventLoopTask {
         return Math.max(0, env.settings().getLong(Directives.RDB_KEY_SAVE_DELAY_MICROS)) * 1000;
     }
 
+    // ---- Finishing and cancelling snapshot jobs
+
     /// Checks the running snapshot job. Frees its copy-on-write memory once it has read all keys, and notifies the
     /// listeners once it has ended.
     private void pollJob() {
-        Running present = running;
+        RunningSnapshot present = running;
         if (present == null) {
             return;
         }
         switch (present.job.stage()) {
             case READING -> {}
-            case STORING -> releaseSnapshot(present);
+            case STORING -> lastHeldBytes = present.memory.release();
             case OVER -> {
-                releaseSnapshot(present);
+                lastHeldBytes = present.memory.release();
                 running = null;
-                notifyListeners(present);
+                reportEnd(present);
             }
         }
     }
 
-    private void releaseSnapshot(Running present) {
-        updateHeldBytes(present);
-        lastHeldBytes = present.heldBytes;
-        memory.endSnapshot();
-        if (memoryLimits.use().isDefragUrgent()) {
-            // Waiting writes and the next snapshot need the memory that this one leaves fragmented.
-            dataset.keyspace().beginCompaction(true);
-        }
-    }
-
-    private void notifyListeners(Running ended) {
+    private void reportEnd(RunningSnapshot ended) {
         switch (ended.job.end()) {
-            case SnapshotJob.End.Complete() -> notifyWritten(ended);
-            case SnapshotJob.End.Aborted() -> {
-                if (!ended.isExpendable) {
-                    backoffUntilNanos = env.clock().nanos() + BACKOFF_NANOS;
-                }
-                notifyListeners(ended, SnapshotFailure.NO_MEMORY);
-            }
-            case SnapshotJob.End.IoFailure(IOException why) -> notifyListeners(ended, SnapshotFailure.of(why));
+            case SnapshotJob.End.Complete() -> ended.notifyWritten();
+            case SnapshotJob.End.Aborted() -> reportFailure(ended, SnapshotFailure.NO_MEMORY);
+            case SnapshotJob.End.IoFailure(IOException why) -> reportFailure(ended, SnapshotFailure.of(why));
             case SnapshotJob.End.Fault(Throwable cause) ->
                 throw new IllegalStateException("unexpected exception in the snapshot thread", cause);
         }
     }
 
-    /// Notifies the listeners of a finished snapshot. If the file could not be kept on disk, a save fails, but a
-    /// full sync that only sends the RDB still succeeds.
-    private static void notifyWritten(Running ended) {
-        IOException refusal = ended.target instanceof SharedSnapshotFile file ? file.refusal() : null;
-        for (Listener listener : ended.listeners) {
-            if (refusal == null || listener.onlyReads()) {
-                listener.written();
-            } else {
-                listener.failed(SnapshotFailure.of(refusal));
-            }
-        }
-    }
-
-    private void notifyListeners(Running ended, SnapshotFailure why) {
-        if (!ended.isExpendable) {
+    private void reportFailure(RunningSnapshot ended, SnapshotFailure why) {
+        if (ended.priority != SnapshotPriority.EXPENDABLE) {
             switch (why.kind()) {
-                case MEMORY -> stats.snapshotsOutOfMemory++;
+                case MEMORY -> {
+                    stats.snapshotsOutOfMemory++;
+                    delays.backOff(env.clock().nanos());
+                }
                 case DISK -> stats.snapshotsFailedOnDisk++;
                 case CANCELLED -> stats.snapshotsCancelled++;
             }
         }
-        ended.listeners.forEach(listener -> listener.failed(why));
+        ended.notifyFailed(why);
     }
 
     /// Removes a listener from the running job, and cancels the job if none remains.
     public void leave(Listener listener) {
-        Running present = running;
-        if (present != null && present.listeners.remove(listener) && present.listeners.isEmpty()) {
-            abort(present, SnapshotFailure.cancelled("it has no consumer left"));
+        if (running != null && running.remove(listener)) {
+            cancel("it has no consumer left");
         }
     }
 
-    /// Cancels the running job if it is [preemptible][Listener#isPreemptible].
+    /// Cancels the running job if its priority is below [SnapshotPriority#NORMAL].
     public void preempt(String why) {
-        if (running != null && running.listeners.stream().anyMatch(Listener::isPreemptible)) {
+        if (running != null && running.priority != SnapshotPriority.NORMAL) {
             cancel(why);
         }
     }
@@ -450,25 +317,13 @@ public final class SnapshotScheduler implements EventLoopTask {
     }
 
     void fail(SnapshotFailure why) {
-        Running present = running;
+        RunningSnapshot present = running;
         if (present != null) {
-            abort(present, why);
+            running = null;
+            present.cancel();
+            lastHeldBytes = present.memory.release();
+            reportFailure(present, why);
         }
-    }
-
-    private void abort(Running present, SnapshotFailure why) {
-        end(present);
-        notifyListeners(present, why);
-    }
-
-    /// Cancels the job. The snapshot thread deletes the file when it notices.
-    private void end(Running present) {
-        running = null;
-        if (present.target instanceof SharedSnapshotFile file) {
-            file.cancelSave();
-        }
-        present.job.cancel();
-        releaseSnapshot(present);
     }
 
     /// Blocks the event loop until no snapshot job is running, so the data cannot change meanwhile.
@@ -476,83 +331,55 @@ public final class SnapshotScheduler implements EventLoopTask {
     /// @throws IOException if the wait was interrupted
     public void awaitEnd() throws IOException {
         preempt("a blocking save began");
-        for (Running present = running; present != null; present = running) {
-            start(present);
+        for (RunningSnapshot present = running; present != null; present = running) {
+            present.start(worker);
             // All clients are waiting for this job, so it must not yield the CPU.
             present.job.stopYielding();
             worker.await(POLL_NANOS);
             pollJob();
-            abortIfStalled(env.clock().nanos());
+            failIfStalled(env.clock().nanos());
         }
     }
 
-    // ---- Monitoring the running job for stalls and copy-on-write memory
+    // ---- Monitoring the running job
 
-    private void abortIfStalled(long nowNanos) {
-        Running present = running;
-        if (present != null && present.stallDetector.isStalled(present.job.progress(), nowNanos)) {
-            abort(present, SnapshotFailure.SILENT_DISK);
+    private void failIfStalled(long nowNanos) {
+        if (running != null && running.isStalled(nowNanos)) {
+            fail(SnapshotFailure.SILENT_DISK);
         }
     }
 
     @Override
     public void tick(long nowNanos) {
-        Running present = running;
-        boolean hasDelayedWrites = present != null && throttle.snapshotDelays() > present.delaysAtLastTick;
-        cooldown.update(!isIdle(), hasDelayedWrites, nowNanos);
+        RunningSnapshot present = running;
         if (present != null) {
-            start(present);
-            if (hasDelayedWrites) {
-                present.delaysAtLastTick = throttle.snapshotDelays();
-                memoryLimits.pressure().reclaimForSnapshot();
-            }
+            present.start(worker);
         }
-        if (!isIdle() || maxWaitNanos() == 0) {
-            waitStartNanos = nowNanos;
-        }
-        abortIfStalled(nowNanos);
+        boolean hasDelayedWrites = present != null && present.memory.reclaimForDelayedWrites();
+        delays.tick(isIdle(), hasDelayedWrites, nowNanos);
+        failIfStalled(nowNanos);
     }
 
     @Override
     public void endOfIteration(long nowNanos) {
-        Running present = running;
-        if (present == null) {
-            return;
-        }
-        present.job.keyDelay(keyDelayNanos());
-        updateHeldBytes(present);
-        if (!memory.hasSnapshot()) {
-            return;
-        }
-        long budgetBytes = budget.getAsLong();
-        memory.raiseSnapshotBudget(budgetBytes);
-        if (keyDelayNanos() > 0) {
-            throttle.ignoreSnapshot(); // it is slow on purpose
-        }
-        throttle.snapshotAdvanced(present.done(), present.job.progress(), nowNanos);
-        if (present.heldBytes > budgetBytes / HURRY_DIVISOR || throttle.snapshotDelays() > 0) {
-            present.job.stopYielding();
+        RunningSnapshot present = running;
+        if (present != null) {
+            long keyDelayNanos = keyDelayNanos();
+            present.job.keyDelay(keyDelayNanos);
+            present.memory.pace(present.job, keyDelayNanos > 0, nowNanos);
         }
     }
 
     @Override
     public long nanosUntilNextRun(long nowNanos) {
-        return memory.hasSnapshot() && throttle.snapshotDelays() > 0 ? SCHEDULE_NANOS : Long.MAX_VALUE;
+        return running == null ? Long.MAX_VALUE : running.memory.nanosUntilNextPace();
     }
 
-    private void updateHeldBytes(Running present) {
-        present.heldBytes = memory.ranOutOfBudget() && !present.isExpendable
-                ? present.budgetBytes
-                : Math.max(present.heldBytes, memory.heldBySnapshot());
-    }
+    // ---- Reporting for INFO
 
-    // ---- Reporting snapshot progress for INFO
-
-    /// The progress of a snapshot job.
-    ///
-    /// @param heldBytes its copy-on-write memory
-    record Progress(long keysWritten, long keys, long heldBytes) {
-        static final Progress NONE = new Progress(0, 0, 0);
+    /// Whether the running job writes an RDB for a save or a full sync.
+    boolean isShared() {
+        return running != null && running.isShared();
     }
 
     boolean isSending() {
@@ -564,12 +391,8 @@ public final class SnapshotScheduler implements EventLoopTask {
         return lastHeldBytes;
     }
 
-    Progress progress() {
-        Running present = running;
-        if (present == null || present.isExpendable) {
-            return Progress.NONE;
-        }
-        updateHeldBytes(present);
-        return new Progress(present.job.keysWritten(), present.keys, present.heldBytes);
+    RunningSnapshot.Progress progress() {
+        RunningSnapshot present = regularJob();
+        return present == null ? RunningSnapshot.Progress.NONE : present.progress();
     }
 }

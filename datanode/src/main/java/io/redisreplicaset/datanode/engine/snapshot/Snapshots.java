@@ -9,6 +9,7 @@ import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.port.InfoSource;
 import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotDelays.Trigger;
 import io.redisreplicaset.datanode.engine.state.DatasetState;
 import io.redisreplicaset.datanode.engine.state.Diagnostics;
 import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
@@ -206,13 +207,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     }
 
     private boolean isPostponed() {
-        if (datasetState.isKeepingFiles()) {
-            return true;
-        }
-        return !isExpedited
-                && !fileHasFlushedKeys
-                && (scheduler.isCoolingDown()
-                        || scheduler.awaitsMemory(env.clock().nanos()));
+        return scheduler.postpones(isExpedited || fileHasFlushedKeys ? Trigger.URGENT : Trigger.SAVE);
     }
 
     private void begin() {
@@ -392,7 +387,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
         if (saving == null || status.currentDurationSeconds() < LONG_SAVE_SECONDS) {
             return 100;
         }
-        SnapshotScheduler.Progress jobProgress = scheduler.progress();
+        RunningSnapshot.Progress jobProgress = scheduler.progress();
         return (int) Math.min(99, jobProgress.keysWritten() * 100 / Math.max(1, jobProgress.keys()));
     }
 

@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine.verify;
 
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFailure;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotPriority;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotTarget;
@@ -53,7 +54,7 @@ final class DigestJob implements SnapshotScheduler.Listener {
         }
         state = new State.Running();
         dataset.functions().write(writer);
-        scheduler.beginFor(this, writer, new NoTarget());
+        scheduler.beginFor(this, SnapshotPriority.EXPENDABLE, writer, new NoTarget());
     }
 
     /// Has no effect on a job that has ended.
@@ -92,16 +93,6 @@ final class DigestJob implements SnapshotScheduler.Listener {
         // The scheduler blames the disk for any job that makes no progress.
         String reason = why.kind() == SnapshotFailure.Kind.DISK ? "it made no progress" : why.reason();
         state = new State.Failed("its snapshot ended early: " + reason);
-    }
-
-    @Override
-    public boolean isPreemptible() {
-        return true;
-    }
-
-    @Override
-    public boolean isExpendable() {
-        return true;
     }
 
     private static final class NoTarget implements SnapshotTarget {

@@ -43,7 +43,7 @@ public final class VerifyCommand {
         this.stream = stream;
         this.scheduler = scheduler;
         this.clock = clock;
-        scheduler.reserveForDigestWhile(this::delaysSaves);
+        scheduler.reserveWhile(this::delaysSaves);
     }
 
     private boolean delaysSaves() {

@@ -158,7 +158,10 @@ final class PostponedSaveTest {
     private void beginKeepingFiles() {
         DatasetState state = node.core.dataset().state();
         state.beginKeepingFiles();
-        disk.disk.inBackground(() -> hasKeptFiles = true, _ -> state.endKeepingFiles());
+        disk.worker.execute(() -> {
+            hasKeptFiles = true;
+            state.endKeepingFiles();
+        });
     }
 
     /// Starts a snapshot job with the priority of a digest.
@@ -173,12 +176,11 @@ final class PostponedSaveTest {
             public void failed(SnapshotFailure why) {
                 digestOutcomes.add(why.kind().name());
             }
-
-            @Override
-            public boolean isExpendable() {
-                return true;
-            }
         };
-        disk.scheduler.beginFor(digest, new RdbWriter(false, false), disk.disk.share(directory.toString()));
+        disk.scheduler.beginFor(
+                digest,
+                SnapshotPriority.EXPENDABLE,
+                new RdbWriter(false, false),
+                disk.disk.share(directory.toString()));
     }
 }

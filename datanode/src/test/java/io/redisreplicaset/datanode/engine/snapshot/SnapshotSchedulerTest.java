@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler.User;
 import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
+import io.redisreplicaset.datanode.persistence.rdb.RdbWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,6 +81,30 @@ final class SnapshotSchedulerTest {
         begin();
         assertThatThrownBy(this::begin).isInstanceOf(IllegalStateException.class);
         assertThat(disk.scheduler.mayBegin(node.clock.nanos())).isFalse();
+    }
+
+    @Test
+    void the_snapshot_is_reserved_until_the_last_reservation_ends() {
+        List<String> holders = new ArrayList<>(List.of("backup", "digest"));
+        disk.scheduler.reserveWhile(() -> holders.contains("backup"));
+        disk.scheduler.reserveWhile(() -> holders.contains("digest"));
+
+        holders.remove("digest");
+        assertThat(disk.scheduler.isReserved()).isTrue();
+        holders.remove("backup");
+        assertThat(disk.scheduler.isReserved()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EXPENDABLE, true, true", "PREEMPTIBLE, false, true", "NORMAL, false, false"})
+    void the_priority_of_a_job_decides_what_may_cancel_it(
+            SnapshotPriority priority, boolean yieldsToAnyJob, boolean isPreempted) {
+        disk.scheduler.beginFor(one, priority, new RdbWriter(false, false), disk.disk.share(directory.toString()));
+        assertThat(disk.scheduler.isIdle()).isEqualTo(yieldsToAnyJob);
+
+        disk.scheduler.preempt("a full sync");
+
+        assertThat(events.contains("one has none: a full sync")).isEqualTo(isPreempted);
     }
 
     @Test
@@ -219,14 +244,14 @@ final class SnapshotSchedulerTest {
     @Test
     void reports_progress_and_copy_on_write_memory() {
         begin();
-        assertThat(disk.scheduler.progress()).isEqualTo(new SnapshotScheduler.Progress(0, 300, 0));
+        assertThat(disk.scheduler.progress()).isEqualTo(new RunningSnapshot.Progress(0, 300, 0));
         node.set(0, "key1", "changed");
         node.snapshotRunner.runSome(1);
-        SnapshotScheduler.Progress progress = disk.scheduler.progress();
+        RunningSnapshot.Progress progress = disk.scheduler.progress();
         assertThat(progress.keysWritten()).isEqualTo(300);
         assertThat(progress.heldBytes()).isPositive();
         disk.runIterations(1);
-        assertThat(disk.scheduler.progress()).isEqualTo(SnapshotScheduler.Progress.NONE);
+        assertThat(disk.scheduler.progress()).isEqualTo(RunningSnapshot.Progress.NONE);
         assertThat(disk.scheduler.lastHeldBytes()).isEqualTo(progress.heldBytes());
     }
 }

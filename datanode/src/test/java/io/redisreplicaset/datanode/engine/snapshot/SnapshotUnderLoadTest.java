@@ -254,10 +254,10 @@ final class SnapshotUnderLoadTest {
 
         passTime(BLOCK_MILLIS - 1);
         scheduler.tick(node.clock.nanos());
-        assertThat(scheduler.isCoolingDown()).isTrue();
+        assertThat(scheduler.postpones(SnapshotDelays.Trigger.SAVE)).isTrue();
         passTime(1);
         scheduler.tick(node.clock.nanos());
-        assertThat(scheduler.isCoolingDown()).isFalse();
+        assertThat(scheduler.postpones(SnapshotDelays.Trigger.SAVE)).isFalse();
     }
 
     @Test
