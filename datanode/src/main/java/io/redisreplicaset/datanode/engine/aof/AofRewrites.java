@@ -7,6 +7,7 @@ import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFailure;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotPriority;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.persistence.aof.CommandWriter;
@@ -116,10 +117,7 @@ final class AofRewrites {
     // ---- Deciding when an AOF rewrite starts
 
     private boolean mayBegin() {
-        return running == null
-                && snapshotScheduler.isIdle()
-                && hasData()
-                && !dataset.state().isKeepingFiles();
+        return running == null && snapshotScheduler.mayBeginUrgently() && hasData();
     }
 
     /// Whether the in-memory data set may replace the AOF.
@@ -189,6 +187,7 @@ final class AofRewrites {
         writer.split(() -> rewrite.isSplit = true, refused -> fail(rewrite, DiskErrorText.of(refused)));
         snapshotScheduler.beginFor(
                 rewrite,
+                SnapshotPriority.NORMAL,
                 isSnapshot
                         ? SnapshotScheduler.writer(env.settings(), env.clock(), dataset, writer.history())
                         : commands(),

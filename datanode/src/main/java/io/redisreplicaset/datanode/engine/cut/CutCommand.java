@@ -19,7 +19,6 @@ public final class CutCommand implements EventLoopTask {
 
     private final Clock clock;
     private final Replication replication;
-    private final SnapshotScheduler scheduler;
     private final CutPause pause;
 
     /// Postpones automatic saves, for at most half of the time. A data node writes one snapshot at a time, and many
@@ -31,9 +30,9 @@ public final class CutCommand implements EventLoopTask {
     public CutCommand(Environment env, ShardMaster master, Replication replication, SnapshotScheduler scheduler) {
         this.clock = env.clock();
         this.replication = replication;
-        this.scheduler = scheduler;
         this.pause = new CutPause(master, env.latency(), clock.nanos());
         this.reservation = new RationedLease(MAX_RESERVATION_NANOS, 1, clock.nanos());
+        scheduler.reserveWhile(() -> reservedFor != null);
     }
 
     public void run(Invocation in) {
@@ -61,7 +60,6 @@ public final class CutCommand implements EventLoopTask {
         if (reservation.isAvailable(clock.nanos())) {
             reservation.acquire(in.client().id(), clock.nanos());
             reservedFor = in.client();
-            scheduler.setReserved(true);
         }
         if (!replication.prepareCut(in.client(), clock.nanos())) {
             throw new ErrorReply("TRYAGAIN Another snapshot is being written or sent");
@@ -107,6 +105,5 @@ public final class CutCommand implements EventLoopTask {
     private void endReservation() {
         reservedFor = null;
         reservation.release(clock.nanos());
-        scheduler.setReserved(false);
     }
 }

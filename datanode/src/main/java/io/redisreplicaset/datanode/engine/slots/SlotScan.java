@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine.slots;
 
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFailure;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotPriority;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotTarget;
 import io.redisreplicaset.datanode.slots.SlotSet;
@@ -39,7 +40,7 @@ final class SlotScan implements SnapshotScheduler.Listener {
         writer.command(Ascii.bytes("FUNCTION"), Ascii.bytes("FLUSH"));
         parts.dataset().functions().write(writer);
         parts.dataset().runtimeState().forEachScript(writer::command);
-        parts.snapshots().beginFor(this, writer, new QueueTarget());
+        parts.snapshots().beginFor(this, SnapshotPriority.PREEMPTIBLE, writer, new QueueTarget());
     }
 
     /// Returns the next chunk, or null if none is ready.
@@ -71,11 +72,6 @@ final class SlotScan implements SnapshotScheduler.Listener {
         // The scheduler blames the disk for any job that makes no progress.
         String reason = why.kind() == SnapshotFailure.Kind.DISK ? "the target stopped reading" : why.reason();
         onFailure.accept("the source's snapshot ended early: " + reason);
-    }
-
-    @Override
-    public boolean isPreemptible() {
-        return true;
     }
 
     /// Runs on the snapshot thread.

@@ -44,11 +44,6 @@ public final class SnapshotScheduler implements EventLoopTask {
             return false;
         }
 
-        /// Whether the job has the priority [SnapshotPriority#PREEMPTIBLE], unless its caller names one.
-        default boolean isPreemptible() {
-            return false;
-        }
-
         /// Whether this snapshot is only a side effect of another command, such as the save that follows FLUSHALL.
         default boolean isImplicit() {
             return false;
@@ -88,7 +83,6 @@ public final class SnapshotScheduler implements EventLoopTask {
     private final List<BooleanSupplier> reservations = new ArrayList<>();
     private @Nullable RunningSnapshot running;
     private long lastHeldBytes;
-    private boolean isReservedForBackup;
 
     /// @param mainThread runs tasks on the main thread and wakes the event loop
     public SnapshotScheduler(
@@ -121,7 +115,6 @@ public final class SnapshotScheduler implements EventLoopTask {
         this.mainThread = mainThread;
         this.budget = budget;
         this.delays = new SnapshotDelays(dataset, memoryLimits, env.clock().nanos());
-        reserveWhile(() -> isReservedForBackup);
     }
 
     /// Registers a consumer, which is offered every snapshot that starts.
@@ -152,6 +145,11 @@ public final class SnapshotScheduler implements EventLoopTask {
         return isIdle() && !delays.mustWait(Trigger.AUTOMATIC, nowNanos);
     }
 
+    /// Whether a snapshot that waits for neither memory nor a backoff may start now.
+    public boolean mayBeginUrgently() {
+        return isIdle() && !postpones(Trigger.URGENT);
+    }
+
     /// Whether a snapshot must wait for something other than a running job.
     boolean postpones(Trigger trigger) {
         return delays.mustWait(trigger, env.clock().nanos());
@@ -161,11 +159,6 @@ public final class SnapshotScheduler implements EventLoopTask {
     /// needs the snapshot. The caller must limit how long that lasts.
     public void reserveWhile(BooleanSupplier condition) {
         reservations.add(condition);
-    }
-
-    /// Begins or ends the backup's [reservation][#reserveWhile].
-    public void setReserved(boolean enabled) {
-        isReservedForBackup = enabled;
     }
 
     /// See [#reserveWhile].
@@ -195,15 +188,6 @@ public final class SnapshotScheduler implements EventLoopTask {
     public void beginFor(Listener listener, SnapshotPriority priority, KeyWriter writer, SnapshotTarget target) {
         requireIdle();
         start(List.of(listener), priority, writer, target);
-    }
-
-    /// Starts a job whose priority follows from [Listener#isPreemptible].
-    public void beginFor(Listener listener, KeyWriter writer, SnapshotTarget target) {
-        beginFor(
-                listener,
-                listener.isPreemptible() ? SnapshotPriority.PREEMPTIBLE : SnapshotPriority.NORMAL,
-                writer,
-                target);
     }
 
     private void requireIdle() {

@@ -70,6 +70,7 @@ final class SaveAfterFlushTest {
         };
         disk.scheduler.beginFor(
                 other,
+                SnapshotPriority.NORMAL,
                 SnapshotScheduler.writer(
                         node.core.env().settings(),
                         node.core.env().clock(),
