@@ -5,16 +5,16 @@ import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.replication.backlog.BacklogReader;
 import io.redisreplicaset.datanode.replication.master.ArchiveFeed;
-import io.redisreplicaset.datanode.replication.master.CatchUpThrottle;
 import io.redisreplicaset.datanode.replication.master.CommitFeed;
+import io.redisreplicaset.datanode.replication.master.FlowControl;
 import io.redisreplicaset.datanode.replication.master.OutputLimitWatch;
-import io.redisreplicaset.datanode.replication.master.ProgressWatch;
 import io.redisreplicaset.datanode.replication.master.ReplicaSession;
+import io.redisreplicaset.datanode.replication.master.ReplicaThrottle;
 import io.redisreplicaset.datanode.replication.master.SendPacer;
 import org.jspecify.annotations.Nullable;
 
 /// The master's state for one replica: its REPLCONF options and, after PSYNC, its session and backlog reader.
-public final class ReplicaPeer {
+public final class ReplicaPeer implements FlowControl.Replica {
     /// The longest time that a backup Job may run.
     private static final long CUT_TIMEOUT_NANOS = 86_400_000_000_000L;
 
@@ -54,15 +54,11 @@ public final class ReplicaPeer {
     /// Whether an RDB without keys should still include functions.
     boolean wantsFunctions;
 
-    final CatchUpThrottle throttle;
-    final ProgressWatch progress;
+    private final ReplicaThrottle throttle;
     public final SendPacer pacer;
 
     /// Whether the pacer is holding back a part of the stream.
     boolean isDeferred;
-
-    /// Whether writers would wait for this replica rather than overflow its buffer.
-    boolean holdsWriters;
 
     /// Whether back-pressure for this connection has been logged.
     boolean hasSlowedWriters;
@@ -84,8 +80,7 @@ public final class ReplicaPeer {
     private boolean usesPsync = true;
 
     ReplicaPeer(Client client, ReplicaOutput output, long nowNanos) {
-        this.throttle = new CatchUpThrottle(nowNanos);
-        this.progress = new ProgressWatch(nowNanos);
+        this.throttle = new ReplicaThrottle(nowNanos);
         this.pacer = new SendPacer(nowNanos);
         this.client = client;
         this.output = output;
@@ -160,6 +155,34 @@ public final class ReplicaPeer {
             held.close();
             reader = null;
         }
+    }
+
+    @Override
+    public ReplicaThrottle throttle() {
+        return throttle;
+    }
+
+    @Override
+    public ReplicaThrottle.@Nullable State flowState() {
+        BacklogReader held = reader;
+        if (held == null) {
+            return null;
+        }
+        return new ReplicaThrottle.State(
+                kind(),
+                attachedSession(),
+                held.lagBytes(),
+                held.memoryBytes(),
+                held.diskCapacityBytes(),
+                output.sentBytes(),
+                output.pendingBytes() > 0);
+    }
+
+    private ReplicaThrottle.Kind kind() {
+        if (hello != null) {
+            return ReplicaThrottle.Kind.MEMBER;
+        }
+        return usesPsync ? ReplicaThrottle.Kind.OUTSIDE : ReplicaThrottle.Kind.TOOL;
     }
 
     /// The size of the replica's output buffer: the unsent bytes that only memory holds. Replication data that is

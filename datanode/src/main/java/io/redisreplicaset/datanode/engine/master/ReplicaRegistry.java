@@ -337,7 +337,7 @@ public final class ReplicaRegistry {
         long exemptBytes = isExempt ? writePath.stream().largestWriteBytes() : 0;
         // maxHeldBytes already allows for the largest write.
         OutputLimitWatch.Limits limits = limits(env.settings(), maxHeldBytes() - exemptBytes);
-        return peer.isOverLimit(peer.holdsWriters ? limits.withoutSoft() : limits, exemptBytes, nowNanos);
+        return peer.isOverLimit(peer.throttle().holdsWriters() ? limits.withoutSoft() : limits, exemptBytes, nowNanos);
     }
 
     /// Disconnects replicas that exceed the output buffer limit, before more replication data is buffered. The
@@ -362,7 +362,7 @@ public final class ReplicaRegistry {
     /// too, or other lagging replicas would overflow with it.
     private boolean blocksDisk(ReplicaPeer peer, long limitBytes) {
         BacklogReader reader = peer.reader();
-        return !peer.holdsWriters && reader != null && reader.lagBytes() > limitBytes && backlog.isBlockedBy(reader);
+        return !peer.throttle().holdsWriters() && reader != null && reader.lagBytes() > limitBytes && backlog.isBlockedBy(reader);
     }
 
     /// Frees memory from the backlog, or else by disconnecting the replica with the largest output buffer.

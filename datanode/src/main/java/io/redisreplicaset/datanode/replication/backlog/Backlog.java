@@ -210,7 +210,7 @@ public final class Backlog {
     }
 
     /// How many of the reader's unread bytes the disk can hold, including those that it holds now.
-    public long diskCapacityFor(BacklogReader reader) {
+    long diskCapacityFor(BacklogReader reader) {
         long storedBytes = reader.lagBytes() - reader.memoryBytes();
         if (log == null || isStalled()) {
             return storedBytes;

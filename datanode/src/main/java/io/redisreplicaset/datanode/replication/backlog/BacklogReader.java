@@ -37,6 +37,11 @@ public final class BacklogReader {
         return Math.min(lagBytes(), backlog.unstoredBytes());
     }
 
+    /// See [Backlog#diskCapacityFor].
+    public long diskCapacityBytes() {
+        return backlog.diskCapacityFor(this);
+    }
+
     /// Whether the next bytes are gone, because the disk has failed or had to be freed.
     public boolean isLost() {
         return memory == null && disk == null;

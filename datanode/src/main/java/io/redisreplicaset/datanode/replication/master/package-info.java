@@ -15,7 +15,7 @@
 /// ```
 /// The replication stream is retained from the snapshot's offset, and is sent once the replica is ONLINE.
 ///
-/// Start with [ReplicaSession].
+/// Start with [ReplicaSession]. [FlowControl] decides when writes wait for replicas.
 @NullMarked
 package io.redisreplicaset.datanode.replication.master;
 
