@@ -362,7 +362,10 @@ public final class ReplicaRegistry {
     /// too, or other lagging replicas would overflow with it.
     private boolean blocksDisk(ReplicaPeer peer, long limitBytes) {
         BacklogReader reader = peer.reader();
-        return !peer.throttle().holdsWriters() && reader != null && reader.lagBytes() > limitBytes && backlog.isBlockedBy(reader);
+        return !peer.throttle().holdsWriters()
+                && reader != null
+                && reader.lagBytes() > limitBytes
+                && backlog.isBlockedBy(reader);
     }
 
     /// Frees memory from the backlog, or else by disconnecting the replica with the largest output buffer.

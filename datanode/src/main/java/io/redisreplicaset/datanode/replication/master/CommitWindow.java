@@ -1,12 +1,12 @@
 package io.redisreplicaset.datanode.replication.master;
 
 /// Limits the bytes that await a quorum's acknowledgement, on a master with `Quorum` durability.
-public final class CommitWindow {
+final class CommitWindow {
     private long lastCommitOffset;
     private long progressNanos;
 
     /// Returns the replication offset at which further writes must wait.
-    public long update(long streamOffset, long commitOffset, long windowBytes, long nowNanos) {
+    long update(long streamOffset, long commitOffset, long windowBytes, long nowNanos) {
         long limit = commitOffset + windowBytes;
         if (streamOffset < limit || commitOffset != lastCommitOffset) {
             progressNanos = nowNanos;
@@ -16,7 +16,7 @@ public final class CommitWindow {
     }
 
     /// How long writes have been waiting for a quorum that makes no progress.
-    public long stuckNanos(long nowNanos) {
+    long stuckNanos(long nowNanos) {
         return nowNanos - progressNanos;
     }
 }
