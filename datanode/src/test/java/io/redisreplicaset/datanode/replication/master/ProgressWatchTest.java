@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.replication.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,5 +27,17 @@ final class ProgressWatchTest {
         }
 
         assertThat(seconds).isEqualTo(expectedSeconds);
+    }
+
+    @Test
+    void a_trickle_never_adds_up_to_progress_but_a_replica_that_speeds_up_counts_again() {
+        ProgressWatch watch = new ProgressWatch(0);
+        for (long seconds = 0; seconds < 100; seconds++) {
+            assertThat(watch.update(seconds * 200_000, false, 0, seconds * SECOND))
+                    .as("after %d s", seconds)
+                    .isEqualTo(seconds < 4);
+        }
+
+        assertThat(watch.update(21_000_000, false, 0, 100 * SECOND)).isTrue();
     }
 }
