@@ -21,6 +21,7 @@ public final class CatchUpThrottle {
     /// A streaming replica counts as pausing after this long.
     private static final long PAUSE_NANOS = 20_000_000;
 
+    /// The spare capacity is spread over at least this time, also when the throttling has only just begun.
     private static final long MIN_HORIZON_NANOS = 4_000_000_000L;
 
     /// The rest of a sync counts as at most this multiple of its past, because an RDB can be far smaller than
@@ -62,7 +63,6 @@ public final class CatchUpThrottle {
 
     private final long connectedNanos;
     private long minLagBytes = Long.MAX_VALUE;
-    private long lastLagBytes = Long.MAX_VALUE;
     private long gainLagBytes = Long.MAX_VALUE;
     private long gainNanos;
     private boolean hasCaughtUp;
@@ -78,8 +78,6 @@ public final class CatchUpThrottle {
     /// Returns the replication offset at which further writes must wait.
     public long update(Position at, long nowNanos) {
         minLagBytes = Math.min(minLagBytes, at.lagBytes());
-        long spareBeforeWrites = at.capacityBytes() - Math.min(lastLagBytes, at.lagBytes());
-        lastLagBytes = at.lagBytes();
         hasCaughtUp |= !at.isSyncing() && at.lagBytes() <= CAUGHT_UP_BYTES;
         if (at.lagBytes() <= CAUGHT_UP_BYTES || (credit != null && credit.isOver(at, nowNanos))) {
             credit = null;
@@ -91,7 +89,7 @@ public final class CatchUpThrottle {
             if (freeBytes > 0 && !failsToGain) {
                 return at.streamOffset() + freeBytes;
             }
-            if (at.isSyncing() && leavesTrickle(at, spareBeforeWrites, nowNanos)) {
+            if (at.isSyncing() && leavesTrickle(at, nowNanos)) {
                 return Long.MAX_VALUE;
             }
             credit = new Credit(at, nowNanos);
@@ -99,9 +97,9 @@ public final class CatchUpThrottle {
         return at.streamOffset() + credit.update(at, nowNanos);
     }
 
-    private boolean leavesTrickle(Position at, long spareBytes, long nowNanos) {
-        return spareBytes < at.capacityBytes() / TRICKLE_DIVISOR
-                && spareBytes < restOfSyncNanos(at, nowNanos) / TRICKLE_NANOS_PER_BYTE;
+    private boolean leavesTrickle(Position at, long nowNanos) {
+        return at.spareBytes() < at.capacityBytes() / TRICKLE_DIVISOR
+                && at.spareBytes() < restOfSyncNanos(at, nowNanos) / TRICKLE_NANOS_PER_BYTE;
     }
 
     /// Loading is assumed to take as long as the transfer.
@@ -124,7 +122,6 @@ public final class CatchUpThrottle {
         credit = null;
         minLagBytes = Long.MAX_VALUE;
         gainLagBytes = Long.MAX_VALUE;
-        lastLagBytes = Long.MAX_VALUE;
         hasCaughtUp = false;
     }
 
@@ -157,11 +154,10 @@ public final class CatchUpThrottle {
             lastOpenNanos = nowNanos;
         }
 
-        /// Whether an overdraft is written off, or the disk has come back or gone away.
+        /// Whether an overdraft is written off, or the disk has come back.
         boolean isOver(Position at, long nowNanos) {
             return (at.isSyncing() && bytes <= 0 && nowNanos - lastOpenNanos >= MAX_STOP_NANOS)
-                    || at.capacityBytes() / 2 > capacityBytes
-                    || (at.capacityBytes() < last.capacityBytes() && at.spareBytes() == 0);
+                    || at.capacityBytes() / 2 > capacityBytes;
         }
 
         long update(Position at, long nowNanos) {
@@ -174,6 +170,7 @@ public final class CatchUpThrottle {
             } else {
                 bytes += sent / 2.0;
             }
+            // Credit that idle writers save up must not exceed the spare capacity.
             bytes = Math.min(
                     bytes - (at.streamOffset() - last.streamOffset()),
                     Math.max(CAUGHT_UP_BYTES, at.spareBytes() / 2.0));

@@ -117,6 +117,37 @@ final class CatchUpThrottleTest {
         assertThat(throttle.update(syncing(offset), 14_010_000_000L)).isGreaterThan(offset);
     }
 
+    @Test
+    void a_script_that_leaves_a_full_sync_only_a_trickle_ends_the_throttling() {
+        CatchUpThrottle throttle = new CatchUpThrottle(0);
+        throttle.update(syncing(0), 0);
+        throttle.update(syncing(20 * MB), 10_000_000_000L);
+
+        assertThat(throttle.update(syncing(40 * MB - 1000), 10_005_000_000L)).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void writers_still_wait_for_a_full_sync_if_a_small_share_of_a_large_backlog_is_left() {
+        CatchUpThrottle throttle = new CatchUpThrottle(0);
+        throttle.update(new CatchUpThrottle.Position(9000 * MB, 9000 * MB, 10_000 * MB, MB, SNAPSHOT_BYTES, true), 0);
+        var later = new CatchUpThrottle.Position(9700 * MB, 9700 * MB, 10_000 * MB, MB, SNAPSHOT_BYTES, true);
+
+        assertThat(throttle.update(later, 10_000_000_000L)).isLessThan(10_000 * MB);
+    }
+
+    @Test
+    void writers_that_were_idle_during_a_full_sync_cannot_overrun_the_backlog_in_one_burst() {
+        CatchUpThrottle throttle = new CatchUpThrottle(0);
+        throttle.update(syncing(0), 0);
+        throttle.update(syncing(27 * MB), 1_000_000_000L);
+
+        assertThat(throttle.update(syncing(27 * MB), 2_000_000_000L)).isGreaterThan(27 * MB);
+        for (long seconds = 3; seconds < 10_000; seconds++) {
+            assertThat(throttle.update(syncing(27 * MB), seconds * 1_000_000_000L))
+                    .isLessThan(40 * MB);
+        }
+    }
+
     private static CatchUpThrottle.Position syncing(long lagBytes) {
         return new CatchUpThrottle.Position(lagBytes, lagBytes, 40 * MB, MB, SNAPSHOT_BYTES, true);
     }
