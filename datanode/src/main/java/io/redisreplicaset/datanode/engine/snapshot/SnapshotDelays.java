@@ -7,19 +7,20 @@ import io.redisreplicaset.datanode.engine.state.Dataset;
 /// Decides whether a snapshot must wait although the [SnapshotScheduler] is idle. The caller passes in the time.
 ///
 /// ```
-///   waits for                               URGENT   SAVE   AUTOMATIC
-///   old files that are being kept           yes      yes    yes
-///   defragmentation or a large transfer     no       yes    yes
-///   the cooldown after delayed writes       no       yes    no
-///   the backoff after a lack of memory      no       no     yes
+///   waits for                               URGENT   BGSAVE   AUTOMATIC
+///   old files that are being kept           yes      yes      yes
+///   defragmentation or a large transfer     no       yes      yes
+///   the cooldown after delayed writes       no       yes      no
+///   the backoff after a lack of memory      no       no       yes
 /// ```
 final class SnapshotDelays {
-    /// Why a snapshot is due. A save point is subject to both [#SAVE] and [#AUTOMATIC].
+    /// Why a snapshot is due. A save point is subject to both [#BGSAVE] and [#AUTOMATIC].
     enum Trigger {
-        /// An urgent BGSAVE, the save after FLUSHALL, or a job that begins regardless and blocks for the delay.
+        /// An urgent BGSAVE, the save after FLUSHALL, or a requested AOF rewrite. SAVE and the save at shutdown block
+        /// instead of being postponed.
         URGENT,
-        /// Any other background save.
-        SAVE,
+        /// An ordinary BGSAVE or a save point.
+        BGSAVE,
         /// A snapshot that the data node starts by itself, as for a full sync or the retry of a save.
         AUTOMATIC
     }
@@ -48,7 +49,7 @@ final class SnapshotDelays {
         }
         return switch (trigger) {
             case URGENT -> false;
-            case SAVE -> cooldown.isActive() || awaitsMemory(nowNanos);
+            case BGSAVE -> cooldown.isActive() || awaitsMemory(nowNanos);
             case AUTOMATIC -> nowNanos - backoffUntilNanos < 0 || awaitsMemory(nowNanos);
         };
     }

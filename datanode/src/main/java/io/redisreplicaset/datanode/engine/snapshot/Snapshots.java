@@ -207,7 +207,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     }
 
     private boolean isPostponed() {
-        return scheduler.postpones(isExpedited || fileHasFlushedKeys ? Trigger.URGENT : Trigger.SAVE);
+        return scheduler.postpones(isExpedited || fileHasFlushedKeys ? Trigger.URGENT : Trigger.BGSAVE);
     }
 
     private void begin() {

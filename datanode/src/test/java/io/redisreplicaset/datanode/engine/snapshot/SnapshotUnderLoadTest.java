@@ -254,10 +254,10 @@ final class SnapshotUnderLoadTest {
 
         passTime(BLOCK_MILLIS - 1);
         scheduler.tick(node.clock.nanos());
-        assertThat(scheduler.postpones(SnapshotDelays.Trigger.SAVE)).isTrue();
+        assertThat(scheduler.postpones(SnapshotDelays.Trigger.BGSAVE)).isTrue();
         passTime(1);
         scheduler.tick(node.clock.nanos());
-        assertThat(scheduler.postpones(SnapshotDelays.Trigger.SAVE)).isFalse();
+        assertThat(scheduler.postpones(SnapshotDelays.Trigger.BGSAVE)).isFalse();
     }
 
     @Test
