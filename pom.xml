@@ -236,7 +236,7 @@
           <version>3.6.1</version>
           <configuration>
             <!-- The collector that both programs use. G1's threads would compete with the other test JVM. -->
-            <argLine>${jacoco.agent} ${test.jit.options} -XX:+UseSerialGC ${test.jvm.options} -Drrs.test.fork=${surefire.forkNumber}</argLine>
+            <argLine>@{jacoco.agent} ${test.jit.options} -XX:+UseSerialGC ${test.jvm.options} -Drrs.test.fork=${surefire.forkNumber}</argLine>
             <reportsDirectory>${test.reports}</reportsDirectory>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
