@@ -248,7 +248,7 @@ public final class FakeEngineDependencies {
 
         @Override
         public void verify(Invocation in) {
-            throw new UnsupportedOperationException();
+            throw new UnsupportedOperationException("the fake replication computes no digests");
         }
 
         @Override
