@@ -101,8 +101,8 @@ final class DataNode {
         AclStartupLoader.apply(
                 core.env().settings(), core.env().log(), core.clientState().access(), line.users(), files.directory());
         wiring = new NodeWiring(core, config, loop, Disks.SYSTEM, exit, grace);
-        OomScore score = new OomScore(
-                settings, log, wiring.services().replication()::isReplica, Path.of("/proc/self/oom_score_adj"));
+        OomScore score =
+                new OomScore(settings, log, wiring.replication()::isReplica, Path.of("/proc/self/oom_score_adj"));
         config.applyAndWatch(score::applySettings, Directives.OOM_SCORE_ADJ, Directives.OOM_SCORE_ADJ_VALUES);
         sentinel = line.sentinel().isEmpty()
                 ? Optional.empty()
@@ -153,7 +153,7 @@ final class DataNode {
 
     private WarmUpScheduler warmUpScheduler() {
         WarmUpScheduler.Ports ports = new WarmUpScheduler.Ports(
-                wiring.services().replication()::isReplica,
+                wiring.replication()::isReplica,
                 core.memoryLimits().use()::freeBytes,
                 WarmUpScheduler::suitsThisJvm,
                 cores -> WarmUpRun.start(

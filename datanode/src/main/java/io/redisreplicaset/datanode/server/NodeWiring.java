@@ -261,6 +261,10 @@ public final class NodeWiring {
         return Objects.requireNonNull(engine, "the command engine is not built yet");
     }
 
+    public Replication replication() {
+        return replication;
+    }
+
     public Shutdown shutdown() {
         return shutdown;
     }
