@@ -5,7 +5,7 @@ import java.util.PriorityQueue;
 /// The simulation's clock and event queue. Time jumps to the next event, so no thread sleeps.
 ///
 /// Events of the same instant run in the order in which they were scheduled, so a run depends only on its seed.
-final class VirtualTime {
+public final class VirtualTime {
     static final long MS = 1_000_000L;
     static final long SECOND = 1_000 * MS;
 
@@ -20,7 +20,7 @@ final class VirtualTime {
     private long now;
     private long order;
 
-    long now() {
+    public long now() {
         return now;
     }
 
@@ -28,24 +28,24 @@ final class VirtualTime {
         queue.add(new Due(Math.max(now, nanos), order++, what));
     }
 
-    void after(long nanos, Runnable what) {
+    public void after(long nanos, Runnable what) {
         at(now + nanos, what);
     }
 
     /// The time of the next event, or [Long#MAX_VALUE] if there is none.
-    long nextAt() {
+    public long nextAt() {
         Due next = queue.peek();
         return next == null ? Long.MAX_VALUE : next.at();
     }
 
-    void runNext() {
+    public void runNext() {
         Due next = queue.remove();
         now = next.at();
         next.what().run();
     }
 
     /// Advances the clock without running events.
-    void idleUntil(long nanos) {
+    public void idleUntil(long nanos) {
         now = Math.max(now, nanos);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -12,10 +13,16 @@ import org.junit.jupiter.api.io.TempDir;
 /// `-Dsim.first=<seed> -Dsim.seeds=<count>` selects other seeds, and `-Dsim.trace=true` prints every event.
 final class EngineSimTest {
     private static final long FIRST = Long.getLong("sim.first", 1);
-    private static final int DEFAULT_SEEDS = 6;
+    private static final int DEFAULT_SEEDS = 8;
     private static final long SEEDS = Long.getLong("sim.seeds", DEFAULT_SEEDS);
 
-    /// What any [#DEFAULT_SEEDS] consecutive seeds must reach. Without these events, the checks would prove little.
+    /// Any change of the data node gives each seed another run, so a rare event may need more seeds, up to this many.
+    private static final int MAX_SEEDS_TO_REACH = 60;
+
+    /// Coprime with the number of scenarios, so that the repeated seeds cover them all.
+    private static final int SEEDS_PER_REPETITION = 101;
+
+    /// The events that [#DEFAULT_SEEDS] or more seeds must reach. Without them, the checks would prove little.
     private static final Map<String, Long> MIN_COUNTS = Map.ofEntries(
             Map.entry("acknowledged RPUSH", 300L),
             Map.entry("acknowledged SET", 300L),
@@ -25,31 +32,44 @@ final class EngineSimTest {
             Map.entry("linearizable read on port " + Pod.MASTER_PORT, 300L),
             Map.entry("linearizable read on port " + Pod.PORT, 300L),
             Map.entry("evicted key", 1L),
+            Map.entry("memory shortage", 1L),
             Map.entry("FAILOVER_COMPLETED", 1L),
             Map.entry("full sync", 13L),
+            Map.entry("full sync stored on disk first", 1L),
+            Map.entry("old data dropped before a full sync", 1L),
+            Map.entry("restart to reload", 1L),
             Map.entry("partial sync", 6L),
+            Map.entry("replica behind on the disk backlog", 1L),
+            Map.entry("throttled writes", 1L),
+            Map.entry("write during a lasting fault", 1L),
             Map.entry("stop", 6L));
 
+    private final Map<String, Long> counts = new TreeMap<>();
+
     @Test
-    void no_acknowledged_write_is_lost_and_no_read_is_stale_and_the_members_converge(@TempDir Path directory)
+    void each_seed_passes_the_checks_and_repeats_its_trace(@TempDir Path first, @TempDir Path second)
             throws IOException {
-        Map<String, Long> counts = new TreeMap<>();
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-            EngineSim.run(seed, directory).counts().forEach((event, count) -> counts.merge(event, count, Long::sum));
+        for (long done = 0;
+                done < SEEDS || (done < MAX_SEEDS_TO_REACH && !unreached().isEmpty());
+                done++) {
+            long seed = FIRST + done;
+            Trace trace = EngineSim.run(seed, first);
+            trace.counts().forEach((event, count) -> counts.merge(event, count, Long::sum));
+            if (done % SEEDS_PER_REPETITION == 0) {
+                // A trace holds the data nodes' logs, their digests and the number of events, to the microsecond.
+                assertThat(EngineSim.run(seed, second).lines())
+                        .as("the second trace of seed %d", seed)
+                        .containsExactlyElementsOf(trace.lines());
+            }
         }
 
-        if (SEEDS >= DEFAULT_SEEDS) {
-            MIN_COUNTS.forEach((event, min) -> assertThat(counts.getOrDefault(event, 0L))
-                    .as("%s, among %s", event, counts)
-                    .isGreaterThanOrEqualTo(min));
-        }
+        assertThat(unreached()).as("the events that are too rare in %s", counts).isEmpty();
     }
 
-    /// The trace holds the data nodes' logs, their digests and the number of events, with times to the microsecond.
-    @Test
-    void a_seed_gives_the_same_trace_twice(@TempDir Path first, @TempDir Path second) throws IOException {
-        assertThat(EngineSim.run(FIRST, second).lines())
-                .as("the trace of seed %d", FIRST)
-                .containsExactlyElementsOf(EngineSim.run(FIRST, first).lines());
+    private List<String> unreached() {
+        return MIN_COUNTS.entrySet().stream()
+                .filter(min -> SEEDS >= DEFAULT_SEEDS && counts.getOrDefault(min.getKey(), 0L) < min.getValue())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 }

@@ -14,6 +14,8 @@ final class History {
 
     private final boolean promisesDurability;
     private final Map<Long, String> acknowledged = new TreeMap<>();
+    private List<String> converged = List.of();
+    private List<String> saved = List.of();
     private long seenLength;
     private long elements;
     private long acknowledgements;
@@ -55,6 +57,11 @@ final class History {
         seenLength = Math.max(seenLength, length);
     }
 
+    /// Records that a member's files hold the list of the last [#verify]. In any mode, the next must begin with it.
+    void saved() {
+        saved = converged;
+    }
+
     /// Checks the list of a set that has converged.
     ///
     /// @param floor the result of [#floor] before the list was requested
@@ -70,5 +77,10 @@ final class History {
         if (new HashSet<>(list).size() != list.size()) {
             throw new AssertionError("a write was executed twice: " + list);
         }
+        if (!list.subList(0, Math.min(saved.size(), list.size())).equals(saved)) {
+            throw new AssertionError("the best copy was destroyed: expected " + saved + " at the start of " + list);
+        }
+        converged = list;
+        saved = List.of();
     }
 }

@@ -49,6 +49,7 @@ final class Pod {
     private boolean exists;
     private boolean isDeleting;
     private boolean isDamaged;
+    private boolean isHeldDown;
 
     Pod(World world, String name, InetAddress host) {
         this.world = world;
@@ -115,6 +116,10 @@ final class Pod {
     }
 
     private void start() {
+        if (isHeldDown) {
+            startLater();
+            return;
+        }
         if (isDeleting) {
             remove();
             return;
@@ -185,6 +190,12 @@ final class Pod {
         }
     }
 
+    /// Ends the process, and starts no other before [#heal].
+    void holdDown(Crash how) {
+        isHeldDown = true;
+        crash(how);
+    }
+
     /// Crashes just before the process's next `calls`th disk call, such as between a write and its fsync.
     void crashAtDiskCall(Crash how, long calls) {
         beforeDiskCall = calls == 1 ? () -> crash(how) : () -> crashAtDiskCall(how, calls - 1);
@@ -237,12 +248,20 @@ final class Pod {
         maxDiskLatency = maxLatencyNanos;
     }
 
-    /// Ends a freeze and a slow disk, and cancels a pending crash.
+    void squeezeMemory() {
+        if (process != null) {
+            process.memory().squeeze();
+        }
+    }
+
+    /// Ends all faults of this pod, and cancels a pending crash.
     void heal() {
+        isHeldDown = false;
         maxDiskLatency = 2 * MS;
         beforeDiskCall = () -> {};
         if (process != null) {
             process.thaw();
+            process.memory().relax();
         }
     }
 }

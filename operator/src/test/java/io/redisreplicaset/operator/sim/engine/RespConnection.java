@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.resp.RespWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,10 @@ final class RespConnection {
             Consumer<List<RespValue>> onReplies,
             Consumer<String> onFailure) {
         RespWriter request = new RespWriter(256);
-        commands.forEach(request::texts);
+        for (List<String> command : commands) {
+            request.array(command.size());
+            command.forEach(word -> request.bulk(word.getBytes(StandardCharsets.UTF_8)));
+        }
         unsent = ByteBuffer.wrap(request.buffer(), 0, request.length());
         call = new Call(commands.size(), onReplies, onFailure);
         long number = ++calls;

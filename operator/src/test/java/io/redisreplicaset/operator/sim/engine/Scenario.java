@@ -17,49 +17,58 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /// The configuration of one run's set of three members.
-///
-/// @param isHeavy whether large values meet a small `maxmemory`, small flow control windows and a disk backlog
 record Scenario(
         Durability durability,
         TopologyType topology,
         boolean selfElection,
         boolean appendOnly,
-        String disklessLoad,
+        Limits limits,
         long backlogBytes,
-        boolean isHeavy) {
+        long diskBacklogBytes,
+        int tcpWindowBytes) {
+    /// The resource that a run is short of.
+    enum Limits {
+        AMPLE,
+        /// Keys are evicted, and a full sync does not fit beside the old data.
+        TIGHT_MEMORY,
+        /// A burst of large values fills the windows of flow control.
+        SMALL_BUFFERS
+    }
+
     static final String SET_ID = "set-1";
     static final String PASSWORD = "between-nodes";
     static final String REVISION = "r1";
     static final int MEMBERS = 3;
     private static final long DETECTION_MILLIS = 1_000;
-    private static final long KIB = 1024;
-    private static final long MIB = 1024 * KIB;
+    private static final int KIB = 1024;
+    private static final long MIB = 1024L * KIB;
 
-    /// The modes take turns, so that any few consecutive seeds cover them all.
+    /// The modes and the limits take turns, so that any few consecutive seeds cover them all.
     private static final List<Durability> MODES = List.of(
             Durability.QUORUM_FSYNC, Durability.QUORUM, Durability.QUORUM_FSYNC, Durability.QUORUM, Durability.ASYNC);
 
-    private static final int SEEDS_PER_HEAVY_RUN = 6;
+    private static final List<Limits> LIMITS = List.of(
+            Limits.SMALL_BUFFERS, Limits.AMPLE, Limits.TIGHT_MEMORY, Limits.AMPLE, Limits.TIGHT_MEMORY, Limits.AMPLE);
 
     static Scenario of(long seed, Timeline time) {
         Durability durability = MODES.get(Math.floorMod(seed, MODES.size()));
-        boolean isHeavy = seed % SEEDS_PER_HEAVY_RUN == 0;
+        Limits limits = LIMITS.get(Math.floorMod(seed, LIMITS.size()));
+        boolean isTight = limits == Limits.TIGHT_MEMORY;
         return new Scenario(
                 durability,
                 time.oneIn(4) ? TopologyType.CHAIN : TopologyType.STAR,
                 durability.waitsForQuorum() && time.oneIn(3),
                 durability == Durability.QUORUM_FSYNC || time.oneIn(3),
-                time.anyOf(List.of("disabled", "on-empty-db", "swapdb")),
-                isHeavy || time.oneIn(2) ? MIB : 16 * KIB,
-                isHeavy);
-    }
-
-    int maxValueBytes() {
-        return isHeavy ? 128 * 1024 : 2 * 1024;
+                limits,
+                isTight || time.oneIn(2) ? 16L * KIB : MIB,
+                limits == Limits.SMALL_BUFFERS && !time.oneIn(4) ? 4 * MIB : 0,
+                isTight ? 4 * KIB : 128 * KIB);
     }
 
     BufferLimits bufferLimits() {
-        return isHeavy ? new BufferLimits(8 * MIB, 4 * MIB) : new BufferLimits(256 * MIB, 256 * MIB);
+        return limits == Limits.SMALL_BUFFERS
+                ? new BufferLimits(8 * MIB, 4 * MIB)
+                : new BufferLimits(256 * MIB, 256 * MIB);
     }
 
     Settings settings(Pod pod, Path scratch, Path passwordFile) {
@@ -79,14 +88,13 @@ record Scenario(
         settings.set(Directives.REPLICASET_DETECTION_MILLIS, DETECTION_MILLIS);
         settings.set(Directives.LINEARIZABLE_READS, durability.waitsForQuorum());
         settings.set(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS, 0L);
-        settings.set(Directives.REPL_DISKLESS_LOAD, disklessLoad);
         settings.set(Directives.REPL_BACKLOG_BYTES, backlogBytes);
-        settings.set(Directives.REPL_BACKLOG_DISK_BYTES, OptionalLong.of(isHeavy ? 64 * MIB : 0));
+        settings.set(Directives.REPL_BACKLOG_DISK_BYTES, OptionalLong.of(diskBacklogBytes));
         settings.set(Directives.SAVE, List.of(new SavePoint(3, 1)));
         settings.set(Directives.APPEND_ONLY, appendOnly);
-        settings.set(Directives.AOF_REWRITE_MIN_BYTES, 16 * KIB);
-        if (isHeavy) {
-            settings.set(Directives.MAX_MEMORY, 4 * MIB);
+        settings.set(Directives.AOF_REWRITE_MIN_BYTES, 16L * KIB);
+        if (limits == Limits.TIGHT_MEMORY) {
+            settings.set(Directives.MAX_MEMORY, 128L * KIB);
             settings.set(Directives.MAX_MEMORY_POLICY, "volatile-lru");
         }
         return settings;

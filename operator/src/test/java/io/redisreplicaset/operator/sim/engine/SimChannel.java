@@ -49,7 +49,7 @@ final class SimChannel extends AbstractChannel implements DuplexChannel, SimTran
 
     private void attach(SimSocket opened) {
         socket = opened;
-        opened.onEvent(transport::wake);
+        opened.onEvent(() -> transport.wake(this));
         transport.add(this);
     }
 
@@ -120,6 +120,7 @@ final class SimChannel extends AbstractChannel implements DuplexChannel, SimTran
     @Override
     protected void doBeginRead() {
         isReadRequested = true;
+        transport.markReady(this);
     }
 
     @Override

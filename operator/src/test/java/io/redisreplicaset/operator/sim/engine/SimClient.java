@@ -4,20 +4,32 @@ import static io.redisreplicaset.operator.sim.engine.Timeline.MS;
 
 import io.redisreplicaset.datanode.resp.RespValue;
 import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A client that sends one request at a time, and reconnects to a random member after any error.
 final class SimClient {
+    static final InetAddress HOST = SimNetwork.host(200);
     private static final List<String> HELLO = List.of("HELLO", "2");
     private static final List<String> LENGTH = List.of("LLEN", History.KEY);
     private static final int KEYS = 200;
+    private static final int MAX_VALUE_BYTES = 2 * 1024;
+    private static final int BURST_WRITES = 32;
+
+    /// A burst overwrites its own keys beyond this size, so that snapshots and digests stay cheap.
+    private static final int MAX_BURST_DATA_BYTES = 256 * 1024;
+
+    /// The source of all large values. It is random, so that the RDB's compression does not shrink them.
+    private static final String NOISE = new SplittableRandom(0)
+            .ints(MAX_BURST_DATA_BYTES, 0, 128)
+            .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+            .toString();
 
     /// The errors of a member that is loading, is not the master, or lacks a quorum.
     private static final Set<String> EXPECTED_ERRORS =
@@ -27,35 +39,49 @@ final class SimClient {
     private final Timeline time;
     private final SimCluster cluster;
     private final History history;
-    private final InetAddress host;
     private final int port;
     private @Nullable RespConnection connection;
     private String member = "";
     private boolean isPaused;
+    private int burstWritesLeft;
+    private int burstValueBytes;
 
     /// @param port on [Pod#MASTER_PORT] the client reads and writes; on [Pod#PORT] it only reads
-    SimClient(World world, SimCluster cluster, History history, InetAddress host, int port) {
+    SimClient(World world, SimCluster cluster, History history, int port) {
         this.world = world;
         this.time = world.time();
         this.cluster = cluster;
         this.history = history;
-        this.host = host;
         this.port = port;
         next();
     }
 
     void pause(boolean pauses) {
         isPaused = pauses;
+        burstWritesLeft = 0;
+    }
+
+    /// Writes about this much as fast as the set accepts it.
+    void burst(long bytes) {
+        burstWritesLeft = BURST_WRITES;
+        burstValueBytes = Math.toIntExact(bytes / BURST_WRITES);
+    }
+
+    boolean isBursting() {
+        return burstWritesLeft > 0;
     }
 
     private void next() {
-        time.after(time.between(0, 100 * MS), () -> {
+        boolean hurries = isBursting() && connection != null && !connection.isClosed();
+        time.after(time.between(0, hurries ? MS : 100 * MS), () -> {
             if (isPaused) {
                 next();
             } else if (port == Pod.PORT) {
                 readIfMaster();
+            } else if (isBursting()) {
+                writeBurst();
             } else {
-                switch (time.random().nextInt(world.scenario().isHeavy() ? 6 : 3)) {
+                switch (time.random().nextInt(3)) {
                     case 0 -> append();
                     case 1 -> read();
                     default -> writeOtherKey();
@@ -107,19 +133,19 @@ final class SimClient {
             case 1 -> List.of("ZINCRBY", "zset", "1.5", key);
             case 2 -> List.of("XADD", "stream", "MAXLEN", "50", "*", key, value);
             case 3 -> List.of("SET", "short:" + key, value, "PX", Long.toString(time.between(1, 2_000)));
-            default -> List.of("SET", "large:" + key, largeValue(), "EX", "3600");
+            default -> List.of("SET", "large:" + key, noise((int) time.between(1, MAX_VALUE_BYTES)), "EX", "3600");
         };
         call(List.of(command), _ -> world.trace().count("acknowledged " + command.getFirst(), 1));
     }
 
-    /// Random, so that the RDB's compression does not shrink it.
-    private String largeValue() {
-        byte[] bytes = new byte[(int) time.between(1, world.scenario().maxValueBytes())];
-        time.random().nextBytes(bytes);
-        for (int i = 0; i < bytes.length; i++) {
-            bytes[i] = (byte) (bytes[i] & 0x7f);
-        }
-        return new String(bytes, StandardCharsets.US_ASCII);
+    private void writeBurst() {
+        String key = "burst:" + time.between(1, MAX_BURST_DATA_BYTES / burstValueBytes);
+        call(List.of(List.of("SET", key, noise(burstValueBytes), "EX", "3600")), _ -> burstWritesLeft--);
+    }
+
+    private String noise(int bytes) {
+        int start = time.random().nextInt(NOISE.length() - bytes);
+        return NOISE.substring(start, start + bytes);
     }
 
     private static long number(RespValue reply) {
@@ -131,7 +157,7 @@ final class SimClient {
         if (connection == null || connection.isClosed()) {
             Pod pod = time.anyOf(cluster.pods());
             member = pod.name();
-            connection = new RespConnection(world, host, pod.address(port));
+            connection = new RespConnection(world, HOST, pod.address(port));
         }
         Duration timeout = Duration.ofMillis(time.oneIn(4) ? 8_000 : 500);
         connection.call(commands, timeout, replies -> answered(replies, onSuccess), _ -> next());
@@ -153,7 +179,8 @@ final class SimClient {
 
     private void checkError(String error) {
         String code = error.split(" ", 2)[0];
-        if (!EXPECTED_ERRORS.contains(code)) {
+        boolean mayLackMemory = code.equals("OOM") && world.scenario().limits() == Scenario.Limits.TIGHT_MEMORY;
+        if (!EXPECTED_ERRORS.contains(code) && !mayLackMemory) {
             throw new AssertionError("unexpected error from " + member + ":" + port + ": " + error);
         }
         world.trace().count("error " + code, 1);

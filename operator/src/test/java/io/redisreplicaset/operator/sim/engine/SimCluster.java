@@ -30,6 +30,10 @@ final class SimCluster {
         return pods;
     }
 
+    List<Pod> others(Pod pod) {
+        return pods.stream().filter(other -> !other.equals(pod)).toList();
+    }
+
     private Pod pod(String name) {
         return pods.get(SetIntent.ordinalOf(name));
     }
@@ -66,7 +70,7 @@ final class SimCluster {
         }
     }
 
-    /// The quorum modes promise to survive all [Faults], so a reported loss is either real or a false alarm.
+    /// The quorum modes promise to survive all [Rounds], so a reported loss is either real or a false alarm.
     private void checkNoLossIsReported(Action.SaveRecord save) {
         boolean isReported = save.record().lastDataLoss().isPresent()
                 || save.events().stream().anyMatch(event -> event.reason() == Reason.DATA_LOST);

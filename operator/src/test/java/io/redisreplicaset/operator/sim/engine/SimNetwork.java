@@ -22,6 +22,7 @@ final class SimNetwork {
     private record Route(InetAddress from, InetAddress to) {}
 
     private final Timeline time;
+    private final int windowBytes;
     private final Map<InetSocketAddress, Consumer<SimSocket>> listeners = new HashMap<>();
     private final Set<Route> cuts = new HashSet<>();
     private final Set<InetAddress> poweredOff = new HashSet<>();
@@ -29,8 +30,14 @@ final class SimNetwork {
     private final List<Runnable> heldPackets = new ArrayList<>();
     private int sockets;
 
-    SimNetwork(Timeline time) {
+    SimNetwork(Timeline time, int windowBytes) {
         this.time = time;
+        this.windowBytes = windowBytes;
+    }
+
+    /// The most bytes that may be in flight or unread on a connection. A writer then waits.
+    int windowBytes() {
+        return windowBytes;
     }
 
     /// Returns an address of the range that RFC 5737 reserves for documentation.

@@ -20,12 +20,16 @@ import io.redisreplicaset.datanode.transport.tls.TlsPolicy;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /// One run of a data node: the production [NodeWiring] on a simulated clock, network and disk.
 final class SimProcess implements ProcessExit {
+    /// The event of a member that begins to load a full sync.
+    static final String FULL_SYNC_LOAD = "full sync load";
+
     /// The virtual time that an event-loop iteration takes.
     private static final long ITERATION_NANOS = 20 * MICROSECOND;
 
@@ -34,18 +38,29 @@ final class SimProcess implements ProcessExit {
     /// The JVM's process id in a log line or a file name, which would make the trace differ between two runs.
     private static final Pattern PID = Pattern.compile("(?<=pid |temp-|backlog-|spill-)\\d+");
 
+    /// The beginnings of the log lines that are counted as events.
+    private static final Map<String, String> LOGGED_EVENTS = Map.of(
+            "MASTER <-> REPLICA sync: Loading DB in memory", FULL_SYNC_LOAD,
+            "No memory or disk space for a second copy", "old data dropped before a full sync",
+            "Not enough memory for both the old and the new data", "full sync stored on disk first",
+            "Writes are slowed for replica", "throttled writes");
+
     private final Timeline time;
     private final Trace trace;
     private final Pod pod;
     private final SimTransport transport;
     private final MainEventLoop loop;
     private final EngineCore core;
+    private final SimMemory memory;
     private final NodeWiring wiring;
     private final List<Runnable> whileFrozen = new ArrayList<>();
     private OptionalInt exitCode = OptionalInt.empty();
     private long nextIterationAt = Long.MAX_VALUE;
     private boolean isFrozen;
     private boolean hasEnded;
+
+    /// Whether a replica has depended on a part of the stream that was only on disk.
+    private boolean hasUsedDiskBacklog;
 
     SimProcess(World world, Pod pod, Settings settings) throws IOException, ConfigException {
         this.time = world.time();
@@ -63,7 +78,7 @@ final class SimProcess implements ProcessExit {
                 Optional.of(PasswordFile.internalPassword(settings).hashSeed(Scenario.SET_ID)),
                 Memory.reserve(ADDRESS_SPACE_BYTES),
                 SimTransport.ALLOCATOR);
-        core.memoryLimits().use().bufferLimits(world.scenario().bufferLimits());
+        memory = SimMemory.install(world, core);
         ConfigChanges config = new ConfigChanges(core, Optional.empty());
         wiring = new NodeWiring(core, config, loop, new SimDisks(this, pod), this, TerminationGrace.UNKNOWN);
         wiring.connect(AllCommands.table(), new ProfileFiles(settings), NodeWiring.ProcessParts.NONE)
@@ -88,6 +103,7 @@ final class SimProcess implements ProcessExit {
         if (!hasEnded && level.compareTo(NodeLog.Level.NOTICE) >= 0) {
             String portable = line.replace(pod.volume().root().toString(), "/data");
             trace.add(pod.name(), "log", PID.matcher(portable).replaceAll("PID"));
+            LOGGED_EVENTS.forEach((start, event) -> trace.count(event, line.startsWith(start) ? 1 : 0));
         }
     }
 
@@ -132,6 +148,9 @@ final class SimProcess implements ProcessExit {
             pod.exited(exitCode.getAsInt(), core.dataset().state().hasUnloadedFiles());
             return;
         }
+        if (wiring.replication().maxLagBytes() > core.writePath().stream().allocatedBytes()) {
+            hasUsedDiskBacklog |= wiring.replication().backlogReport().diskBytes() > 0;
+        }
         // Tasks that the iteration has queued would end a real sleep at once.
         boolean hadWork = loop.eventLoop().runNow() > 0;
         iterateIn(hadWork ? 0 : Math.min(sleepNanos, transport.nanosUntilNextTimer()));
@@ -152,6 +171,10 @@ final class SimProcess implements ProcessExit {
 
     boolean isReady() {
         return !isFrozen && wiring.admin().notReadyReason().isEmpty();
+    }
+
+    SimMemory memory() {
+        return memory;
     }
 
     void sigterm() {
@@ -179,6 +202,7 @@ final class SimProcess implements ProcessExit {
         trace.count("full sync", core.diagnostics().stats().fullSyncs);
         trace.count("partial sync", core.diagnostics().stats().partialSyncs);
         trace.count("evicted key", core.diagnostics().stats().evictedKeys);
+        trace.count("replica behind on the disk backlog", hasUsedDiskBacklog ? 1 : 0);
         loop.close();
         core.dataset().keyspace().memory().close();
     }

@@ -27,7 +27,7 @@ final class SimServerChannel extends AbstractServerChannel implements SimTranspo
         transport.add(this);
         transport.network().listen(address, socket -> {
             backlog.add(new SimChannel(transport, socket));
-            transport.wake();
+            transport.wake(this);
         });
     }
 
@@ -56,7 +56,9 @@ final class SimServerChannel extends AbstractServerChannel implements SimTranspo
     }
 
     @Override
-    protected void doBeginRead() {}
+    protected void doBeginRead() {
+        transport.markReady(this);
+    }
 
     @Override
     protected boolean isCompatible(EventLoop loop) {

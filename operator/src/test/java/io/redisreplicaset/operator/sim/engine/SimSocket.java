@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /// One end of a TCP connection, as the kernel holds it: an ordered byte stream with a window, FIN and RST.
 final class SimSocket {
-    /// The most bytes that may be in flight or unread. A writer then waits, which exercises flow control.
-    private static final int WINDOW_BYTES = 128 * 1024;
-
     private final SimNetwork network;
     private final InetSocketAddress local;
     private final InetSocketAddress remote;
@@ -21,7 +18,8 @@ final class SimSocket {
     private final Queue<ByteBuffer> received = new ArrayDeque<>();
     private @Nullable SimSocket peer;
     private Runnable onEvent = () -> {};
-    private int windowBytes = WINDOW_BYTES;
+    private int windowBytes;
+    private int unreadBytes;
     private boolean isEstablished;
     private boolean hasReceivedFin;
     private boolean isReset;
@@ -31,6 +29,7 @@ final class SimSocket {
         this.network = network;
         this.local = local;
         this.remote = remote;
+        this.windowBytes = network.windowBytes();
     }
 
     static SimSocket connect(SimNetwork network, InetSocketAddress local, InetSocketAddress remote) {
@@ -118,12 +117,13 @@ final class SimSocket {
             sendReset();
         } else {
             received.add(ByteBuffer.wrap(bytes));
+            unreadBytes += bytes.length;
         }
     }
 
     byte[] read(int maxBytes) {
-        int available = received.stream().mapToInt(ByteBuffer::remaining).sum();
-        byte[] bytes = new byte[Math.min(maxBytes, available)];
+        byte[] bytes = new byte[Math.min(maxBytes, unreadBytes)];
+        unreadBytes -= bytes.length;
         int filled = 0;
         while (filled < bytes.length) {
             ByteBuffer packet = received.element();

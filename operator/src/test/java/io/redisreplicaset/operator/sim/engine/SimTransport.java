@@ -20,7 +20,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashSet;
-import java.util.List;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -58,6 +58,10 @@ final class SimTransport implements Transport {
     private final Runnable wake;
     private final Loop loop;
     private final Set<Descriptor> descriptors = new LinkedHashSet<>();
+
+    /// As with epoll, an iteration polls only the descriptors whose state has changed, or that had input last time.
+    private final SequencedSet<Descriptor> ready = new LinkedHashSet<>();
+
     private boolean isAborted;
 
     /// @param wake schedules an event-loop iteration
@@ -72,7 +76,13 @@ final class SimTransport implements Transport {
         return network;
     }
 
-    void wake() {
+    void markReady(Descriptor descriptor) {
+        ready.add(descriptor);
+    }
+
+    /// Reports an event of the kernel, which ends the event loop's sleep.
+    void wake(Descriptor descriptor) {
+        markReady(descriptor);
         wake.run();
     }
 
@@ -201,8 +211,10 @@ final class SimTransport implements Transport {
         @Override
         public int run(IoHandlerContext context) {
             int events = 0;
-            for (Descriptor descriptor : List.copyOf(descriptors)) {
+            for (int left = ready.size(); left > 0; left--) {
+                Descriptor descriptor = ready.removeFirst();
                 if (descriptors.contains(descriptor) && descriptor.poll()) {
+                    markReady(descriptor);
                     events++;
                 }
             }

@@ -1,13 +1,12 @@
 package io.redisreplicaset.operator.sim.engine;
 
+import io.redisreplicaset.operator.sim.VirtualTime;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
-import java.util.PriorityQueue;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 
-/// The clock, the event queue and the random generator of one run. Events of the same instant run in the order in
-/// which they were scheduled, so a run depends only on its seed.
+/// The [VirtualTime] and the random generator of one run.
 final class Timeline {
     static final long MICROSECOND = 1_000;
     static final long MS = 1_000 * MICROSECOND;
@@ -17,12 +16,8 @@ final class Timeline {
     /// Far more than any run needs. Without a limit, a busy loop or a message storm would hang the test.
     private static final long MAX_EVENTS = 2_000_000;
 
-    private record Event(long at, long order, Runnable action) {}
-
-    private final PriorityQueue<Event> queue =
-            new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
+    private final VirtualTime clock = new VirtualTime();
     private final SplittableRandom random;
-    private long now;
     private long scheduled;
 
     Timeline(long seed) {
@@ -30,11 +25,11 @@ final class Timeline {
     }
 
     long now() {
-        return now;
+        return clock.now();
     }
 
     Instant instant() {
-        return START.plusNanos(now);
+        return START.plusNanos(now());
     }
 
     /// How many events have been scheduled.
@@ -59,19 +54,26 @@ final class Timeline {
     }
 
     void after(long nanos, Runnable action) {
-        queue.add(new Event(now + Math.max(0, nanos), scheduled++, action));
+        scheduled++;
+        clock.after(nanos, action);
     }
 
     void runFor(long nanos) {
-        long end = now + nanos;
-        for (Event next = queue.peek(); next != null && next.at() <= end; next = queue.peek()) {
+        runUntil(() -> false, nanos);
+    }
+
+    /// Runs events until the condition holds after one of them, or `maxNanos` have passed.
+    void runUntil(BooleanSupplier condition, long maxNanos) {
+        long end = now() + maxNanos;
+        while (!condition.getAsBoolean()) {
+            if (clock.nextAt() > end) {
+                clock.idleUntil(end);
+                return;
+            }
             if (scheduled > MAX_EVENTS) {
                 throw new AssertionError("livelock: more than " + MAX_EVENTS + " events");
             }
-            queue.remove();
-            now = next.at();
-            next.action().run();
+            clock.runNext();
         }
-        now = end;
     }
 }

@@ -33,6 +33,10 @@ final class Trace {
         counts.merge(event, times, Long::sum);
     }
 
+    long countOf(String event) {
+        return counts.getOrDefault(event, 0L);
+    }
+
     Map<String, Long> counts() {
         return counts;
     }

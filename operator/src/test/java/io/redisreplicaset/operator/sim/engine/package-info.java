@@ -3,15 +3,16 @@
 ///
 /// | class | duty |
 /// |---|---|
-/// | [EngineSimTest], [EngineSim] | run the seeds; one run and its checks after each round |
-/// | [Scenario], [Faults] | the set's configuration; the random faults |
-/// | [World], [Timeline], [Trace] | what a run shares: virtual time, the random generator and the event log |
+/// | [EngineSimTest], [EngineSim] | run the seeds; one run |
+/// | [Scenario], [Checks] | the set's configuration; progress and convergence |
+/// | [Rounds], [Faults], [FileDamage] | random combinations of faults; single faults; damaged files |
+/// | [World], [Timeline], [Trace] | a run's shared state; virtual time and the random generator; the event log |
 /// | [SimCluster], [Pod], [SimProcess] | Kubernetes; a member; one run of its data node |
 /// | [SimCoordinator], [SimLink] | the code around the `FailoverMachine`; its connection to a data node |
 /// | [SimClient], [History], [RespConnection] | the load; its linearizability check; RESP on a socket |
 /// | [SimNetwork], [SimSocket] | latency and partitions; TCP |
 /// | [SimTransport], [SimChannel], [SimServerChannel] | Netty on that network |
-/// | [SimDisks], [SimVolume] | the disk threads; fsync and power cuts |
+/// | [SimDisks], [SimVolume], [SimMemory] | the disk threads; fsync and power cuts; the memory budget |
 @NullMarked
 package io.redisreplicaset.operator.sim.engine;
 
