@@ -7,13 +7,15 @@ import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Delays client output until a quorum has the writes that it depends on. If the [AofBuffer] requires it, the output
 /// also waits for the AOF.
@@ -319,10 +321,7 @@ public final class ReplyGate {
         if (committedOffset == 0 && nowNanos < firstCommitDeadlineNanos) {
             return;
         }
-        Set<Client> overdue = queue.stream()
-                .takeWhile(held -> isOverdue(held, nowNanos))
-                .map(held -> held.client)
-                .collect(Collectors.toSet());
+        Set<Client> overdue = clientsOf(queue.stream().takeWhile(held -> isOverdue(held, nowNanos)));
         Set<Client> awaitingReplies = clientsWith(held -> held.isDataReply);
         forget(overdue);
         for (Client client : overdue) {
@@ -347,7 +346,7 @@ public final class ReplyGate {
     public Map<Client, HeldAnnouncements> transferable(long streamOffset) {
         endBurst();
         Set<Client> awaitingReplies = clientsWith(held -> held.isDataReply);
-        Map<Client, HeldAnnouncements> byClient = new HashMap<>();
+        Map<Client, HeldAnnouncements> byClient = new LinkedHashMap<>();
         for (Held held : queue) {
             if (!awaitingReplies.contains(held.client)) {
                 byClient.computeIfAbsent(held.client, _ -> new HeldAnnouncements())
@@ -358,7 +357,12 @@ public final class ReplyGate {
     }
 
     private Set<Client> clientsWith(Predicate<Held> condition) {
-        return queue.stream().filter(condition).map(held -> held.client).collect(Collectors.toSet());
+        return clientsOf(queue.stream().filter(condition));
+    }
+
+    /// Keeps the order of the queue. An order by identity hash would make a simulation's seed unrepeatable.
+    private static Set<Client> clientsOf(Stream<Held> output) {
+        return output.map(held -> held.client).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /// Discards the held replies of a disconnected client.
