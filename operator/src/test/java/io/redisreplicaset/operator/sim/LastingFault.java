@@ -41,7 +41,7 @@ record LastingFault(
         LastingFault fault;
         do {
             fault = any(random);
-        } while (!fault.leavesUsableMajority() || fault.isUndetectable());
+        } while (!fault.leavesUsableMajority());
         return fault;
     }
 
@@ -102,11 +102,6 @@ record LastingFault(
                         && cuts.stream().noneMatch(cut -> nodes.contains(cut.from) && nodes.contains(cut.to)));
     }
 
-    /// Only the master's status, or its ballot under a permit, shows that its disk commits nothing.
-    private boolean isUndetectable() {
-        return !selfElection && settings.waitsForDisk() && hidden.contains(0) && readOnlyDisks.contains(0);
-    }
-
     private boolean isUsable(int node) {
         return !dead.contains(node)
                 && !readOnlyDisks.contains(node)
@@ -122,12 +117,7 @@ record LastingFault(
             sim.time().after(random.nextLong(ONSET), () -> sim.network().cut(from, to));
         }
         hidden.forEach(node -> sim.network().cutBothWays("alpha", pod(sim, node).host()));
-        // The master's disk error starts a switchover, which may revoke a needed permit before heartbeats show a cut.
-        long masterDelay = selfElection && !cuts.isEmpty() ? settings.detectionMillis() * VirtualTime.MS : 0;
-        for (int node : readOnlyDisks) {
-            Disk disk = pod(sim, node).disk();
-            sim.time().after(node == 0 ? masterDelay : 0, () -> disk.isReadOnlyUntil(Long.MAX_VALUE));
-        }
+        readOnlyDisks.forEach(node -> pod(sim, node).disk().isReadOnlyUntil(Long.MAX_VALUE));
         dead.forEach(node -> {
             pod(sim, node).disk().attachesAt(Long.MAX_VALUE);
             sim.cluster().kill(pod(sim, node), false);
