@@ -1,12 +1,14 @@
 package io.redisreplicaset.datanode.membership;
 
+import java.util.List;
 import java.util.Optional;
 
-/// What the holder of a [Permit] adds to its heartbeat replies. These are the only messages of a [SelfElection].
+/// What the holder of a [Permit] adds to its heartbeat replies. These are the only messages of a [SelfElection]. A
+/// stalled master sends one even without a permit.
 ///
 /// @param priority `replica-priority`
 /// @param candidate the node ID of the candidate that has its promise on disk; empty if the operator has it, or none
-/// @param grant present if the sender is a master, and neither it nor a peer that it hears is suspended
+/// @param grant present if the sender is a master or lacks one, and neither it nor a peer that it hears is suspended
 public record Ballot(Stance stance, long historyEpoch, long priority, String candidate, Optional<Grant> grant) {
     private static final int WORDS = 4;
     private static final int WORDS_WITH_GRANT = 6;
@@ -31,8 +33,25 @@ public record Ballot(Stance stance, long historyEpoch, long priority, String can
         }
     }
 
-    /// The terms of a master's [Permit], for the voters that the operator has not reached.
-    public record Grant(long limit, String durability) {}
+    /// The terms of a [Permit], as a peer or `FENCE` passes them on.
+    ///
+    /// @param voters empty from release 0.4.0, whose master means the voters of its own epoch
+    public record Grant(long limit, String durability, List<String> voters) {
+        public Grant {
+            voters = List.copyOf(voters);
+        }
+
+        private String text() {
+            return limit + " " + durability + (voters.isEmpty() ? "" : " " + String.join(",", voters));
+        }
+
+        private static Grant parse(String[] words) {
+            List<String> voters = words.length > WORDS_WITH_GRANT
+                    ? List.of(words[WORDS_WITH_GRANT].split(",", -1))
+                    : List.of();
+            return new Grant(Long.parseLong(words[4]), words[5], voters);
+        }
+    }
 
     public Ballot(Stance stance, long historyEpoch, long priority, String candidate) {
         this(stance, historyEpoch, priority, candidate, Optional.empty());
@@ -40,7 +59,7 @@ public record Ballot(Stance stance, long historyEpoch, long priority, String can
 
     public String text() {
         return stance + " " + historyEpoch + " " + priority + " " + (candidate.isEmpty() ? NO_CANDIDATE : candidate)
-                + grant.map(terms -> " " + terms.limit + " " + terms.durability).orElse("");
+                + grant.map(terms -> " " + terms.text()).orElse("");
     }
 
     /// Parses [#text]. A ballot that this release does not understand counts as none, and further words are ignored.
@@ -57,7 +76,7 @@ public record Ballot(Stance stance, long historyEpoch, long priority, String can
                     words[3].equals(NO_CANDIDATE) ? "" : words[3],
                     words.length < WORDS_WITH_GRANT
                             ? Optional.empty()
-                            : Optional.of(new Grant(Long.parseLong(words[4]), words[5]))));
+                            : Optional.of(Grant.parse(words))));
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }

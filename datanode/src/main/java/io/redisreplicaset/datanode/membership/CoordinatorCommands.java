@@ -24,26 +24,35 @@ public final class CoordinatorCommands {
     /// Handles `REPLICASET FENCE`, the operator's request for a vote in epoch `newEpoch`. From then on, this node
     /// refuses to be a master or replica in any earlier epoch.
     public Outcome fence(String setId, long newEpoch, String coordinator, long nowNanos) {
-        Optional<Refused> refusal = refusalToFence(setId, newEpoch, coordinator);
+        return fence(setId, newEpoch, coordinator, Optional.empty(), nowNanos);
+    }
+
+    /// @param next the permit for the epochs after `newEpoch`, so that the voters can elect if this election fails
+    public Outcome fence(String setId, long newEpoch, String coordinator, Optional<Ballot.Grant> next, long nowNanos) {
+        Optional<Refused> refusal = refusalToFence(setId, newEpoch, coordinator, next);
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        if (newEpoch == node.promises.promisedEpoch()) {
-            return new Accepted(node.promises.writeIfNeeded());
-        }
-        return new Accepted(promise(newEpoch, coordinator, nowNanos));
+        List<Effect> effects = new ArrayList<>(
+                newEpoch == node.promises.promisedEpoch()
+                        ? node.promises.writeIfNeeded()
+                        : promise(newEpoch, coordinator, nowNanos));
+        next.map(node.permits::renew).ifPresent(effects::addAll);
+        return new Accepted(effects);
     }
 
     /// Whether [#fence] would cast a vote, rather than refuse or repeat one.
-    public boolean asksForNewPromise(String setId, long newEpoch, String coordinator) {
-        return refusalToFence(setId, newEpoch, coordinator).isEmpty() && newEpoch != node.promises.promisedEpoch();
+    public boolean asksForNewPromise(String setId, long newEpoch, String coordinator, Optional<Ballot.Grant> next) {
+        return refusalToFence(setId, newEpoch, coordinator, next).isEmpty()
+                && newEpoch != node.promises.promisedEpoch();
     }
 
-    private Optional<Refused> refusalToFence(String setId, long newEpoch, String coordinator) {
+    private Optional<Refused> refusalToFence(
+            String setId, long newEpoch, String coordinator, Optional<Ballot.Grant> next) {
         return node.config
                 .refusalOf(setId)
                 .or(() -> node.promises.refusalToPromise(newEpoch, coordinator))
-                .or(() -> node.permits.refusalToFence(newEpoch));
+                .or(() -> node.permits.refusalToFence(newEpoch, next));
     }
 
     List<Effect> promise(long newEpoch, String coordinator, long nowNanos) {
@@ -112,6 +121,7 @@ public final class CoordinatorCommands {
         node.promises.consumePromotion();
         node.history.setOwnMarker(marker);
         node.upstreamCommitOffset = 0;
+        node.wasPromotedUnderPermit = node.permits.unrevoked().isPresent();
         List<Effect> release = node.mastership.begin(marker, node.nodeId());
         node.refreshIsolation();
         if (!continuesOwnStream) {

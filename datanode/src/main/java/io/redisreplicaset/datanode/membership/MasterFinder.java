@@ -63,7 +63,7 @@ public final class MasterFinder {
                 || hasAcceptedElectionOf(master);
     }
 
-    /// Below a permit's limit there are only self-elections, which keep every write that a quorum acknowledged. In
+    /// Below a permit's limit every election keeps the writes that a quorum acknowledged. In
     /// `Async`, a voter has accepted the loss with its vote, and the winner cannot serve without it.
     private boolean hasAcceptedElectionOf(HeartbeatAnswer master) {
         return permitCovering(master).filter(permit -> !permit.isSuspended()).isPresent()

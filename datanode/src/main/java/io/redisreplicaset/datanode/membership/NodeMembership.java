@@ -144,8 +144,8 @@ public final class NodeMembership {
             node.history.learnAncestry(answer.epoch(), answer.ancestry());
             node.history.onMasterOffset(answer.epoch(), answer.offset(), askedAtNanos);
             effects.addAll(node.history.checkIntact());
-            effects.addAll(node.permits.masterAnswered(answer));
         }
+        effects.addAll(node.permits.peerAnswered(answer));
         effects.addAll(replica.peerAnswered(askedAtNanos, answer, nowNanos));
         if (!node.promises.isTooFarAhead(answer.committedEpoch())) {
             node.vote.onCommit(answer.committedEpoch(), node.history.marker());
@@ -260,7 +260,7 @@ public final class NodeMembership {
             return node.mastership.isIsolated(nowNanos) ? new MasterRoute.Nowhere() : new MasterRoute.Here();
         }
         return MasterRoute.fromElsewhere(
-                Math.max(node.epoch(), node.promises.promisedEpoch()), node.upstream(), node.peers.statuses(nowNanos));
+                Math.max(node.epoch(), node.promises.promisedEpoch()), node.upstream(), node.peers.statuses(election::hasGivenUpOn, nowNanos));
     }
 
     /// Whether that peer answers and knows of this data node's epoch, so that its clients reach that master.
@@ -519,6 +519,6 @@ public final class NodeMembership {
                 node.mastership.acceptsWrites(nowNanos),
                 node.isMaster() && node.mastership.isPaused(),
                 shuttingDown,
-                node.peers.statuses(nowNanos));
+                node.peers.statuses(election::hasGivenUpOn, nowNanos));
     }
 }

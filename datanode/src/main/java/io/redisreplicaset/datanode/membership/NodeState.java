@@ -19,6 +19,9 @@ final class NodeState {
     /// On a replica, the replication offset that a quorum has acknowledged, as last reported by its upstream.
     long upstreamCommitOffset;
 
+    /// On a master, whether it held a permit when it was promoted. The operator's record may then never name it.
+    boolean wasPromotedUnderPermit;
+
     private Role role = Role.JOINING;
     /// The current epoch. On a master, even one that has stepped down, it is the epoch in which it was promoted. On
     /// a replica, it is the epoch of its upstream.
@@ -124,9 +127,9 @@ final class NodeState {
     void refreshIsolation() {
         if (role == Role.MASTER) {
             List<String> voters = history.voters();
-            // No record names a self-elected master. So that the operator cannot overlook its writes, it acknowledges
-            // none before a majority has its marker, even in `Async`.
-            if (!config.holdsReplies() && isSelfElected() && mastership.committedEpoch() != epoch) {
+            // So that the operator cannot overlook the writes of a master that its record does not name, that master
+            // acknowledges none before a majority has its marker, even in `Async`.
+            if (!config.holdsReplies() && wasPromotedUnderPermit && mastership.committedEpoch() != epoch) {
                 mastership.withholdLease();
             } else {
                 mastership.renewLease(voters.size(), peers.majorityContactNanos(voters, nodeId()));

@@ -1,11 +1,13 @@
 package io.redisreplicaset.datanode.membership;
 
-/// A peer's state according to its heartbeats. The status reply lists it under `peers`, without the last two fields.
+/// A peer's state according to its heartbeats. The status reply lists it under `peers`, without `busyMillis` and
+/// `stalledMillis`.
 ///
 /// @param nodeId empty until the peer has replied
 /// @param heardMillis time since the peer's last reply; -1 if there was none
 /// @param busyMillis how long its main thread had been busy, according to its last [HeartbeatAnswer]
 /// @param stalledMillis how long its replication had been stuck, according to the same reply
+/// @param isStalledMaster whether it is a master in a [WriteStall] that this data node would vote to replace
 public record PeerStatus(
         PeerAddress address,
         String nodeId,
@@ -15,4 +17,5 @@ public record PeerStatus(
         String role,
         long epoch,
         long busyMillis,
-        long stalledMillis) {}
+        long stalledMillis,
+ boolean isStalledMaster) {}

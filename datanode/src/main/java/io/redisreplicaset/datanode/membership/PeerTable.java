@@ -174,7 +174,7 @@ final class PeerTable {
         return next;
     }
 
-    List<PeerStatus> statuses(long nowNanos) {
+    List<PeerStatus> statuses(Predicate<HeartbeatAnswer> isStalledMaster, long nowNanos) {
         return byName.values().stream()
                 .map(peer -> new PeerStatus(
                         peer.address,
@@ -185,7 +185,8 @@ final class PeerTable {
                         peer.answer.role(),
                         peer.answer.epoch(),
                         peer.answer.busyMillis(),
-                        peer.answer.stalledMillis()))
+                        peer.answer.stalledMillis(),
+ isStalledMaster.test(peer.answer)))
                 .toList();
     }
 }

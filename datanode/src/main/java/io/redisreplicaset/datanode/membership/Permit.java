@@ -2,9 +2,10 @@ package io.redisreplicaset.datanode.membership;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// The operator's permission for `voters` to elect one of themselves in an epoch below `limit`. The operator's own
-/// next epoch is above `limit`, so its `FENCE` revokes the permit.
+/// next epoch is above `limit`, so its `FENCE` revokes the permit, unless it brings the next one.
 ///
 /// @param durability the `replicaset-durability` that a holder must run, because the operator elects by that mode
 /// @param isSuspended whether the holder casts no votes, because the set is paused
@@ -30,12 +31,16 @@ public record Permit(long limit, String durability, List<String> voters, boolean
                 Long.parseLong(words[0]), words[1], List.of(words[2].split(",", -1)), Boolean.parseBoolean(words[3]));
     }
 
+    boolean isFor(List<String> nodeIds) {
+        return Set.copyOf(voters).equals(Set.copyOf(nodeIds));
+    }
+
     int majority() {
         return voters.size() / 2 + 1;
     }
 
     Optional<Ballot.Grant> asGrant() {
-        return isSuspended ? Optional.empty() : Optional.of(new Ballot.Grant(limit, durability));
+        return isSuspended ? Optional.empty() : Optional.of(new Ballot.Grant(limit, durability, voters));
     }
 
     Permit suspended() {

@@ -41,19 +41,34 @@ public final class Permits {
         return keep(new Permit(limit, durability, history.voters(), false));
     }
 
-    /// Takes the permit that the master passes on, as if the operator's `PERMIT` had arrived late.
-    List<Effect> masterAnswered(HeartbeatAnswer master) {
-        return grantOf(master)
-                .filter(terms -> terms.limit() > limit()
-                        && history.voters().contains(promises.meta().nodeId()))
-                .map(terms -> grant(config.setId(), master.epoch(), terms.limit(), terms.durability()))
-                .map(outcome -> outcome instanceof Accepted(List<Effect> effects) ? effects : List.<Effect>of())
+    /// Takes the permit that a peer passes on.
+    List<Effect> peerAnswered(HeartbeatAnswer peer) {
+        boolean isOwnMaster =
+                peer.isOfMaster() && peer.epoch() == history.epoch() && peer.epoch() == promises.promisedEpoch();
+        return grantOf(peer)
+                .map(terms -> terms.voters().isEmpty() && isOwnMaster
+                        ? new Ballot.Grant(terms.limit(), terms.durability(), history.voters())
+                        : terms)
+                .map(this::renew)
                 .orElse(List.of());
     }
 
-    /// Returns empty if `master` has no permit, or if either side knows that the set is paused.
-    Optional<Ballot.Grant> grantOf(HeartbeatAnswer master) {
-        return master.ballot().flatMap(Ballot::grant).filter(_ -> !isSuspended);
+    /// Takes a later permit if it is for this voter's own group and durability. A suspension stays.
+    List<Effect> renew(Ballot.Grant terms) {
+        boolean isUsable = terms.limit() > Math.max(limit(), promises.promisedEpoch())
+                && !promises.isTooFarAhead(terms.limit())
+                && terms.durability().equals(config.durability())
+                && history.voters().contains(promises.meta().nodeId());
+        if (!isUsable) {
+            return List.of();
+        }
+        var permit = new Permit(terms.limit(), terms.durability(), history.voters(), isSuspended);
+        return permit.isFor(terms.voters()) ? keep(permit).effects() : List.of();
+    }
+
+    /// Returns empty if `peer` passes on no permit, or if either side knows that the set is paused.
+    Optional<Ballot.Grant> grantOf(HeartbeatAnswer peer) {
+        return peer.ballot().flatMap(Ballot::grant).filter(_ -> !isSuspended);
     }
 
     /// Stops voting until the operator's next grant.
@@ -66,7 +81,7 @@ public final class Permits {
         return latest.map(permit -> keep(permit.suspended())).orElseGet(() -> new Accepted(List.of()));
     }
 
-    private Outcome keep(Permit permit) {
+    private Accepted keep(Permit permit) {
         latest = Optional.of(permit);
         isSuspended = permit.isSuspended();
         return new Accepted(List.of(new Effect.SavePermit(permit)));
@@ -92,9 +107,14 @@ public final class Permits {
         return latest.map(Permit::limit).orElse(0L);
     }
 
-    /// An operator whose status has lost the grant must not elect in an epoch that the voters may use.
-    Optional<Refused> refusalToFence(long epoch) {
-        return epoch <= limit()
+    /// An operator whose status has lost the grant must not elect in an epoch that the voters may use. One that brings
+    /// the same permit or a later one knows of it.
+    Optional<Refused> refusalToFence(long epoch, Optional<Ballot.Grant> next) {
+        if (next.filter(terms -> terms.limit() <= epoch).isPresent()) {
+            return Optional.of(new Refused(
+                    "ERR limit: expected more than " + epoch + ", got " + next.get().limit()));
+        }
+        return next.map(terms -> terms.limit() < limit()).orElse(epoch <= limit())
                 ? Optional.of(new Refused("STALEEPOCH epochs up to " + limit() + " are reserved for self-election"))
                 : Optional.empty();
     }

@@ -99,6 +99,11 @@ final class PromiseStore {
         return durable.promisedTo().startsWith(CANDIDATE) ? durable.promisedTo().substring(CANDIDATE.length()) : "";
     }
 
+    /// Whether the latest promise, even if it is not on disk yet, is a vote in a [SelfElection].
+    boolean isPromisedToCandidate() {
+        return meta.promisedTo().startsWith(CANDIDATE);
+    }
+
     /// Whether this process has voted for itself in `epoch`, and has neither used nor left that promise.
     boolean isCandidateIn(long epoch) {
         return promotableEpoch == epoch && isPromisedOnDisk(epoch, CANDIDATE + meta.nodeId());

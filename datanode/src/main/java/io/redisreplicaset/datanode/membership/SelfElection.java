@@ -41,6 +41,8 @@ public final class SelfElection {
     /// Since when this data node could have stood in the current round.
     private long supportedSinceNanos = NOT_YET;
     private int rounds;
+    /// The last epoch that this data node promised to the operator.
+    private long operatorsEpoch;
 
     /// What an election needs to know of the rest of the server.
     ///
@@ -73,7 +75,7 @@ public final class SelfElection {
         lastStepNanos = nowNanos;
         stall.observe(current.isDiskFailing(), wasDeaf, nowNanos);
         observeStream(nowNanos);
-        if (wasDeaf || node.isMaster() || isServing(received)) {
+        if (observeOperatorsElection() || wasDeaf || node.isMaster() || isServing(received)) {
             masterSeenNanos = nowNanos;
             supportedSinceNanos = NOT_YET;
             rounds = 0;
@@ -89,6 +91,15 @@ public final class SelfElection {
                 .flatMap(permit -> Elector.of(node.heartbeatAnswer(ballot(nowNanos)), permit)
                         .map(self -> decide(permit, self, nowNanos)))
                 .orElse(List.of());
+    }
+
+    /// Returns true once for each election of the operator, which gets the whole delay to finish.
+    private boolean observeOperatorsElection() {
+        boolean isNew = node.promises.promisedEpoch() > operatorsEpoch && !node.promises.isPromisedToCandidate();
+        if (isNew) {
+            operatorsEpoch = node.promises.promisedEpoch();
+        }
+        return isNew;
     }
 
     private void observeStream(long nowNanos) {
@@ -136,6 +147,13 @@ public final class SelfElection {
                         .orElse(true);
     }
 
+    /// Whether `peer` is a stalled master that this data node would vote to replace, if it had a permit.
+    boolean hasGivenUpOn(HeartbeatAnswer peer) {
+        return peer.ballot()
+                .filter(ballot -> ballot.stance() == Stance.STALLED && !isWorthKeeping(ballot, peer.offset()))
+                .isPresent();
+    }
+
     /// A stalled master may be waiting for this data node's full sync, which an election would only begin again. A
     /// data node with a failing disk would do no better than that master.
     private boolean isWorthKeeping(Ballot master, long masterOffset) {
@@ -157,12 +175,18 @@ public final class SelfElection {
         Optional<Permit> held = node.isMaster()
                 ? node.permits.latest().filter(permit -> node.epoch() < permit.limit())
                 : node.permits.unrevoked();
-        return held.map(permit -> new Ballot(
-                stance(permit, nowNanos),
-                node.history.epoch(),
-                conditions.priority(),
-                node.promises.candidate(),
-                node.isMaster() && !hearsSuspendedPeer(nowNanos) ? permit.asGrant() : Optional.empty()));
+        if (held.isEmpty()) {
+            // The operator may reach only the replicas, which report this stance.
+            return node.isMaster() && stall.isStalled()
+                    ? Optional.of(ballot(Stance.STALLED, Optional.empty()))
+                    : Optional.empty();
+        }
+        boolean passesOn = (node.isMaster() || hasWaited()) && !hearsSuspendedPeer(nowNanos);
+        return Optional.of(ballot(stance(held.get(), nowNanos), passesOn ? held.get().asGrant() : Optional.empty()));
+    }
+
+    private Ballot ballot(Stance stance, Optional<Ballot.Grant> grant) {
+        return new Ballot(stance, node.history.epoch(), conditions.priority(), node.promises.candidate(), grant);
     }
 
     /// A pause may have reached a majority, but not the master.
@@ -191,7 +215,7 @@ public final class SelfElection {
         boolean canVote = conditions.canChangeRole()
                 && !node.promises.hasStopped()
                 && node.history.isIntact()
-                && node.history.voters().equals(permit.voters());
+                && permit.isFor(node.history.voters());
         if (!canVote) {
             return Stance.ABSTAINING;
         }

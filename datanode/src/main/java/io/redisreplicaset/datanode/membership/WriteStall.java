@@ -30,9 +30,9 @@ final class WriteStall {
         isStalled = nowNanos - progressNanos >= limitNanos;
     }
 
-    /// In `Async`, clients wait only for the marker of a self-elected master.
+    /// In `Async`, clients wait only for the marker of a master that was promoted under a permit.
     private boolean awaitsCommit(long committed) {
-        return node.config.holdsReplies() ? committed < node.history.offset() : committed == 0 && node.isSelfElected();
+        return node.config.holdsReplies() ? committed < node.history.offset() : committed == 0 && node.wasPromotedUnderPermit;
     }
 
     boolean isStalled() {

@@ -9,6 +9,7 @@ import static io.redisreplicaset.datanode.membership.NodeUnderTest.TWO;
 import static io.redisreplicaset.datanode.membership.NodeUnderTest.error;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +44,60 @@ final class PermitsTest {
         assertThat(at.node.heartbeatAnswer(at.now).ballot()).isPresent();
         at.fence(102);
         assertThat(at.node.heartbeatAnswer(at.now).ballot()).isEmpty();
+    }
+
+    private Outcome fence(long epoch, long limit) {
+        var next = new Ballot.Grant(limit, "async", THREE_VOTERS);
+        return at.node.commands().fence(SET, epoch, COORDINATOR, Optional.of(next), at.now);
+    }
+
+    @Test
+    void a_fence_brings_the_next_permit_and_keeps_a_suspension() {
+        at.accept(permits.grant(SET, 1, 101, "async"));
+        at.accept(permits.suspend(SET));
+
+        at.accept(fence(102, 202));
+        at.accept(fence(102, 202));
+
+        assertThat(permits.latest()).contains(new Permit(202, "async", THREE_VOTERS, true));
+        assertThat(error(fence(103, 201))).startsWith("STALEEPOCH");
+        assertThat(error(fence(203, 203))).isEqualTo("ERR limit: expected more than 203, got 203");
+    }
+
+    @Test
+    void a_voter_takes_a_later_permit_from_any_peer_but_only_for_its_own_voters() {
+        resignWithPermit();
+        at.fence(102);
+
+        hear("cache-1", ONE, "fenced", 102, 0, "WILLING 1 100 - 303 async " + ONE + "," + at.node.nodeId());
+        hear("cache-1", ONE, "fenced", 102, 0, "WILLING 1 100 - 202 async " + String.join(",", THREE_VOTERS));
+
+        assertThat(permits.latest()).contains(new Permit(202, "async", THREE_VOTERS, false));
+    }
+
+    @Test
+    void a_willing_voter_gives_the_operators_election_the_whole_delay() {
+        resignWithPermit();
+        for (int seconds = 0; seconds <= 5; seconds++) {
+            at.pass(SECOND);
+            hear("cache-2", TWO, "replica", 1, 0, "CONTENT 1 100 -");
+        }
+
+        at.accept(fence(102, 202));
+        hear("cache-2", TWO, "replica", 1, 0, "WILLING 1 100 -");
+
+        assertThat(at.status().promisedEpoch()).isEqualTo(102);
+    }
+
+    @Test
+    void an_async_master_that_the_operator_promotes_under_a_permit_waits_for_its_marker() {
+        at.accept(fence(2, 102));
+        at.accept(at.node.commands().promote(SET, 2, COORDINATOR, 2, THREE_VOTERS));
+        hear("cache-2", TWO, "replica", 2, 0, "CONTENT 1 100 -");
+
+        assertThat(at.writesAreOpen()).isFalse();
+        at.execute(at.node.acked(TWO, 2, at.offset));
+        assertThat(at.writesAreOpen()).isTrue();
     }
 
     @Test
@@ -212,7 +267,7 @@ final class PermitsTest {
     void a_master_passes_on_its_permit_unless_that_is_suspended() {
         at.accept(permits.grant(SET, 1, 101, "async"));
         assertThat(at.node.heartbeatAnswer(at.now).ballot().orElseThrow().text())
-                .endsWith(" - 101 async");
+                .endsWith(" - 101 async " + String.join(",", THREE_VOTERS));
 
         at.accept(permits.suspend(SET));
         assertThat(at.node.heartbeatAnswer(at.now).ballot().orElseThrow().text())

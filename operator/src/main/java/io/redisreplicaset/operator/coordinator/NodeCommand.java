@@ -16,7 +16,13 @@ record NodeCommand(String name, long epoch, List<String> words) {
     }
 
     static NodeCommand fence(String setId, String coordinator, Action.Fence fence) {
-        return of("FENCE", fence.epoch(), List.of(setId, String.valueOf(fence.epoch()), coordinator));
+        List<String> arguments = new ArrayList<>(List.of(setId, String.valueOf(fence.epoch()), coordinator));
+        fence.nextPermit().ifPresent(permit -> {
+            arguments.add(String.valueOf(permit.limit()));
+            arguments.add(permit.durability().directive());
+            arguments.addAll(permit.voters());
+        });
+        return of("FENCE", fence.epoch(), arguments);
     }
 
     static NodeCommand promote(String setId, String coordinator, Action.Promote promote) {

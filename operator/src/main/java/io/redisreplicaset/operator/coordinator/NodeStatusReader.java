@@ -27,6 +27,7 @@ final class NodeStatusReader {
     private static final int PEER_HEARD = 4;
     private static final int PEER_ROLE = 6;
     private static final int PEER_EPOCH = 7;
+    private static final int PEER_STALLED = 8;
 
     /// The default `replica-priority` of Redis.
     private static final int DEFAULT_PRIORITY = 100;
@@ -112,7 +113,7 @@ final class NodeStatusReader {
 
     private static Optional<NodeStatus.HeldPermit> permit(StatusMap map) throws StatusMap.MissingField {
         return map.has("permitLimit")
-                ? Optional.of(new NodeStatus.HeldPermit(map.integer("permitLimit"), map.flag("permitSuspended", false)))
+                ? Optional.of(new NodeStatus.HeldPermit(map.integer("permitLimit"), map.flag("permitSuspended", false), map.flag("permitRenewable", false)))
                 : Optional.empty();
     }
 
@@ -209,7 +210,8 @@ final class NodeStatusReader {
                     StatusMap.text(row.get(2), "peers"),
                     StatusMap.integer(row.get(3), "peers") != 0,
                     StatusMap.integer(row.get(PEER_HEARD), "peers"),
-                    StatusMap.integer(row.get(5), "peers")));
+                    StatusMap.integer(row.get(5), "peers"),
+ row.size() > PEER_STALLED && StatusMap.integer(row.get(PEER_STALLED), "peers") != 0));
         }
         return peers;
     }

@@ -34,7 +34,8 @@ public final class StatusDiff {
                         peer.nodeId(),
                         peer.connected(),
                         Math.min(0, peer.heardMillis()),
-                        peer.promisedEpoch()))
+                        peer.promisedEpoch(),
+ peer.isStalledMaster()))
                 .toList();
         NodeStatus.History history = status.history();
         NodeStatus.Link link = status.link();

@@ -39,7 +39,7 @@ final class Adoption {
         for (ObservedNode node : view.observed().nodes()) {
             Optional<NodeStatus> status = view.fresh(node)
                     .filter(seen -> seen.role() == NodeRole.MASTER)
-                    .filter(seen -> seen.epoch() > known && seen.epoch() >= record.targetedEpoch());
+                    .filter(seen -> seen.epoch() > known && (seen.epoch() > record.targetedEpoch() || wasTarget(seen)));
             if (status.isPresent()) {
                 return Optional.of(adopt(node, status.get(), memory));
             }
@@ -47,12 +47,19 @@ final class Adoption {
         return Optional.empty();
     }
 
+    /// Whether the record had this master as a target. That of a [PermitRenewal] has an epoch below the permit's limit.
+    private boolean wasTarget(NodeStatus master) {
+        SetRecord record = view.record();
+        return master.epoch() == record.targetedEpoch()
+                || (record.hasOpenPermit() && record.mayBeSelfElected(master.epoch()) && !master.isSelfElected());
+    }
+
     private FailoverStep adopt(ObservedNode node, NodeStatus status, CoordinatorState memory) {
         SetRecord record = view.record();
         SetRecord next = record.withMaster(
                         new MasterRecord(new Voter(status.nodeId(), node.name()), status.epoch()), status.rootEpoch())
                 .withDurability(status.durability());
-        if (status.epoch() != record.targetedEpoch()) {
+        if (!wasTarget(status)) {
             VoterGroup reportedVoters = votersOf(status);
             boolean areCommitted = status.writes().committedEpoch() >= status.epoch();
             next = areCommitted
@@ -61,7 +68,7 @@ final class Adoption {
         }
         next = next.withPossibleMastersUpTo(status.permitLimit());
         String words = node.name() + " is master of epoch " + status.epoch() + ", which the status had not recorded";
-        Optional<Attempt> closed = closedAttempt(next.master().orElseThrow(), memory);
+        Optional<Attempt> closed = wasTarget(status) ? closedAttempt(next.master().orElseThrow(), memory) : Optional.empty();
         Action.SaveRecord save = closed.isPresent()
                 ? new FailoverReport(view, closed.get(), memory).save(next)
                 : new Action.SaveRecord(
@@ -78,9 +85,6 @@ final class Adoption {
     /// If this operator never saw that election, it assumes a failover if the master has changed. Otherwise it
     /// assumes that only the voting nodes changed, and returns empty.
     private Optional<Attempt> closedAttempt(MasterRecord master, CoordinatorState memory) {
-        if (master.epoch() != view.record().targetedEpoch()) {
-            return Optional.empty();
-        }
         Optional<Voter> from = view.record().master().map(MasterRecord::node);
         Optional<Voter> target = Optional.of(master.node());
         Optional<Attempt> seen = memory.outage()

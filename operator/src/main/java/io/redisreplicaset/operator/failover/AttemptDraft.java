@@ -32,6 +32,15 @@ record AttemptDraft(
     /// Starts an election by writing a new epoch, higher than any known one, to the replica set's status. Nothing else
     /// happens until that write succeeds.
     FailoverStep begin(ClusterView view, CoordinatorState memory, List<Emit> events) {
+        return begin(view, memory, events, false);
+    }
+
+    /// Like [#begin], for an election that keeps the voters, and so can be a [PermitRenewal].
+    FailoverStep beginAmongSameVoters(ClusterView view, CoordinatorState memory, List<Emit> events) {
+        return begin(view, memory, events, PermitRenewal.isPossible(view, memory));
+    }
+
+    private FailoverStep begin(ClusterView view, CoordinatorState memory, List<Emit> events, boolean renewsPermit) {
         SetRecord record = view.record();
         long highest = view.observed().nodes().stream()
                 .flatMap(node -> node.status().known().stream())
@@ -62,8 +71,10 @@ record AttemptDraft(
                     "Continuing with epoch " + attempt.epoch() + ": a data node may know epochs"
                             + " that the status does not, so " + leftOut + " are skipped. No action is needed"));
         }
+        SetRecord begun = record.withAttempt(Optional.of(attempt));
+        SetRecord reserved = renewsPermit ? PermitGrant.withNextBlock(begun, view.intent()) : begun;
         return new FailoverStep(
-                List.of(new Action.SaveRecord(record.version(), record.withAttempt(Optional.of(attempt)), all)),
+                List.of(new Action.SaveRecord(record.version(), reserved, all)),
                 memory,
                 OpenAttempt.phase(view, attempt),
                 reason);
@@ -73,7 +84,6 @@ record AttemptDraft(
     /// outrank the new one.
     private static boolean mayDismissPermitHolders(ClusterView view, CoordinatorState memory) {
         return (view.intent().selfElection() || view.record().permitLimit() > 0)
-                && (DataLossElection.isApproved(view)
-                        || memory.outage().dueLoss(view).isPresent());
+                && DataLossElection.mayBeHeld(view, memory);
     }
 }

@@ -28,6 +28,11 @@ record DataLossElection(ClusterView view, long rootEpoch, Optional<Voter> prefer
                 && view.intent().allowDataLoss().getAsLong() <= record.epoch();
     }
 
+    /// Whether a loss is approved, or `acceptDataLossAfterSeconds` has passed.
+    static boolean mayBeHeld(ClusterView view, CoordinatorState memory) {
+        return isApproved(view) || memory.outage().dueLoss(view).isPresent();
+    }
+
     /// @param risk why no safe election is possible
     ElectionResult result(String risk) {
         boolean isRecycled = RecycledVolumes.isFirstElection(view);

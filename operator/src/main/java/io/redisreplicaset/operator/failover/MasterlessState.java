@@ -124,7 +124,7 @@ final class MasterlessState {
                 Optional.empty(),
                 isWaking ? Attempt.WAKING : why,
                 isWaking ? LastFailover.UNKNOWN : silentMillis);
-        return draft.begin(view, memory, isWaking ? List.of() : List.of(Action.emit(Reason.FAILOVER_STARTED, why)));
+        return draft.beginAmongSameVoters(view, memory, isWaking ? List.of() : List.of(Action.emit(Reason.FAILOVER_STARTED, why)));
     }
 
     FailoverStep bootstrap() {

@@ -85,7 +85,9 @@ final class OpenAttempt {
                 && (isOver()
                         || isSettled(won)
                         || (isComplete && won.absentWriters().stream().noneMatch(this::isOnlySlow)))) {
-            return writeTarget(won);
+            return PermitRenewal.obstacle(attempt, won, view, memory.coordinator())
+                    .map(why -> abort(why, memory.afterFailure(view.now())))
+                    .orElseGet(() -> writeTarget(won));
         }
         // A change of voters keeps a healthy master fenced, so abort at once if all the votes were not enough.
         boolean isHopeless = attempt.kind() == FailoverKind.VOTERS && missing.isEmpty() && !election.isRecoveryGroup();
@@ -106,7 +108,10 @@ final class OpenAttempt {
         List<Action> actions = new ArrayList<>(unlabelledMaster());
         missing.stream()
                 .filter(this::mayBeAsked)
-                .forEach(node -> actions.add(new Action.Fence(node.name(), attempt.epoch())));
+                .forEach(node -> actions.add(fenceOf(node)));
+        if (result instanceof ElectionResult.Delayed) {
+            actions.addAll(PermitGrant.suspensions(view));
+        }
         if (missing.isEmpty() && election.isRecoveryGroup()) {
             // Voting is complete, and the master has stopped writes. Poll the future voting nodes until they have
             // caught up with it.
@@ -117,6 +122,10 @@ final class OpenAttempt {
                 .filter(_ -> missing.isEmpty())
                 .orElse("collecting votes for epoch " + attempt.epoch());
         return waiting(actions, doing);
+    }
+
+    private Action fenceOf(ObservedNode node) {
+        return new Action.Fence(node.name(), attempt.epoch(), PermitRenewal.of(attempt, view));
     }
 
     /// Whether further votes cannot improve the result: only the master can win a change of voters.
@@ -174,7 +183,7 @@ final class OpenAttempt {
         if (canPromise) {
             List<Action> actions = new ArrayList<>(unlabelledMaster());
             if (mayBeAsked(master)) {
-                actions.add(new Action.Fence(master.name(), attempt.epoch()));
+                actions.add(fenceOf(master));
             }
             return waiting(actions, "collecting votes for epoch " + attempt.epoch());
         }

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 /// Lends a block of epochs to the voters, in which they may elect a master without the operator.
 ///
 /// The grant raises `targetedEpoch` to the end of the block. Every decision, also of an older operator, then allows for
-/// a master that the status does not name, and the next election revokes the permit.
+/// a master that the status does not name, and the next election revokes the permit or is a [PermitRenewal].
 final class PermitGrant {
     private static final long BLOCK_EPOCHS = 100;
     private static final int MIN_VOTERS = 3;
@@ -112,11 +112,14 @@ final class PermitGrant {
                 && !status.activity().isOccupied();
     }
 
-    private static boolean isCompatible(NodeStatus status, ClusterView view) {
+    static boolean isCompatible(NodeStatus status, ClusterView view) {
         return status.promise().permit().isPresent() && status.durability().equals(Optional.of(view.durability()));
     }
 
     private static boolean holdsPermit(NodeStatus status, SetRecord record) {
-        return status.promise().permit().equals(Optional.of(new NodeStatus.HeldPermit(record.permitLimit(), false)));
+        return status.promise()
+                .permit()
+                .filter(held -> held.limit() == record.permitLimit() && !held.isSuspended())
+                .isPresent();
     }
 }

@@ -6,10 +6,11 @@ import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.plan.EpochChangeRequest;
 import java.util.Optional;
 
-/// Keeps the operator from ending self-election for a master that may take no writes.
+/// Keeps the operator from disrupting self-election for a master that may take no writes.
 ///
-/// Every election of the operator revokes the permit, and only a master that commits gets a new one. The voters may
-/// include a connected majority of which the operator reaches only a part, and which then could never elect.
+/// The voters may include a connected majority of which the operator reaches only a part. Each election of the operator
+/// makes that majority wait again. One that is no [PermitRenewal] even revokes the permit, and only a master that
+/// commits gets a new one.
 final class PermitRevocation {
     /// How long the voters get for their own election, in detection timeouts. It covers several failed rounds.
     private static final int SELF_ELECTION_TIMEOUTS = 15;
@@ -21,8 +22,7 @@ final class PermitRevocation {
         PeerLinks links = new PeerLinks(view);
         boolean mayStart = !view.record().hasOpenPermit()
                 || !view.intent().wantsPermit()
-                || DataLossElection.isApproved(view)
-                || memory.outage().dueLoss(view).isPresent()
+                || DataLossElection.mayBeHeld(view, memory)
                 || links.reachesQuorum(winner.name())
                 || (hasSelfElectionFailed(view, memory)
                         && (links.mayReachQuorum(winner.name()) || !links.anyVoterHearsQuorum()));

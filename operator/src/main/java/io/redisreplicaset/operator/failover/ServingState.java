@@ -331,8 +331,10 @@ final class ServingState {
                         isElection ? Optional.empty() : Optional.of(group),
                         reason,
                         0);
-                yield draft.begin(
-                        view, memory, isElection ? List.of(Action.emit(Reason.FAILOVER_STARTED, reason)) : List.of());
+                List<Emit> events = isElection ? List.of(Action.emit(Reason.FAILOVER_STARTED, reason)) : List.of();
+                yield group.isSameAs(record.config())
+                        ? draft.beginAmongSameVoters(view, memory, events)
+                        : draft.begin(view, memory, events);
             }
             case EpochChangeRequest.Switchover switchover -> {
                 Voter target = memory.missed().targetOf(switchover, view);
@@ -349,7 +351,7 @@ final class ServingState {
                         Reason.SWITCHOVER_STARTED,
                         "From " + master.name() + " to " + target.name() + ": " + reason,
                         target.name());
-                yield draft.begin(view, memory, List.of(event));
+                yield draft.beginAmongSameVoters(view, memory, List.of(event));
             }
         };
     }

@@ -7,6 +7,7 @@ import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.PeerLinks;
+import io.redisreplicaset.operator.topology.model.PeerReport;
 import io.redisreplicaset.operator.topology.plan.SwitchoverTargets;
 import java.time.Duration;
 import java.util.Optional;
@@ -42,10 +43,21 @@ final class StrandedMaster {
         if (!links.hasQuorum(master, this::mayFollow)) {
             return Optional.of("has too few replicas that reach it and can acknowledge writes");
         }
+        if (view.servingMaster().isEmpty()
+                && !links.hasQuorum(master, voter -> mayFollow(voter) && !reportsStall(voter))) {
+            return Optional.of("does not answer, its replicas report that it completes no writes");
+        }
         return view.servingMaster()
                 .filter(status -> cannotStore(status)
                         && SwitchoverTargets.all(view).stream().noneMatch(target -> links.reachesQuorum(target.name())))
                 .map(_ -> "has a failing disk and no replica to switch over to");
+    }
+
+    private boolean reportsStall(String voter) {
+        return view.fresh(voter)
+                .flatMap(status -> status.peer(master))
+                .filter(PeerReport::isStalledMaster)
+                .isPresent();
     }
 
     private boolean mayFollow(String voter) {

@@ -28,7 +28,7 @@
 /// - [FailoverReport]: the count, duration and Event of a completed attempt. [MasterSilence]: when the outage began.
 ///   [OutageMemory]: state kept for the report.
 /// - [PermitGrant]: lets the voters elect without the operator. [SelfElectedMaster]: adopts their winner.
-///   [PermitRevocation]: keeps an election from ending theirs in vain.
+///   [PermitRenewal]: keeps the permit during an election. [PermitRevocation]: prevents a futile one.
 /// - [MissedSwitchovers]: target rotation and backoff after failed switchovers.
 /// - [MasterHealth], [StrandedMaster]: failure detection.
 /// - [Election], [ElectionRule], [ServingCandidates], [CandidateOrder]: selection of the next master.

@@ -67,8 +67,8 @@ final class NodeStatusReaderTest {
                         false,
                         100,
                         List.of(
-                                new PeerReport("cache-0", "10.0.0.1:6379", "disk-0", true, 12, 4),
-                                new PeerReport("cache-2", "10.0.0.3:6379", "", false, -1, 0)),
+                                new PeerReport("cache-0", "10.0.0.1:6379", "disk-0", true, 12, 4, false),
+                                new PeerReport("cache-2", "10.0.0.3:6379", "", false, -1, 0, false)),
                         NodeStatus.Certificates.NONE,
                         SourceReport.NONE,
                         new NodeStatus.Timing(4, 12, -1),
@@ -200,9 +200,22 @@ final class NodeStatusReaderTest {
     void fields_added_by_a_newer_release_are_ignored() {
         fields.put("mood", text("sunny"));
         fields.put("weather", array());
-        fields.put("peers", array(row(peer("cache-0", "disk-0"), text("and"), text("more"))));
+        fields.put("peers", array(row(peer("cache-0", "disk-0"), integer(0), text("and"), text("more"))));
 
         assertThat(parsed().peers()).hasSize(1);
+    }
+
+    @Test
+    void a_stalled_master_and_a_renewable_permit_are_read_only_if_reported() {
+        fields.put("permitLimit", integer(101));
+        assertThat(parsed().promise().permit()).contains(new NodeStatus.HeldPermit(101, false, false));
+        assertThat(parsed().peers()).noneMatch(PeerReport::isStalledMaster);
+
+        fields.put("permitRenewable", integer(1));
+        fields.put("peers", array(row(peer("cache-0", "disk-0"), integer(1))));
+
+        assertThat(parsed().promise().permit()).contains(new NodeStatus.HeldPermit(101, false, true));
+        assertThat(parsed().peers()).allMatch(PeerReport::isStalledMaster);
     }
 
     @Test

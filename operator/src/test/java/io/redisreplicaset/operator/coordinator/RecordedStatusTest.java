@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// keeps the recording of the upcoming release equal to the real reply.
 final class RecordedStatusTest {
     @ParameterizedTest
-    @ValueSource(strings = {"0.1", "0.2", "0.3", "0.4"})
+    @ValueSource(strings = {"0.1", "0.2", "0.3", "0.4", "0.5"})
     void the_status_of_every_release_is_understood(String release) throws IOException {
         Reading reading = NodeStatusReader.read(TestNodeClient.reply(recorded(release)), "2f6c0f3e", "cache-1");
 

@@ -165,7 +165,7 @@ final class ElectionTest {
                         node -> node.promised(EPOCH)
                                 .peers
                                 .replaceAll(peer -> new PeerReport(
-                                        peer.name(), peer.address(), peer.nodeId(), false, 3_000, EPOCH + 1)))
+                                        peer.name(), peer.address(), peer.nodeId(), false, 3_000, EPOCH + 1, false)))
                 .with(1, NodeFixture::silent)
                 .with(2, NodeFixture::silent)
                 .reserved(EPOCH);

@@ -313,7 +313,7 @@ public final class ObservedNodeBuilder {
                         "disk-" + other,
                         true,
                         heardMillis,
-                        promisedEpoch));
+                        promisedEpoch, false));
             }
         }
         return peers;

@@ -25,6 +25,7 @@ final class LastingFaultSimTest {
     private static final long PERIOD_MILLIS = 5_000;
     private static final int PERIODS = 3;
     private static final int MAX_PROMOTIONS = 4;
+    private static final int NO_ELECTION = 0;
 
     @Test
     void a_connected_intact_majority_takes_writes_under_every_seed() {
@@ -53,6 +54,7 @@ final class LastingFaultSimTest {
         the master cannot fsync    | 3 QUORUM_FSYNC STAR | true   | -                       | 0 1 2     | -    | 0
         the master cannot promise  | 3 QUORUM_FSYNC STAR | true   | -                       | 2         | -    | 0
         no operator fixes a chain  | 5 QUORUM CHAIN      | true   | 0>1                     | 0 1 2 3 4 | -    | -
+        its disk fails, unseen     | 3 QUORUM_FSYNC STAR | false  | -                       | 0         | -    | 0
         the master has to vote     | 5 QUORUM_FSYNC TREE | true   | 0>1 1>2 2>4             | 0 1 2 3 4 | -    | 4
         """)
     void a_connected_intact_majority_takes_writes(
@@ -64,7 +66,16 @@ final class LastingFaultSimTest {
         var fault = new LastingFault(
                 settings, selfElection, links, ordinals(hidden), ordinals(dead), List.of(), ordinals(disks));
 
-        assertThat(failure(fault, new SplittableRandom(1))).as(name).isEmpty();
+        assertThat(failure(fault, NO_ELECTION, new SplittableRandom(1))).as(name).isEmpty();
+    }
+
+    @ParameterizedTest(name = "{0}, after step {1}")
+    @CsvSource({"QUORUM, 1", "QUORUM, 3", "ASYNC, 2", "ASYNC, 4"})
+    void the_voters_go_on_if_the_operator_is_cut_off_during_its_election(Durability durability, int steps) {
+        var fault = new LastingFault(
+                SimSettings.of(3, durability), true, List.of(), List.of(0, 1, 2), List.of(1), List.of(), List.of());
+
+        assertThat(failure(fault, steps, new SplittableRandom(1))).isEmpty();
     }
 
     private static List<String> words(String text) {
@@ -77,10 +88,13 @@ final class LastingFaultSimTest {
 
     private static Optional<String> failureOfSeed(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        return failure(LastingFault.drawn(random), random).map(why -> "seed " + seed + ": " + why);
+        LastingFault fault = LastingFault.drawn(random);
+        int steps = seed % 2 == 0 ? random.nextInt(1, fault.settings().replicas() + 2) : NO_ELECTION;
+        return failure(fault, steps, random).map(why -> "seed " + seed + ": " + why);
     }
 
-    private static Optional<String> failure(LastingFault fault, SplittableRandom random) {
+    /// @param steps how many promises and promotions of a switchover precede the fault
+    private static Optional<String> failure(LastingFault fault, int steps, SplittableRandom random) {
         Schedule at = new Schedule(fault.settings(), Mutation.NONE).started();
         Sim sim = at.sim();
         sim.changeIntent(intent -> IntentChange.selfElection(intent, fault.selfElection()));
@@ -88,12 +102,26 @@ final class LastingFaultSimTest {
         new MasterProbe(sim).begin();
         at.advance(random.nextLong(6_000, 7_000));
         try {
-            fault.inject(sim, random);
+            if (steps == NO_ELECTION) {
+                fault.inject(sim, random);
+            } else {
+                duringSwitchover(at, steps, () -> fault.inject(sim, random));
+            }
             requireProgress(at);
             return Optional.empty();
         } catch (Violation | IllegalStateException broken) {
             return Optional.of(broken + "\n" + fault + "\n" + sim.trace().tail());
         }
+    }
+
+    private static void duringSwitchover(Schedule at, int steps, Runnable then) {
+        Sim sim = at.sim();
+        int due = sim.rules().electionSteps() + steps;
+        at.immediatelyWhen(
+                () -> sim.rules().electionSteps() >= due,
+                then,
+                () -> sim.changeIntent(intent -> IntentChange.switchover(intent, Optional.of(intent.name(1)))));
+        sim.changeIntent(intent -> IntentChange.switchover(intent, Optional.empty()));
     }
 
     private static void requireProgress(Schedule at) {

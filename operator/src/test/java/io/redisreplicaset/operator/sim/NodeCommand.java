@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.sim;
 
+import io.redisreplicaset.datanode.membership.Ballot;
 import io.redisreplicaset.datanode.membership.Outcome;
 import io.redisreplicaset.datanode.membership.PeerAddress;
 import io.redisreplicaset.operator.topology.model.Action;
@@ -27,11 +28,13 @@ record NodeCommand(
     }
 
     static NodeCommand fence(Action.Fence asked, String coordinator) {
+        Optional<Ballot.Grant> next = asked.nextPermit()
+                .map(permit -> new Ballot.Grant(permit.limit(), permit.durability().directive(), permit.voters()));
         return new NodeCommand(
                 asked.node(),
                 "FENCE",
                 asked.epoch(),
-                at -> at.membership().commands().fence(Sim.SET_ID, asked.epoch(), coordinator, at.now()),
+                at -> at.membership().commands().fence(Sim.SET_ID, asked.epoch(), coordinator, next, at.now()),
                 at -> at.membership().commands().recheckPromise(asked.epoch(), coordinator));
     }
 

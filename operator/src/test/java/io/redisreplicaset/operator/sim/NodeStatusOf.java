@@ -74,8 +74,8 @@ final class NodeStatusOf {
         return Optional.of(node.membership()
                 .permits()
                 .latest()
-                .map(held -> new NodeStatus.HeldPermit(held.limit(), held.isSuspended()))
-                .orElse(new NodeStatus.HeldPermit(0, false)));
+                .map(held -> new NodeStatus.HeldPermit(held.limit(), held.isSuspended(), true))
+                .orElse(new NodeStatus.HeldPermit(0, false, true)));
     }
 
     private static NodeRole role(Role role) {
@@ -94,6 +94,7 @@ final class NodeStatusOf {
                 peer.nodeId(),
                 peer.connected(),
                 peer.heardMillis(),
-                peer.promisedEpoch());
+                peer.promisedEpoch(),
+ peer.isStalledMaster());
     }
 }

@@ -515,6 +515,36 @@ final class SelfElectionSimTest {
     }
 
     @Test
+    void the_target_of_an_aborted_renewal_is_adopted_without_another_election() {
+        Schedule at = permitted(3);
+        at.immediatelyWhen(
+                () -> at.sim().cluster().processes().stream()
+                        .anyMatch(node -> node.isMaster() && node.name().equals("n-1")),
+                () -> at.cut("n-1", "alpha"),
+                () -> at.sim().changeIntent(intent -> IntentChange.switchover(intent, Optional.of("n-1"))));
+        long epoch = record(at).attempt().orElseThrow().epoch();
+        at.until(() -> record(at).attempt().isEmpty());
+
+        at.healAll();
+        at.awaitConvergence();
+
+        assertThat(record(at).masterEpoch()).isEqualTo(epoch);
+        assertThat(record(at).hasOpenPermit()).isTrue();
+    }
+
+    @Test
+    void a_winner_that_the_voters_could_not_have_elected_waits_for_an_election_that_revokes_the_permit() {
+        Schedule at = permitted(SimSettings.of(3, Durability.ASYNC));
+        at.immediatelyWhen(() -> at.isAt(FailoverStage.FENCING), () -> at.loseDisk("n-2"), () -> at.loseDisk("n-0"));
+        long renewedLimit = record(at).permitLimit();
+        assertThat(record(at).attempt().orElseThrow().epoch()).isLessThan(renewedLimit);
+
+        at.until(() -> record(at).isMaster("n-1"));
+
+        assertThat(record(at).masterEpoch()).isGreaterThan(renewedLimit);
+    }
+
+    @Test
     void the_master_is_not_fenced_for_a_change_of_voters_whose_other_voter_has_just_died() {
         Schedule at = permitted(3);
         at.immediatelyWhen(() -> at.isAt(FailoverStage.FENCING), at.pod("n-1")::freeze, () -> at.loseDisk("n-2"));

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.sim;
 
+import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.util.Optional;
@@ -28,15 +29,19 @@ enum Transition {
         if (!before.master().equals(after.master())) {
             return Optional.of(MASTER_RECORDED);
         }
-        if (after.targetedEpoch() > before.targetedEpoch()) {
+        if (isPromoting(after) && !isPromoting(before)) {
             return after.attempt()
                     .flatMap(Attempt::target)
                     .filter(target -> !after.isMaster(target.name()))
                     .map(_ -> SUCCESSOR_CHOSEN);
         }
         if (after.epoch() > before.epoch()) {
-            return Optional.of(EPOCH_RESERVED);
+            return after.attempt().map(_ -> EPOCH_RESERVED);
         }
         return before.attempt().filter(_ -> after.attempt().isEmpty()).map(_ -> ATTEMPT_ABORTED);
+    }
+
+    private static boolean isPromoting(SetRecord record) {
+        return record.attempt().filter(open -> open.stage() == FailoverStage.PROMOTING).isPresent();
     }
 }

@@ -227,7 +227,7 @@ public final class NodeFixture {
                 heardMillis < 0 ? "" : SetFixture.disk(ordinal),
                 connected,
                 heardMillis,
-                0));
+                0, false));
         return this;
     }
 

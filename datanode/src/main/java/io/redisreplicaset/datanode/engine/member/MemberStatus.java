@@ -58,6 +58,7 @@ final class MemberStatus {
         fields.integer("promisedEpoch", status.promisedEpoch());
         fields.text("promisedTo", status.promisedTo());
         fields.integer("permitLimit", permit.map(Permit::limit).orElse(0L));
+        fields.flag("permitRenewable", true);
         if (permit.filter(Permit::isSuspended).isPresent()) {
             fields.flag("permitSuspended", true);
         }
@@ -182,7 +183,7 @@ final class MemberStatus {
     private static void peers(RespWriter reply, List<PeerStatus> peers) {
         reply.array(peers.size());
         for (PeerStatus peer : peers) {
-            reply.array(8);
+            reply.array(9);
             reply.bulk(peer.address().name());
             reply.bulk(peer.address().host() + ":" + peer.address().port());
             reply.bulk(peer.nodeId());
@@ -191,6 +192,7 @@ final class MemberStatus {
             reply.integer(peer.promisedEpoch());
             reply.bulk(peer.role());
             reply.integer(peer.epoch());
+            reply.integer(peer.isStalledMaster() ? 1 : 0);
         }
     }
 

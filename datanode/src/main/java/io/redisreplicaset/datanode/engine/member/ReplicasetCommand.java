@@ -15,6 +15,7 @@ import io.redisreplicaset.datanode.engine.clients.ConnectionLimit;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.source.SourceCommand;
 import io.redisreplicaset.datanode.login.InternalPassword;
+import io.redisreplicaset.datanode.membership.Ballot;
 import io.redisreplicaset.datanode.membership.CoordinatorCommands;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 import io.redisreplicaset.datanode.membership.MetaQueue;
@@ -112,10 +113,7 @@ final class ReplicasetCommand implements MembershipControl {
                 require(in, 2, 2);
                 machine.writeStatus(in.reply());
             }
-            case "fence" -> {
-                require(in, 5, 5);
-                fence(commands, in, nowNanos);
-            }
+            case "fence" -> fence(commands, in, nowNanos);
             case "promote" -> promote(commands, in);
             case "follow" -> follow(commands, in);
             case "expect" -> expect(commands, in);
@@ -209,12 +207,17 @@ final class ReplicasetCommand implements MembershipControl {
     }
 
     private void fence(CoordinatorCommands commands, Invocation in, long nowNanos) {
+        boolean hasPermit = in.count() > 5;
+        require(in, hasPermit ? 8 : 5, Integer.MAX_VALUE);
         long epoch = epoch(in, 3);
         String coordinator = in.text(4);
-        if (commands.asksForNewPromise(in.text(2), epoch, coordinator)) {
+        Optional<Ballot.Grant> next = hasPermit
+                ? Optional.of(new Ballot.Grant(epoch(in, 5), in.text(6), in.texts(7, in.count())))
+                : Optional.empty();
+        if (commands.asksForNewPromise(in.text(2), epoch, coordinator, next)) {
             reload.requireLoadedFiles();
         }
-        machine.applyOrThrow(commands.fence(in.text(2), epoch, coordinator, nowNanos));
+        machine.applyOrThrow(commands.fence(in.text(2), epoch, coordinator, next, nowNanos));
         // Cancel any CLIENT PAUSE, so that it does not delay writes or acks after this failover.
         in.node().control().resumeClients();
         replyWhenPersisted(in, "Nothing was promised", () -> commands.recheckPromise(epoch, coordinator));
@@ -338,7 +341,7 @@ final class ReplicasetCommand implements MembershipControl {
                 "REPLICASET <subcommand> [<arg> ...]. Subcommands are:",
                 "STATUS",
                 "    Return this node's role, epochs, replication state and health.",
-                "FENCE <setId> <epoch> <coordinator>",
+                "FENCE <setId> <epoch> <coordinator> [<limit> <durability> <voter> [<voter> ...]]",
                 "    Stop accepting writes, and promise to serve no lower epoch.",
                 "PROMOTE <setId> <epoch> <coordinator> <writeQuorum> <voter> [<voter> ...] [UNPROVEN]",
                 "    Become the master of the epoch that was promised.",

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /// is therefore recorded, and the operator's `RecordedStatusTest` parses all of them.
 final class MemberStatusTest {
     /// The release in development. A published release's recording must not change: copy it for the next release.
-    private static final String RELEASE = "0.4";
+    private static final String RELEASE = "0.5";
 
     @Test
     void the_replicaset_status_reply_matches_the_golden_file_of_this_release() throws IOException {
@@ -106,5 +106,5 @@ final class MemberStatusTest {
             false,
             false,
             List.of(new PeerStatus(
-                    new PeerAddress("cache-0", "10.0.0.1", 6379), "disk-0", true, 12, 4, "master", 3, 0, 0)));
+                    new PeerAddress("cache-0", "10.0.0.1", 6379), "disk-0", true, 12, 4, "master", 3, 0, 0, false)));
 }

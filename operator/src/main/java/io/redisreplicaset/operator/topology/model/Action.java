@@ -44,7 +44,22 @@ public sealed interface Action {
     /// Requests the data node's vote, as in Raft. The node records on disk that it voted for this operator process, and
     /// from then on refuses epochs older than `epoch`. The request may also be rejected, or time out after
     /// [Deadlines#COMMAND] and leave the node's status unknown.
-    record Fence(String node, long epoch) implements NodeRequest {}
+    ///
+    /// @param nextPermit empty if the election ends self-election
+    record Fence(String node, long epoch, Optional<NextPermit> nextPermit) implements NodeRequest {
+        public Fence(String node, long epoch) {
+            this(node, epoch, Optional.empty());
+        }
+    }
+
+    /// The permit that a [Fence] brings for the epochs after its own.
+    ///
+    /// @param voters the node IDs
+    record NextPermit(long limit, Durability durability, List<String> voters) {
+        public NextPermit {
+            voters = List.copyOf(voters);
+        }
+    }
 
     /// Promotes the data node to master for `epoch`, the election number. The node either confirms or rejects this.
     /// If it does not reply, its status becomes unknown and it may have been promoted.

@@ -83,7 +83,8 @@ public record NodeStatus(
     /// The last permit for self-election that a data node accepted.
     ///
     /// @param limit 0 for none
-    public record HeldPermit(long limit, boolean isSuspended) {}
+    /// @param isRenewable whether the data node's release accepts the next permit with `FENCE`
+    public record HeldPermit(long limit, boolean isSuspended, boolean isRenewable) {}
 
     /// The entry that each newly elected master writes to the replication stream. The last one in a node's data
     /// shows which master that data came from.

@@ -156,7 +156,7 @@ public record SetRecord(
     /// promoting that node.
     public SetRecord withTarget(Attempt promoting, long newRootEpoch) {
         return with(next -> {
-            next.targetedEpoch = promoting.epoch();
+            next.targetedEpoch = Math.max(targetedEpoch, promoting.epoch());
             next.rootEpoch = newRootEpoch;
             next.attempt = Optional.of(promoting);
         });
