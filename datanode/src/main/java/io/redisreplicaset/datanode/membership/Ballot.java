@@ -46,9 +46,8 @@ public record Ballot(Stance stance, long historyEpoch, long priority, String can
         }
 
         private static Grant parse(String[] words) {
-            List<String> voters = words.length > WORDS_WITH_GRANT
-                    ? List.of(words[WORDS_WITH_GRANT].split(",", -1))
-                    : List.of();
+            List<String> voters =
+                    words.length > WORDS_WITH_GRANT ? List.of(words[WORDS_WITH_GRANT].split(",", -1)) : List.of();
             return new Grant(Long.parseLong(words[4]), words[5], voters);
         }
     }
@@ -74,9 +73,7 @@ public record Ballot(Stance stance, long historyEpoch, long priority, String can
                     Long.parseLong(words[1]),
                     Long.parseLong(words[2]),
                     words[3].equals(NO_CANDIDATE) ? "" : words[3],
-                    words.length < WORDS_WITH_GRANT
-                            ? Optional.empty()
-                            : Optional.of(Grant.parse(words))));
+                    words.length < WORDS_WITH_GRANT ? Optional.empty() : Optional.of(Grant.parse(words))));
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }

@@ -260,7 +260,9 @@ public final class NodeMembership {
             return node.mastership.isIsolated(nowNanos) ? new MasterRoute.Nowhere() : new MasterRoute.Here();
         }
         return MasterRoute.fromElsewhere(
-                Math.max(node.epoch(), node.promises.promisedEpoch()), node.upstream(), node.peers.statuses(election::hasGivenUpOn, nowNanos));
+                Math.max(node.epoch(), node.promises.promisedEpoch()),
+                node.upstream(),
+                node.peers.statuses(election::hasGivenUpOn, nowNanos));
     }
 
     /// Whether that peer answers and knows of this data node's epoch, so that its clients reach that master.

@@ -18,4 +18,4 @@ public record PeerStatus(
         long epoch,
         long busyMillis,
         long stalledMillis,
- boolean isStalledMaster) {}
+        boolean isStalledMaster) {}

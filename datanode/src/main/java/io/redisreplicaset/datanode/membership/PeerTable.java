@@ -186,7 +186,7 @@ final class PeerTable {
                         peer.answer.epoch(),
                         peer.answer.busyMillis(),
                         peer.answer.stalledMillis(),
- isStalledMaster.test(peer.answer)))
+                        isStalledMaster.test(peer.answer)))
                 .toList();
     }
 }

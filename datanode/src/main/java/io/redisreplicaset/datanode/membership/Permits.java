@@ -111,8 +111,8 @@ public final class Permits {
     /// the same permit or a later one knows of it.
     Optional<Refused> refusalToFence(long epoch, Optional<Ballot.Grant> next) {
         if (next.filter(terms -> terms.limit() <= epoch).isPresent()) {
-            return Optional.of(new Refused(
-                    "ERR limit: expected more than " + epoch + ", got " + next.get().limit()));
+            return Optional.of(new Refused("ERR limit: expected more than " + epoch + ", got "
+                    + next.get().limit()));
         }
         return next.map(terms -> terms.limit() < limit()).orElse(epoch <= limit())
                 ? Optional.of(new Refused("STALEEPOCH epochs up to " + limit() + " are reserved for self-election"))

@@ -182,7 +182,8 @@ public final class SelfElection {
                     : Optional.empty();
         }
         boolean passesOn = (node.isMaster() || hasWaited()) && !hearsSuspendedPeer(nowNanos);
-        return Optional.of(ballot(stance(held.get(), nowNanos), passesOn ? held.get().asGrant() : Optional.empty()));
+        return Optional.of(
+                ballot(stance(held.get(), nowNanos), passesOn ? held.get().asGrant() : Optional.empty()));
     }
 
     private Ballot ballot(Stance stance, Optional<Ballot.Grant> grant) {

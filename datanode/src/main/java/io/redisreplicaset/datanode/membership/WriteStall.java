@@ -32,7 +32,9 @@ final class WriteStall {
 
     /// In `Async`, clients wait only for the marker of a master that was promoted under a permit.
     private boolean awaitsCommit(long committed) {
-        return node.config.holdsReplies() ? committed < node.history.offset() : committed == 0 && node.wasPromotedUnderPermit;
+        return node.config.holdsReplies()
+                ? committed < node.history.offset()
+                : committed == 0 && node.wasPromotedUnderPermit;
     }
 
     boolean isStalled() {

@@ -268,8 +268,18 @@ final class WriteGateTest {
         assertThat(node.status().peers())
                 .containsExactly(
                         new PeerStatus(
-                                new PeerAddress("cache-1", "10.0.0.1", 6379), ONE, false, 1000, 7, "replica", 1, 0, 0, false),
-                        new PeerStatus(new PeerAddress("cache-2", "10.0.0.2", 6379), "", false, -1, 0, "", 0, 0, 0, false));
+                                new PeerAddress("cache-1", "10.0.0.1", 6379),
+                                ONE,
+                                false,
+                                1000,
+                                7,
+                                "replica",
+                                1,
+                                0,
+                                0,
+                                false),
+                        new PeerStatus(
+                                new PeerAddress("cache-2", "10.0.0.2", 6379), "", false, -1, 0, "", 0, 0, 0, false));
     }
 
     @Test

@@ -75,7 +75,8 @@ final class SentinelEmulationTest {
     @CsvSource({"0, 1999, 1999, false", "0, 2000, 0, true", "0, 0, 2000, true", "9000, 0, 9500, false"})
     void a_replica_that_is_busy_or_stalled_for_the_detection_timeout_is_down(
             long masterBusyMillis, long busyMillis, long stalledMillis, boolean isDown) {
-        var master = new PeerStatus(new PeerAddress("b", "b", 6379), "b", true, 0, 1, "master", 1, masterBusyMillis, 0, false);
+        var master = new PeerStatus(
+                new PeerAddress("b", "b", 6379), "b", true, 0, 1, "master", 1, masterBusyMillis, 0, false);
         var replica = new PeerStatus(
                 new PeerAddress("c", "c", 6379), "c", true, 0, 1, "replica", 1, busyMillis, stalledMillis, false);
 

@@ -113,7 +113,10 @@ final class NodeStatusReader {
 
     private static Optional<NodeStatus.HeldPermit> permit(StatusMap map) throws StatusMap.MissingField {
         return map.has("permitLimit")
-                ? Optional.of(new NodeStatus.HeldPermit(map.integer("permitLimit"), map.flag("permitSuspended", false), map.flag("permitRenewable", false)))
+                ? Optional.of(new NodeStatus.HeldPermit(
+                        map.integer("permitLimit"),
+                        map.flag("permitSuspended", false),
+                        map.flag("permitRenewable", false)))
                 : Optional.empty();
     }
 
@@ -211,7 +214,7 @@ final class NodeStatusReader {
                     StatusMap.integer(row.get(3), "peers") != 0,
                     StatusMap.integer(row.get(PEER_HEARD), "peers"),
                     StatusMap.integer(row.get(5), "peers"),
- row.size() > PEER_STALLED && StatusMap.integer(row.get(PEER_STALLED), "peers") != 0));
+                    row.size() > PEER_STALLED && StatusMap.integer(row.get(PEER_STALLED), "peers") != 0));
         }
         return peers;
     }

@@ -68,7 +68,8 @@ final class Adoption {
         }
         next = next.withPossibleMastersUpTo(status.permitLimit());
         String words = node.name() + " is master of epoch " + status.epoch() + ", which the status had not recorded";
-        Optional<Attempt> closed = wasTarget(status) ? closedAttempt(next.master().orElseThrow(), memory) : Optional.empty();
+        Optional<Attempt> closed =
+                wasTarget(status) ? closedAttempt(next.master().orElseThrow(), memory) : Optional.empty();
         Action.SaveRecord save = closed.isPresent()
                 ? new FailoverReport(view, closed.get(), memory).save(next)
                 : new Action.SaveRecord(

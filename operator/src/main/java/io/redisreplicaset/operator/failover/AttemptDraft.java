@@ -32,15 +32,15 @@ record AttemptDraft(
     /// Starts an election by writing a new epoch, higher than any known one, to the replica set's status. Nothing else
     /// happens until that write succeeds.
     FailoverStep begin(ClusterView view, CoordinatorState memory, List<Emit> events) {
-        return begin(view, memory, events, false);
+        return reserve(view, memory, events, false);
     }
 
     /// Like [#begin], for an election that keeps the voters, and so can be a [PermitRenewal].
     FailoverStep beginAmongSameVoters(ClusterView view, CoordinatorState memory, List<Emit> events) {
-        return begin(view, memory, events, PermitRenewal.isPossible(view, memory));
+        return reserve(view, memory, events, PermitRenewal.isPossible(view, memory));
     }
 
-    private FailoverStep begin(ClusterView view, CoordinatorState memory, List<Emit> events, boolean renewsPermit) {
+    private FailoverStep reserve(ClusterView view, CoordinatorState memory, List<Emit> events, boolean renewsPermit) {
         SetRecord record = view.record();
         long highest = view.observed().nodes().stream()
                 .flatMap(node -> node.status().known().stream())

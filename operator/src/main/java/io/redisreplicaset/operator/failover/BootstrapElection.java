@@ -17,8 +17,40 @@ import java.util.stream.Collectors;
 /// @param preferred the data node that held data when the election began
 /// @param promisers the nodes that have voted in this election, sorted by ordinal
 record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candidate> promisers) {
+    /// Returns the first reason to wait, or else the winner. Empty if the data has voters, whose votes then decide.
+    ///
+    /// @param hasUnrecordedVoters whether the voters were recovered from the nodes' data
+    /// @param isWaitOver whether the election may go ahead without all nodes
+    Optional<ElectionResult> result(boolean hasUnrecordedVoters, boolean isWaitOver) {
+        if (view.intent().disks() == StorageKind.RESTORED_VOLUMES) {
+            return Optional.of(restored());
+        }
+        // Recorded voters of which none has voted have all lost their disks; see `LostDisks`.
+        boolean hasVoters = hasUnrecordedVoters
+                || promisers.stream()
+                        .anyMatch(candidate ->
+                                view.record().isVoter(candidate.voter().nodeId()));
+        return waitForAll(hasUnrecordedVoters, isWaitOver)
+                .or(() -> risk().filter(_ -> !DataLossElection.isApproved(view))
+                        .map(risk -> new ElectionResult.Lacking(risk, true)))
+                .or(() -> hasVoters ? Optional.empty() : Optional.of(withNewVoters()));
+    }
+
+    /// Waits a limited time until all nodes are up, because a late node may have the newest data.
+    private Optional<ElectionResult> waitForAll(boolean hasUnrecordedVoters, boolean isWaitOver) {
+        int wanted = view.intent().replicas();
+        int atLeast = hasUnrecordedVoters ? 0 : wanted / 2 + 1;
+        int needed = isWaitOver && !RecycledVolumes.needsNoApproval(view) ? atLeast : wanted;
+        return promisers.size() >= needed
+                ? Optional.empty()
+                : Optional.of(new ElectionResult.Lacking(
+                        "bootstrap waits for " + needed + " of " + wanted + " nodes, " + promisers.size()
+                                + " available",
+                        false));
+    }
+
     /// Returns a data-loss risk that needs the user's approval, or empty if there is none.
-    Optional<String> risk() {
+    private Optional<String> risk() {
         if (view.record().isInitialized()) {
             return Optional.empty();
         }
@@ -64,7 +96,7 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
         return "bootstrap waits for " + holder.name() + ", which holds data";
     }
 
-    ElectionResult result() {
+    private ElectionResult withNewVoters() {
         if (preferred.isPresent()
                 && promisers.stream().noneMatch(candidate -> candidate.status().hasHistory())) {
             return new ElectionResult.Lacking(waitingFor(preferred.get()), false);
@@ -87,7 +119,7 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
     ///
     /// The list of voting nodes on the restored volume is ignored. It belongs to the original replica set, and this
     /// one has no acknowledged writes to protect yet.
-    ElectionResult restored() {
+    private ElectionResult restored() {
         int needed = view.intent().replicas() / 2 + 1;
         return promisers.stream()
                 .filter(candidate -> candidate.status().hasHistory() && promisers.size() >= needed)

@@ -21,7 +21,11 @@ sealed interface ElectionResult {
             String how,
             Optional<PossibleLoss> dataLoss,
             List<Voter> absentWriters)
-            implements ElectionResult {}
+            implements ElectionResult {
+        Won withVoters(VoterGroup voters, VotersBefore before) {
+            return new Won(target, voters, rootEpoch, before, how, dataLoss, absentWriters);
+        }
+    }
 
     /// An election can change which nodes have voting rights. This says whether later elections still need votes
     /// from the previous group.

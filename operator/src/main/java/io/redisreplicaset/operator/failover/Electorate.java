@@ -1,11 +1,12 @@
 package io.redisreplicaset.operator.failover;
 
-import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.failover.CandidateOrder.Candidate;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.Voter;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,26 +16,26 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// The data nodes that are asked to vote in one election.
-record Electorate(ClusterView view, List<ObservedNode> nodes) {
-    /// @param master the node that a change of voters keeps as master
-    /// @param isLossDue whether `acceptDataLossAfterSeconds` has passed
-    static Electorate of(ClusterView view, FailoverKind kind, Optional<Voter> master, boolean isLossDue) {
-        if (kind == FailoverKind.VOTERS && !view.record().hasOpenPermit()) {
-            // Changing the list of voting nodes needs only the master's vote, because a master that has not restarted
-            // holds every committed write. Under a permit, only the others know whether it has a successor.
-            return new Electorate(
-                    view,
-                    master.flatMap(voter -> view.observed().node(voter.name())).stream()
-                            .toList());
-        }
-        boolean asksAll = kind == FailoverKind.BOOTSTRAP || DataLossElection.isApproved(view) || isLossDue;
+///
+/// @param requiredMaster the master, if no other votes can stand in for its own
+record Electorate(ClusterView view, List<ObservedNode> nodes, Optional<Voter> requiredMaster) {
+    /// @param asksAll whether the data nodes without a vote are asked too
+    static Electorate of(ClusterView view, boolean asksAll) {
         Set<String> names = view.record().voters().stream().map(Voter::name).collect(Collectors.toSet());
         return new Electorate(
                 view,
                 view.observed().nodes().stream()
                         .filter(node -> names.contains(node.name())
                                 || (asksAll && view.intent().wants(node.name())))
-                        .toList());
+                        .toList(),
+                Optional.empty());
+    }
+
+    static List<Candidate> byOrdinal(Map<String, Candidate> promisers) {
+        return promisers.values().stream()
+                .sorted(Comparator.comparingInt(
+                        candidate -> SetIntent.ordinalOf(candidate.voter().name())))
+                .toList();
     }
 
     /// Returns the counted nodes that could vote now, as they would be after their vote, by node id.

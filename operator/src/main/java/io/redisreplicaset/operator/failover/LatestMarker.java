@@ -20,11 +20,9 @@ import java.util.stream.IntStream;
 /// @param rootEpoch the epoch in which this data set was first created
 record LatestMarker(VoterGroup voters, long rootEpoch) {
     static Optional<LatestMarker> unknownTo(ClusterView view) {
-        SetRecord record = view.record();
         return view.observed().nodes().stream()
                 .flatMap(node -> node.status().known().stream())
-                .filter(status -> status.historyEpoch() > record.targetedEpoch())
-                .filter(status -> !record.isInitialized() || status.rootEpoch() == record.rootEpoch())
+                .filter(view::hasUnrecordedMarker)
                 .max(Comparator.comparingLong(NodeStatus::historyEpoch))
                 .map(status -> status.history().marker())
                 .filter(marker -> !marker.voters().isEmpty())
@@ -49,13 +47,11 @@ record LatestMarker(VoterGroup voters, long rootEpoch) {
         return unknownTo(view).or(() -> withoutPredecessor(view.record()));
     }
 
-    /// Returns the current voting nodes if the status marks the previous ones as unknown, which it does by storing
-    /// the same list as old and new. Those unknown nodes may have committed writes that some current ones lack.
-    /// Empty for a replica set's first master, since no nodes came before.
+    /// Returns the current voting nodes if the previous ones are unknown. Those may have committed writes that some
+    /// current ones lack.
     private static Optional<LatestMarker> withoutPredecessor(SetRecord known) {
-        boolean isFirst = known.rootEpoch() == known.targetedEpoch();
         return known.unfinished()
-                .filter(group -> group.isSameAs(known.config()) && !isFirst)
+                .filter(_ -> known.hasUnknownPredecessor())
                 .map(group -> new LatestMarker(group, known.rootEpoch()));
     }
 

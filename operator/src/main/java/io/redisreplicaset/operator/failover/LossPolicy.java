@@ -123,7 +123,7 @@ record LossPolicy(ClusterView view, Map<String, Candidate> promisers) {
         return Stream.concat(
                         view.record().voters().stream().filter(this::isMissing).map(Voter::name), others)
                 .findFirst()
-                .or(() -> Optional.of("the backup").filter(_ -> Election.backupWasNeverCopied(view)))
+                .or(() -> Optional.of("the backup").filter(_ -> VoteCount.backupWasNeverCopied(view)))
                 .map(holder -> "no candidate has the set's data, and " + holder + " may hold data");
     }
 

@@ -55,7 +55,7 @@ final class MasterlessState {
                             List.of(Action.emit(Reason.FAILOVER_BLOCKED, disabled)))
                     .with(TopologyPlanner.recallVoters(view));
         }
-        ElectionResult forecast = forecast(FailoverKind.FAILOVER, true);
+        ElectionResult forecast = failoverForecast();
         return switch (forecast) {
             case ElectionResult.Lacking _, ElectionResult.Delayed _ ->
                 blocked(why + "; " + forecast.obstacle().orElseThrow(), forecast)
@@ -82,8 +82,7 @@ final class MasterlessState {
                                 && !node.deleting()
                                 && node.failure().isEmpty()
                                 && node.seenSince().plus(Deadlines.WAKING).isAfter(view.now()))
-                && (!mayFailOver()
-                        || forecast(FailoverKind.FAILOVER, true).obstacle().isPresent());
+                && (!mayFailOver() || failoverForecast().obstacle().isPresent());
     }
 
     /// Lets the master accept writes again after an aborted election. It had stopped writes in order to vote, but
@@ -124,13 +123,15 @@ final class MasterlessState {
                 Optional.empty(),
                 isWaking ? Attempt.WAKING : why,
                 isWaking ? LastFailover.UNKNOWN : silentMillis);
-        return draft.beginAmongSameVoters(view, memory, isWaking ? List.of() : List.of(Action.emit(Reason.FAILOVER_STARTED, why)));
+        return draft.beginAmongSameVoters(
+                view, memory, isWaking ? List.of() : List.of(Action.emit(Reason.FAILOVER_STARTED, why)));
     }
 
     FailoverStep bootstrap() {
         boolean bootstrapWaitOver =
                 !lastArrival().plus(Deadlines.BOOTSTRAP_TIMEOUT).isAfter(view.now());
-        ElectionResult forecast = forecast(FailoverKind.BOOTSTRAP, bootstrapWaitOver);
+        ElectionResult forecast =
+                forecast(Election.bootstrap(view, memory.outage(), Optional.empty(), bootstrapWaitOver));
         return switch (forecast) {
             case ElectionResult.Lacking(String lacking, boolean isRisk) when isRisk -> blocked(lacking, forecast);
             case ElectionResult.Lacking _, ElectionResult.Delayed _ -> {
@@ -176,9 +177,11 @@ final class MasterlessState {
                 .with(TopologyPlanner.recallVoters(view));
     }
 
-    private ElectionResult forecast(FailoverKind kind, boolean bootstrapWaitOver) {
-        Election election =
-                new Election(view, memory.outage(), kind, Optional.empty(), Optional.empty(), bootstrapWaitOver);
+    private ElectionResult failoverForecast() {
+        return forecast(Election.failover(view, memory.outage(), Optional.empty()));
+    }
+
+    private ElectionResult forecast(Election election) {
         return StoppedMaster.awaitedIn(election.forecast(), view, memory);
     }
 

@@ -64,14 +64,8 @@ final class OpenAttempt {
         return status.hasPromised(attempt.epoch(), memory.coordinator());
     }
 
-    private Election election() {
-        // Pass `true` so that a new replica set does not wait for more nodes to start. Enough of them had answered when
-        // this election began.
-        return new Election(view, memory.outage(), attempt.kind(), attempt.target(), attempt.votersToBe(), true);
-    }
-
     FailoverStep fence() {
-        Election election = election();
+        Election election = Election.of(attempt, view, memory.outage());
         ElectionResult result =
                 StoppedMaster.awaitedIn(election.result(attempt.epoch(), memory.coordinator()), view, memory);
         if (result instanceof ElectionResult.Superseded(long epoch)) {
@@ -89,8 +83,9 @@ final class OpenAttempt {
                     .map(why -> abort(why, memory.afterFailure(view.now())))
                     .orElseGet(() -> writeTarget(won));
         }
+        boolean isRecovery = VoterChange.isRecoveryGroup(attempt.votersToBe(), record);
         // A change of voters keeps a healthy master fenced, so abort at once if all the votes were not enough.
-        boolean isHopeless = attempt.kind() == FailoverKind.VOTERS && missing.isEmpty() && !election.isRecoveryGroup();
+        boolean isHopeless = attempt.kind() == FailoverKind.VOTERS && missing.isEmpty() && !isRecovery;
         if (isOver() || isHopeless) {
             return abort(result.obstacle().orElse("no answer"), memory.afterFailure(view.now()));
         }
@@ -106,13 +101,11 @@ final class OpenAttempt {
             return fenceFirst(first.get(), election);
         }
         List<Action> actions = new ArrayList<>(unlabelledMaster());
-        missing.stream()
-                .filter(this::mayBeAsked)
-                .forEach(node -> actions.add(fenceOf(node)));
+        missing.stream().filter(this::mayBeAsked).forEach(node -> actions.add(fenceOf(node)));
         if (result instanceof ElectionResult.Delayed) {
             actions.addAll(PermitGrant.suspensions(view));
         }
-        if (missing.isEmpty() && election.isRecoveryGroup()) {
+        if (missing.isEmpty() && isRecovery) {
             // Voting is complete, and the master has stopped writes. Poll the future voting nodes until they have
             // caught up with it.
             votersToBe().forEach(voter -> actions.add(new Action.PollStatus(voter.name())));

@@ -12,7 +12,7 @@ import java.util.Optional;
 /// Leaves those voters out of a failover that would keep it from electing a master that takes writes.
 ///
 /// The winner must hold as much as every voter whose promise counts. So a voter that cannot serve can be passed over
-/// only if the election has enough promises without it, which [Election] checks.
+/// only if the election has enough promises without it, which [FailoverElection] checks.
 final class ServingCandidates {
     private ServingCandidates() {}
 

@@ -163,7 +163,7 @@ final class ServingState {
 
     private ElectionResult reelection() {
         Optional<Voter> master = record.master().map(MasterRecord::node);
-        return new Election(view, memory.outage(), FailoverKind.FAILOVER, master, Optional.empty(), true).forecast();
+        return Election.failover(view, memory.outage(), master).forecast();
     }
 
     /// Returns a lower-priority change to try when no planned one can start. There are two cases:
@@ -239,7 +239,7 @@ final class ServingState {
 
     /// Recovers from a change of the voting nodes that is stuck because too many of them are down. The master uses
     /// either the old or the new list of voters. This switches it to the other list, if a majority of that one is
-    /// available. If both lists have lost disks, it proposes a third; [Election] checks that this is safe.
+    /// available. If both lists have lost disks, it proposes a third; [VoterChange] checks that this is safe.
     private Optional<EpochChangeRequest> stuckVoters() {
         boolean isStuck = memory.unfinishedSince()
                 .filter(since -> !since.plus(Deadlines.VOTER_COMMIT_TIMEOUT).isAfter(view.now()))
@@ -266,18 +266,12 @@ final class ServingState {
     /// Returns why a planned election, such as a switchover, would fail now; empty if it can start. A failed
     /// election could stop writes on the master without promoting another node.
     private Optional<String> obstacle(EpochChangeRequest request) {
-        Optional<Voter> master = record.master().map(MasterRecord::node);
         if (view.busyNodes().masterIsOccupied()) {
             return Optional.of("the master is in a long command");
         }
         return switch (kindOf(request)) {
-            case SWITCHOVER, VOTERS ->
-                new Election(view, memory.outage(), kindOf(request), master, Optional.empty(), true)
-                        .lackingPromises(_ -> true)
-                        .or(() -> memory.missed()
-                                .backoffEnd(request, view)
-                                .map(_ -> memory.missed().message()))
-                        .or(() -> PermitRevocation.obstacle(request, intendedMaster(request), view, memory));
+            case SWITCHOVER -> obstacle(request, Election.switchover(view, memory.outage(), Optional.empty()));
+            case VOTERS -> obstacle(request, voterChange());
             case FAILOVER, BOOTSTRAP -> {
                 ElectionResult forecast = reelection();
                 yield forecast instanceof ElectionResult.Won won
@@ -285,6 +279,19 @@ final class ServingState {
                         : forecast.obstacle();
             }
         };
+    }
+
+    private Optional<String> obstacle(EpochChangeRequest request, Election election) {
+        return election.lackingPromises(_ -> true)
+                .or(() -> memory.missed()
+                        .backoffEnd(request, view)
+                        .map(_ -> memory.missed().message()))
+                .or(() -> PermitRevocation.obstacle(request, intendedMaster(request), view, memory));
+    }
+
+    private Election voterChange() {
+        return Election.voterChange(
+                view, memory.outage(), record.master().orElseThrow().node(), Optional.empty());
     }
 
     private Voter intendedMaster(EpochChangeRequest request) {
@@ -310,11 +317,8 @@ final class ServingState {
 
     /// Under a permit, a change of voters also needs the promises that end all self-elections.
     private boolean canClosePermit() {
-        Optional<Voter> master = record.master().map(MasterRecord::node);
         return view.permitSeemsUnused()
-                && new Election(view, memory.outage(), FailoverKind.VOTERS, master, Optional.empty(), true)
-                        .lackingPromises(_ -> true)
-                        .isEmpty();
+                && voterChange().lackingPromises(_ -> true).isEmpty();
     }
 
     /// Starts a planned election, which either moves the master role to another node or changes which nodes may vote.

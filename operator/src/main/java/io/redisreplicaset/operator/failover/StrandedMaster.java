@@ -1,7 +1,6 @@
 package io.redisreplicaset.operator.failover;
 
 import io.redisreplicaset.operator.api.Durability;
-import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
@@ -103,9 +102,7 @@ final class StrandedMaster {
     }
 
     private Optional<String> successor() {
-        Election election =
-                new Election(view, memory.outage(), FailoverKind.FAILOVER, Optional.empty(), Optional.empty(), true);
-        return election.forecast() instanceof ElectionResult.Won won
+        return Election.failover(view, memory.outage(), Optional.empty()).forecast() instanceof ElectionResult.Won won
                 ? Optional.of(won.target().name()).filter(name -> !name.equals(master) && links.reachesQuorum(name))
                 : Optional.empty();
     }

@@ -62,6 +62,6 @@ record WinnerRecord(ClusterView view, ElectionResult.Won won) {
     private boolean bringsDataToNewVoters() {
         return won.votersBefore() == VotersBefore.ARE_DISMISSED
                 ? !RecycledVolumes.isFirstElection(view)
-                : view.record().config().isEmpty() && Election.backupWasNeverCopied(view);
+                : view.record().config().isEmpty() && VoteCount.backupWasNeverCopied(view);
     }
 }

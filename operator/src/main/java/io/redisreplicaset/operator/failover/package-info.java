@@ -31,14 +31,15 @@
 ///   [PermitRenewal]: keeps the permit during an election. [PermitRevocation]: prevents a futile one.
 /// - [MissedSwitchovers]: target rotation and backoff after failed switchovers.
 /// - [MasterHealth], [StrandedMaster]: failure detection.
-/// - [Election], [ElectionRule], [ServingCandidates], [CandidateOrder]: selection of the next master.
-///   [Electorate]: the nodes that vote. [ElectionResult]: the outcome.
+/// - [Election]: one election, which a [FailoverElection], [VoterChange] or [BootstrapElection] decides.
+///   [Electorate]: the nodes that vote. [VoteCount], [ElectionRule]: whether the votes are enough.
+///   [WinnerChoice], [ServingCandidates], [CandidateOrder]: selection of the winner. [ElectionResult]: the outcome.
 /// - [LastWriters]: what the last master's promise proves. [PossibleLoss]: the report if a loss cannot be ruled out.
 ///   [StoppedMaster]: the wait that may avoid one. [BlockedElection]: the advice if no election can be held.
 ///   [AbsentDataHolder]: the wait that keeps a bootstrap from forgetting data.
 /// - [LossPolicy], [LossCountdown]: whether and when a loss is accepted without the annotation.
 ///   [DataLossElection]: the election after a loss was accepted.
-/// - [BootstrapElection]: the bootstrap election. [LatestMarker]: recovers the voters if the record was lost.
+/// - [LatestMarker]: recovers the voters if the record was lost.
 ///   [LostDisks]: detects that a cache has lost all its disks.
 ///   [RecycledVolumes]: the first election of a shard without slots, on old volumes.
 /// - [SetPhase]: the phase while a master serves. [SafetyRules]: invariants checked on every step.

@@ -158,7 +158,7 @@ final class SelfElectionE2E {
         writer.awaitWrite();
     }
 
-    /// Tries again if the operator's last act was a switchover, as to spread the masters, which revokes the permit.
+    /// Tries again if the operator's last act was an election that revoked the permit.
     private static void stopOperators(List<UserSet> sets) {
         BooleanSupplier havePermits = () -> sets.stream()
                 .allMatch(set -> HeldPermits.areComplete(CLUSTER.client(), CLUSTER.namespace(), set.name()));

@@ -61,8 +61,7 @@ final class BootstrapElectionTest {
         set.isRestored = true;
         set.allowDataLoss = OptionalLong.of(0);
 
-        ElectionResult impatient = new Election(
-                        set.view(), OutageMemory.NONE, FailoverKind.BOOTSTRAP, Optional.empty(), Optional.empty(), true)
+        ElectionResult impatient = Election.bootstrap(set.view(), OutageMemory.NONE, Optional.empty(), true)
                 .forecast();
 
         assertThat(lacking(impatient).why()).isEqualTo("bootstrap waits for cache-0, which restores the backup");
@@ -122,10 +121,8 @@ final class BootstrapElectionTest {
     @Test
     void bootstrap_waits_for_all_nodes_and_after_a_timeout_only_for_a_majority() {
         SetFixture set = SetFixture.newlyCreated(3).with(2, NodeFixture::silent);
-        Election patient = new Election(
-                set.view(), OutageMemory.NONE, FailoverKind.BOOTSTRAP, Optional.empty(), Optional.empty(), false);
-        Election impatient = new Election(
-                set.view(), OutageMemory.NONE, FailoverKind.BOOTSTRAP, Optional.empty(), Optional.empty(), true);
+        Election patient = Election.bootstrap(set.view(), OutageMemory.NONE, Optional.empty(), false);
+        Election impatient = Election.bootstrap(set.view(), OutageMemory.NONE, Optional.empty(), true);
 
         assertThat(lacking(patient.forecast()).why()).isEqualTo("bootstrap waits for 3 of 3 nodes, 2 available");
         assertThat(winner(impatient.forecast())).isEqualTo("cache-0");

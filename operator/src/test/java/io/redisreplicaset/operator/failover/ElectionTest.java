@@ -339,13 +339,7 @@ final class ElectionTest {
     // ------------------------------------------------------------------ changes of voters
 
     private static ElectionResult change(SetFixture set, VoterGroup wanted) {
-        return new Election(
-                        set.reserved(EPOCH).view(),
-                        OutageMemory.NONE,
-                        FailoverKind.VOTERS,
-                        Optional.of(set.voter(0)),
-                        Optional.of(wanted),
-                        true)
+        return Election.voterChange(set.reserved(EPOCH).view(), OutageMemory.NONE, set.voter(0), Optional.of(wanted))
                 .result(EPOCH, SetFixture.COORDINATOR);
     }
 
@@ -353,14 +347,12 @@ final class ElectionTest {
     void a_voter_change_requests_only_the_vote_of_the_master() {
         SetFixture set = SetFixture.running(3);
 
-        List<String> asked = new Election(
-                        set.view(),
-                        OutageMemory.NONE,
-                        FailoverKind.VOTERS,
-                        Optional.of(set.voter(0)),
-                        Optional.of(set.groupOf(0, 1)),
-                        true)
-                .electorate().stream().map(ObservedNode::name).toList();
+        List<String> asked = Election.voterChange(
+                        set.view(), OutageMemory.NONE, set.voter(0), Optional.of(set.groupOf(0, 1)))
+                .electorate()
+                .stream()
+                .map(ObservedNode::name)
+                .toList();
 
         assertThat(asked).containsExactly("cache-0");
     }

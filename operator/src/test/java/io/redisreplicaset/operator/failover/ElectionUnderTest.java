@@ -15,7 +15,12 @@ final class ElectionUnderTest {
     private ElectionUnderTest() {}
 
     static Election election(SetFixture set, FailoverKind kind) {
-        return new Election(set.view(), OutageMemory.NONE, kind, Optional.empty(), Optional.empty(), true);
+        return switch (kind) {
+            case BOOTSTRAP -> Election.bootstrap(set.view(), OutageMemory.NONE, Optional.empty(), true);
+            case FAILOVER -> Election.failover(set.view(), OutageMemory.NONE, Optional.empty());
+            case SWITCHOVER -> Election.switchover(set.view(), OutageMemory.NONE, Optional.empty());
+            case VOTERS -> Election.voterChange(set.view(), OutageMemory.NONE, set.voter(0), Optional.empty());
+        };
     }
 
     static ElectionResult result(SetFixture set, FailoverKind kind) {

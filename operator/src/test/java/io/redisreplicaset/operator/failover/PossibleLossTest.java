@@ -111,8 +111,8 @@ final class PossibleLossTest {
                 record.withAttempt(StepUnderTest.of(set).requireSaved().attempt()));
         set.node(0).silent();
         for (NodeFixture replica : List.of(set.node(1), set.node(2))) {
-            replica.promised(2).peers = List.of(
-                    new PeerReport("cache-0", SetFixture.address(0).toString(), SetFixture.disk(0), true, 10, 1, false));
+            replica.promised(2).peers = List.of(new PeerReport(
+                    "cache-0", SetFixture.address(0).toString(), SetFixture.disk(0), true, 10, 1, false));
         }
         CoordinatorState voting = StepUnderTest.of(set).step().memory();
 

@@ -72,13 +72,7 @@ final class RetainedVolumesTest {
     void bootstrap_waits_for_all_nodes_until_its_timeout() {
         SetFixture set = createdAgain(3, 3).with(2, NodeFixture::silent);
 
-        assertThat(lacking(new Election(
-                                        set.view(),
-                                        OutageMemory.NONE,
-                                        FailoverKind.BOOTSTRAP,
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        false)
+        assertThat(lacking(Election.bootstrap(set.view(), OutageMemory.NONE, Optional.empty(), false)
                                 .forecast())
                         .why())
                 .isEqualTo("bootstrap waits for 3 of 3 nodes, 2 available");

@@ -313,7 +313,8 @@ public final class ObservedNodeBuilder {
                         "disk-" + other,
                         true,
                         heardMillis,
-                        promisedEpoch, false));
+                        promisedEpoch,
+                        false));
             }
         }
         return peers;

@@ -66,7 +66,9 @@ final class LastingFaultSimTest {
         var fault = new LastingFault(
                 settings, selfElection, links, ordinals(hidden), ordinals(dead), List.of(), ordinals(disks));
 
-        assertThat(failure(fault, NO_ELECTION, new SplittableRandom(1))).as(name).isEmpty();
+        assertThat(failure(fault, NO_ELECTION, new SplittableRandom(1)))
+                .as(name)
+                .isEmpty();
     }
 
     @ParameterizedTest(name = "{0}, after step {1}")

@@ -29,7 +29,8 @@ record NodeCommand(
 
     static NodeCommand fence(Action.Fence asked, String coordinator) {
         Optional<Ballot.Grant> next = asked.nextPermit()
-                .map(permit -> new Ballot.Grant(permit.limit(), permit.durability().directive(), permit.voters()));
+                .map(permit ->
+                        new Ballot.Grant(permit.limit(), permit.durability().directive(), permit.voters()));
         return new NodeCommand(
                 asked.node(),
                 "FENCE",

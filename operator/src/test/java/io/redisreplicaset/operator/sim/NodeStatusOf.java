@@ -95,6 +95,6 @@ final class NodeStatusOf {
                 peer.connected(),
                 peer.heardMillis(),
                 peer.promisedEpoch(),
- peer.isStalledMaster());
+                peer.isStalledMaster());
     }
 }

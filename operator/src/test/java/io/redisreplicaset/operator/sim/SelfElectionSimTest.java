@@ -518,9 +518,8 @@ final class SelfElectionSimTest {
     void the_target_of_an_aborted_renewal_is_adopted_without_another_election() {
         Schedule at = permitted(3);
         at.immediatelyWhen(
-                () -> at.sim().cluster().processes().stream()
-                        .anyMatch(node -> node.isMaster() && node.name().equals("n-1")),
-                () -> at.cut("n-1", "alpha"),
+                () -> at.isAt(FailoverStage.PROMOTING),
+                () -> at.sim().network().cut(at.pod("n-1").host(), "alpha"),
                 () -> at.sim().changeIntent(intent -> IntentChange.switchover(intent, Optional.of("n-1"))));
         long epoch = record(at).attempt().orElseThrow().epoch();
         at.until(() -> record(at).attempt().isEmpty());

@@ -42,6 +42,8 @@ enum Transition {
     }
 
     private static boolean isPromoting(SetRecord record) {
-        return record.attempt().filter(open -> open.stage() == FailoverStage.PROMOTING).isPresent();
+        return record.attempt()
+                .filter(open -> open.stage() == FailoverStage.PROMOTING)
+                .isPresent();
     }
 }

@@ -227,7 +227,8 @@ public final class NodeFixture {
                 heardMillis < 0 ? "" : SetFixture.disk(ordinal),
                 connected,
                 heardMillis,
-                0, false));
+                0,
+                false));
         return this;
     }
 

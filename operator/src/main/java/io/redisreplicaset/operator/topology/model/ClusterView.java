@@ -115,16 +115,21 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
         return !recorded.waitsForQuorum() && wanted.waitsForQuorum() && recordIsBehind() ? wanted : recorded;
     }
 
-    /// Whether a master may have acknowledged writes that no replica has, so that a failover may lose them.
+    /// Whether a master may have acknowledged writes that no replica has, so that a failover may lose them. A master
+    /// that the record does not know may have run the mode of the spec or of any data node.
     public boolean mayHaveAsyncWrites() {
+        boolean hadUnknownMaster = record.hasUnknownPredecessor() || anyStatus(this::hasUnrecordedMarker);
         return !record.durability().orElse(intent.durability()).waitsForQuorum()
-                || record.unreplicated().mayBeAsync();
+                || record.unreplicated().mayBeAsync()
+                || (hadUnknownMaster
+                        && (!intent.durability().waitsForQuorum()
+                                || anyStatus(status -> status.durability().equals(Optional.of(Durability.ASYNC)))));
     }
 
-    /// Whether the spec or a data node has `Async`, so that a master which the record does not know may have run it.
-    public boolean showsAsync() {
-        return !intent.durability().waitsForQuorum()
-                || anyStatus(status -> status.durability().equals(Optional.of(Durability.ASYNC)));
+    /// Whether the data node holds this set's data from a master for which the record has no target.
+    public boolean hasUnrecordedMarker(NodeStatus status) {
+        return status.historyEpoch() > record.targetedEpoch()
+                && (!record.isInitialized() || status.rootEpoch() == record.rootEpoch());
     }
 
     /// Whether this is a healthy replica: it has caught up with the current master, is not blocked in a long

@@ -6,4 +6,10 @@ package io.redisreplicaset.operator.topology.model;
 /// @param heardMillis time since the peer's last reply; -1 if it has never replied
 /// @param isStalledMaster whether the peer is a master that completes no writes, and the data node would replace it
 public record PeerReport(
-        String name, String address, String nodeId, boolean connected, long heardMillis, long promisedEpoch, boolean isStalledMaster) {}
+        String name,
+        String address,
+        String nodeId,
+        boolean connected,
+        long heardMillis,
+        long promisedEpoch,
+        boolean isStalledMaster) {}

@@ -78,6 +78,12 @@ public record SetRecord(
         return laterEpoch > masterEpoch() && laterEpoch < permitLimit;
     }
 
+    /// Whether the voters before the current ones are unknown, which is stored as the same group in `config` and
+    /// `unfinished`. No voters came before a set's first master.
+    public boolean hasUnknownPredecessor() {
+        return unfinished.filter(config::isSameAs).isPresent() && rootEpoch != targetedEpoch;
+    }
+
     /// Returns a copy that lends the epochs below `limit` to the voters.
     public SetRecord withPermit(long limit) {
         return withPossibleMastersUpTo(limit).with(next -> next.permitLimit = limit);
