@@ -42,9 +42,8 @@ final class StrandedMaster {
         if (!links.hasQuorum(master, this::mayFollow)) {
             return Optional.of("has too few replicas that reach it and can acknowledge writes");
         }
-        if (view.servingMaster().isEmpty()
-                && !links.hasQuorum(master, voter -> mayFollow(voter) && !reportsStall(voter))) {
-            return Optional.of("does not answer, its replicas report that it completes no writes");
+        if (view.servingMaster().isEmpty() && !links.hasQuorum(master, voter -> mayFollow(voter) && !hasLeft(voter))) {
+            return Optional.of("does not answer, its replicas report a later epoch or stalled writes");
         }
         return view.servingMaster()
                 .filter(status -> cannotStore(status)
@@ -52,10 +51,12 @@ final class StrandedMaster {
                 .map(_ -> "has a failing disk and no replica to switch over to");
     }
 
-    private boolean reportsStall(String voter) {
+    /// Whether the voter has given up on a master that it may still hear: one that an aborted election has fenced, or
+    /// that is stalled.
+    private boolean hasLeft(String voter) {
         return view.fresh(voter)
-                .flatMap(status -> status.peer(master))
-                .filter(PeerReport::isStalledMaster)
+                .filter(status -> status.promisedEpoch() > view.record().masterEpoch()
+                        || status.peer(master).stream().anyMatch(PeerReport::isStalledMaster))
                 .isPresent();
     }
 

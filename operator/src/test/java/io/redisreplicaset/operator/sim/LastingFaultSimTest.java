@@ -80,6 +80,11 @@ final class LastingFaultSimTest {
         assertThat(failure(fault, steps, new SplittableRandom(1))).isEmpty();
     }
 
+    @Test
+    void a_hidden_master_that_an_aborted_election_has_fenced_is_replaced() {
+        assertThat(failureOfSeed(1170)).isEmpty();
+    }
+
     private static List<String> words(String text) {
         return text.equals("-") ? List.of() : List.of(text.split(" "));
     }

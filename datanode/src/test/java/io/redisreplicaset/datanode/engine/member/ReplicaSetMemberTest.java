@@ -27,6 +27,21 @@ final class ReplicaSetMemberTest {
     }
 
     @Test
+    void fence_renews_the_permit_of_a_voter() {
+        ClientUnderTest coordinator = node.coordinator();
+        coordinator.send("REPLICASET FENCE set-1 1 me");
+        node.disk.run();
+        node.runIteration();
+        coordinator.send("REPLICASET PROMOTE set-1 1 me 1 " + node.nodeId());
+
+        coordinator.send("REPLICASET FENCE set-1 2 me 102 async " + node.nodeId());
+
+        assertThat(node.coordinator().send("REPLICASET STATUS")).contains("\"permitLimit\", :102");
+        assertThat(node.coordinator().send("REPLICASET FENCE set-1 3 me 103 async"))
+                .startsWith("-ERR wrong number of arguments");
+    }
+
+    @Test
     void replicaset_status_triggers_no_disk_write() {
         long before = idleNanos();
         node.lastSaveError = "No space left on device";
