@@ -64,14 +64,8 @@ final class OpenAttempt {
         return status.hasPromised(attempt.epoch(), memory.coordinator());
     }
 
-    private Election election() {
-        // Pass `true` so that a new replica set does not wait for more nodes to start. Enough of them had answered when
-        // this election began.
-        return new Election(view, memory.outage(), attempt.kind(), attempt.target(), attempt.votersToBe(), true);
-    }
-
     FailoverStep fence() {
-        Election election = election();
+        Election election = Election.of(attempt, view, memory.outage());
         ElectionResult result =
                 StoppedMaster.awaitedIn(election.result(attempt.epoch(), memory.coordinator()), view, memory);
         if (result instanceof ElectionResult.Superseded(long epoch)) {
@@ -85,10 +79,13 @@ final class OpenAttempt {
                 && (isOver()
                         || isSettled(won)
                         || (isComplete && won.absentWriters().stream().noneMatch(this::isOnlySlow)))) {
-            return writeTarget(won);
+            return PermitRenewal.obstacle(attempt, won, view, memory.coordinator())
+                    .map(why -> abort(why, memory.afterFailure(view.now())))
+                    .orElseGet(() -> writeTarget(won));
         }
+        boolean isRecovery = VoterChange.isRecoveryGroup(attempt.votersToBe(), record);
         // A change of voters keeps a healthy master fenced, so abort at once if all the votes were not enough.
-        boolean isHopeless = attempt.kind() == FailoverKind.VOTERS && missing.isEmpty() && !election.isRecoveryGroup();
+        boolean isHopeless = attempt.kind() == FailoverKind.VOTERS && missing.isEmpty() && !isRecovery;
         if (isOver() || isHopeless) {
             return abort(result.obstacle().orElse("no answer"), memory.afterFailure(view.now()));
         }
@@ -104,10 +101,11 @@ final class OpenAttempt {
             return fenceFirst(first.get(), election);
         }
         List<Action> actions = new ArrayList<>(unlabelledMaster());
-        missing.stream()
-                .filter(this::mayBeAsked)
-                .forEach(node -> actions.add(new Action.Fence(node.name(), attempt.epoch())));
-        if (missing.isEmpty() && election.isRecoveryGroup()) {
+        missing.stream().filter(this::mayBeAsked).forEach(node -> actions.add(fenceOf(node)));
+        if (result instanceof ElectionResult.Delayed) {
+            actions.addAll(PermitGrant.suspensions(view));
+        }
+        if (missing.isEmpty() && isRecovery) {
             // Voting is complete, and the master has stopped writes. Poll the future voting nodes until they have
             // caught up with it.
             votersToBe().forEach(voter -> actions.add(new Action.PollStatus(voter.name())));
@@ -117,6 +115,10 @@ final class OpenAttempt {
                 .filter(_ -> missing.isEmpty())
                 .orElse("collecting votes for epoch " + attempt.epoch());
         return waiting(actions, doing);
+    }
+
+    private Action fenceOf(ObservedNode node) {
+        return new Action.Fence(node.name(), attempt.epoch(), PermitRenewal.of(attempt, view));
     }
 
     /// Whether further votes cannot improve the result: only the master can win a change of voters.
@@ -174,7 +176,7 @@ final class OpenAttempt {
         if (canPromise) {
             List<Action> actions = new ArrayList<>(unlabelledMaster());
             if (mayBeAsked(master)) {
-                actions.add(new Action.Fence(master.name(), attempt.epoch()));
+                actions.add(fenceOf(master));
             }
             return waiting(actions, "collecting votes for epoch " + attempt.epoch());
         }

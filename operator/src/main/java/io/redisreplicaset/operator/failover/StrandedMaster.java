@@ -1,12 +1,12 @@
 package io.redisreplicaset.operator.failover;
 
 import io.redisreplicaset.operator.api.Durability;
-import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.PeerLinks;
+import io.redisreplicaset.operator.topology.model.PeerReport;
 import io.redisreplicaset.operator.topology.plan.SwitchoverTargets;
 import java.time.Duration;
 import java.util.Optional;
@@ -42,10 +42,22 @@ final class StrandedMaster {
         if (!links.hasQuorum(master, this::mayFollow)) {
             return Optional.of("has too few replicas that reach it and can acknowledge writes");
         }
+        if (view.servingMaster().isEmpty() && !links.hasQuorum(master, voter -> mayFollow(voter) && !hasLeft(voter))) {
+            return Optional.of("does not answer, its replicas report a later epoch or stalled writes");
+        }
         return view.servingMaster()
                 .filter(status -> cannotStore(status)
                         && SwitchoverTargets.all(view).stream().noneMatch(target -> links.reachesQuorum(target.name())))
                 .map(_ -> "has a failing disk and no replica to switch over to");
+    }
+
+    /// Whether the voter has given up on a master that it may still hear: one that an aborted election has fenced, or
+    /// that is stalled.
+    private boolean hasLeft(String voter) {
+        return view.fresh(voter)
+                .filter(status -> status.promisedEpoch() > view.record().masterEpoch()
+                        || status.peer(master).stream().anyMatch(PeerReport::isStalledMaster))
+                .isPresent();
     }
 
     private boolean mayFollow(String voter) {
@@ -91,9 +103,7 @@ final class StrandedMaster {
     }
 
     private Optional<String> successor() {
-        Election election =
-                new Election(view, memory.outage(), FailoverKind.FAILOVER, Optional.empty(), Optional.empty(), true);
-        return election.forecast() instanceof ElectionResult.Won won
+        return Election.failover(view, memory.outage(), Optional.empty()).forecast() instanceof ElectionResult.Won won
                 ? Optional.of(won.target().name()).filter(name -> !name.equals(master) && links.reachesQuorum(name))
                 : Optional.empty();
     }
