@@ -63,6 +63,7 @@ public final class CatchUpThrottle {
 
     private final long connectedNanos;
     private long minLagBytes = Long.MAX_VALUE;
+    private long lastLagBytes = Long.MAX_VALUE;
     private long gainLagBytes = Long.MAX_VALUE;
     private long gainNanos;
     private boolean hasCaughtUp;
@@ -78,6 +79,8 @@ public final class CatchUpThrottle {
     /// Returns the replication offset at which further writes must wait.
     public long update(Position at, long nowNanos) {
         minLagBytes = Math.min(minLagBytes, at.lagBytes());
+        long spareBeforeWrites = at.capacityBytes() - Math.min(lastLagBytes, at.lagBytes());
+        lastLagBytes = at.lagBytes();
         hasCaughtUp |= !at.isSyncing() && at.lagBytes() <= CAUGHT_UP_BYTES;
         if (at.lagBytes() <= CAUGHT_UP_BYTES || (credit != null && credit.isOver(at, nowNanos))) {
             credit = null;
@@ -89,7 +92,7 @@ public final class CatchUpThrottle {
             if (freeBytes > 0 && !failsToGain) {
                 return at.streamOffset() + freeBytes;
             }
-            if (at.isSyncing() && leavesTrickle(at, nowNanos)) {
+            if (at.isSyncing() && leavesTrickle(at, spareBeforeWrites, nowNanos)) {
                 return Long.MAX_VALUE;
             }
             credit = new Credit(at, nowNanos);
@@ -97,9 +100,9 @@ public final class CatchUpThrottle {
         return at.streamOffset() + credit.update(at, nowNanos);
     }
 
-    private boolean leavesTrickle(Position at, long nowNanos) {
-        return at.spareBytes() < at.capacityBytes() / TRICKLE_DIVISOR
-                && at.spareBytes() < restOfSyncNanos(at, nowNanos) / TRICKLE_NANOS_PER_BYTE;
+    private boolean leavesTrickle(Position at, long spareBytes, long nowNanos) {
+        return spareBytes < at.capacityBytes() / TRICKLE_DIVISOR
+                && spareBytes < restOfSyncNanos(at, nowNanos) / TRICKLE_NANOS_PER_BYTE;
     }
 
     /// Loading is assumed to take as long as the transfer.
@@ -122,6 +125,7 @@ public final class CatchUpThrottle {
         credit = null;
         minLagBytes = Long.MAX_VALUE;
         gainLagBytes = Long.MAX_VALUE;
+        lastLagBytes = Long.MAX_VALUE;
         hasCaughtUp = false;
     }
 
@@ -154,10 +158,11 @@ public final class CatchUpThrottle {
             lastOpenNanos = nowNanos;
         }
 
-        /// Whether an overdraft is written off, or the disk has come back.
+        /// Whether an overdraft is written off, or the disk has come back or gone away.
         boolean isOver(Position at, long nowNanos) {
             return (at.isSyncing() && bytes <= 0 && nowNanos - lastOpenNanos >= MAX_STOP_NANOS)
-                    || at.capacityBytes() / 2 > capacityBytes;
+                    || at.capacityBytes() / 2 > capacityBytes
+                    || (at.capacityBytes() < last.capacityBytes() && at.spareBytes() == 0);
         }
 
         long update(Position at, long nowNanos) {

@@ -118,12 +118,23 @@ final class CatchUpThrottleTest {
     }
 
     @Test
-    void a_script_that_leaves_a_full_sync_only_a_trickle_ends_the_throttling() {
+    void a_script_that_uses_most_of_the_spare_capacity_slows_writes_so_that_the_full_sync_can_finish() {
+        CatchUpThrottle throttle = new CatchUpThrottle(0);
+        throttle.update(syncing(0, 75 * MB), 0);
+        throttle.update(syncing(45 * MB, 75 * MB), 10_000_000_000L);
+
+        throttle.update(syncing(65 * MB, 75 * MB), 10_005_000_000L);
+
+        assertThat(throttle.update(syncing(65 * MB, 75 * MB), 10_010_000_000L)).isStrictlyBetween(65 * MB, 75 * MB);
+    }
+
+    @Test
+    void writes_are_released_at_once_if_the_capacity_shrinks_below_the_lag_of_a_full_sync() {
         CatchUpThrottle throttle = new CatchUpThrottle(0);
         throttle.update(syncing(0), 0);
-        throttle.update(syncing(20 * MB), 10_000_000_000L);
+        assertThat(throttle.update(syncing(27 * MB), 10_000_000_000L)).isLessThan(28 * MB);
 
-        assertThat(throttle.update(syncing(40 * MB - 1000), 10_005_000_000L)).isEqualTo(Long.MAX_VALUE);
+        assertThat(throttle.update(syncing(27 * MB, 25 * MB), 10_005_000_000L)).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
@@ -149,6 +160,10 @@ final class CatchUpThrottleTest {
     }
 
     private static CatchUpThrottle.Position syncing(long lagBytes) {
-        return new CatchUpThrottle.Position(lagBytes, lagBytes, 40 * MB, MB, SNAPSHOT_BYTES, true);
+        return syncing(lagBytes, 40 * MB);
+    }
+
+    private static CatchUpThrottle.Position syncing(long lagBytes, long capacityBytes) {
+        return new CatchUpThrottle.Position(lagBytes, lagBytes, capacityBytes, MB, SNAPSHOT_BYTES, true);
     }
 }
