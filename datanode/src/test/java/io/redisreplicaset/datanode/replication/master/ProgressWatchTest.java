@@ -30,14 +30,17 @@ final class ProgressWatchTest {
     }
 
     @Test
-    void a_trickle_never_adds_up_to_progress_but_a_replica_that_speeds_up_counts_again() {
+    void a_slow_replica_makes_progress_often_enough_to_restart_the_timer_of_its_soft_limit() {
         ProgressWatch watch = new ProgressWatch(0);
-        for (long seconds = 0; seconds < 100; seconds++) {
-            assertThat(watch.update(seconds * 200_000, false, 0, seconds * SECOND))
-                    .as("after %d s", seconds)
-                    .isEqualTo(seconds < 4);
-        }
+        OutputLimitWatch outputLimit = new OutputLimitWatch();
+        var limits = new OutputLimitWatch.Limits(256 << 20, 64 << 20, 60 * SECOND, 1 << 20);
+        for (long seconds = 0; seconds < 2000; seconds++) {
+            long now = seconds * SECOND;
+            boolean isProgressing = watch.update(seconds * 200_000, false, 0, now);
 
-        assertThat(watch.update(21_000_000, false, 0, 100 * SECOND)).isTrue();
+            assertThat(outputLimit.isExceeded(seconds * 50_000, isProgressing ? limits.withoutSoft() : limits, now))
+                    .as("after %d s", seconds)
+                    .isFalse();
+        }
     }
 }
