@@ -54,6 +54,12 @@ public final class ReplicaBackPressure {
             isThrottling = false;
         }
         boolean tracksCommits = commitOffset != CommitNotice.UNTRACKED;
+        if (replicas.isEmpty() && !tracksCommits) {
+            // This runs in every event-loop iteration, so a server without replicas skips the allocations below.
+            backPressure.limit(Long.MAX_VALUE, false);
+            backPressure.limitLarge(Long.MAX_VALUE);
+            return;
+        }
         FlowControl.Decision<ReplicaPeer> decision = flowControl.update(
                 upstream(limits, tracksCommits),
                 replicas,
