@@ -18,11 +18,11 @@ public final class ReplicaThrottle {
     /// With [ThrottleScope#AUTO], an outside replica that is too slow for the stream holds writers for this long.
     private static final long MAX_OUTSIDE_CATCH_UP_NANOS = 300_000_000_000L;
 
-    /// What a replica is to this set.
+    /// The replica's relation to this set.
     public enum Kind {
         MEMBER,
         OUTSIDE,
-        /// It sent SYNC, as only tools such as `redis-cli` do.
+        /// A client that sent SYNC, such as `redis-cli`.
         TOOL
     }
 
