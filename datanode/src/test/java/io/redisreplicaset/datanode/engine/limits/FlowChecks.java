@@ -50,11 +50,16 @@ final class FlowChecks {
     private long spillWaitNanos;
     private boolean hasOutlastedThrottle;
 
+    /// Whether a script exceeded a full sync's allowed lag, or ran when writes were already slowed for that sync.
+    private boolean hasScriptOverdrawn;
+
     // The replica's present connection. After a stall, it has to catch up anew.
     private long connectedNanos;
     private long lagBytes;
+    private long lagAtEventBytes;
     private boolean isOnline;
     private long stalledNanos;
+    private long slowedInStallNanos;
     private boolean hasLostGround;
     private boolean hasCaughtUp;
     private long catchUpSinceNanos;
@@ -77,8 +82,12 @@ final class FlowChecks {
         require(now < MAX_RUN_NANOS, "the run does not end");
         connectedNanos = replica == null ? now : connectedNanos;
         lagBytes = replica == null ? 0 : replica.lagBytes();
+        if (replica == null || now - FlowSim.STEP_NANOS < scenario.eventNanos()) {
+            lagAtEventBytes = lagBytes;
+        }
         isOnline = replica != null && replica.isOnline();
         stalledNanos = replica == null ? 0 : replica.stalledNanos(now);
+        slowedInStallNanos = stalledNanos == 0 ? 0 : slowedInStallNanos;
         hasLostGround = now > 0 && (hasLostGround || !isOnline || lagBytes > catchUpBytes);
         boolean isStreaming = isOnline && stalledNanos < MAX_STOP_NANOS;
         hasCaughtUp = isStreaming && (hasCaughtUp || lagBytes <= CAUGHT_UP_BYTES);
@@ -94,6 +103,9 @@ final class FlowChecks {
     void wroteLarge() {
         largestWriteBytes = scenario.largeBytes();
         boolean isScript = scenario.event() == Event.SCRIPT;
+        long allowedBytes = allowedLagInSyncBytes();
+        boolean isThrottled = lagBytes >= allowedBytes / 3 * 2 - MIB;
+        hasScriptOverdrawn = isScript && !isOnline && (isThrottled || lagBytes + largestWriteBytes >= allowedBytes);
         long stopNanos = nanosFor(largestWriteBytes, FlowSim.FAST_RATE)
                 + (isScript || hasCaughtUp ? 2 * nanosFor(largestWriteBytes, scenario.linkRate()) : 0)
                 + (isScript && !isOnline ? MAX_STOP_NANOS : 0);
@@ -129,9 +141,20 @@ final class FlowChecks {
         }
         return switch (scenario.event()) {
             case NONE, LARGE_WRITES, SCRIPT, LULL, SAVE, PAUSE, BURSTS, FREEZE, TRICKLE, DISK_FREED, DISK_FAILS -> 0;
-            case DISK_HANGS, LIMIT_LOWERED -> MAX_STOP_NANOS;
+            case LIMIT_LOWERED -> leavesLittleAllowedLag() ? MAX_STOP_NANOS : 0;
+            case DISK_HANGS -> MAX_STOP_NANOS;
             case QUORUM_LOST -> FlowSim.QUORUM_TIMEOUT_NANOS;
         };
+    }
+
+    /// A full sync spreads what a lowered limit leaves, however little. If it leaves nothing, writes do not wait.
+    private boolean leavesLittleAllowedLag() {
+        long allowedBytes = allowedLagInSyncBytes();
+        return lagAtEventBytes < allowedBytes && lagBytes > allowedBytes / 6 * 5;
+    }
+
+    private long allowedLagInSyncBytes() {
+        return scenario.limits(now).hardBytes() / 4 * 3 + scenario.diskBytes();
     }
 
     /// Writers get 1/8 of the slower of their own rate and the replica's, or 1/100 of an output buffer spread evenly
@@ -162,8 +185,7 @@ final class FlowChecks {
                 || scenario.isIn(Event.QUORUM_LOST, now)) {
             return;
         }
-        // What it received before the stall can count as progress once more.
-        require(stalledNanos <= 2 * MAX_STOP_NANOS + MAX_WAIT_NANOS, "writes wait for a stalled replica");
+        writesDoNotWaitForAStalledReplica();
         if (scenario.isDisturbed(now)) {
             return;
         }
@@ -176,6 +198,16 @@ final class FlowChecks {
                 "writes wait for a full sync while the backlog is mostly empty");
         slowedNanos += isOnline && scenario.kind() == Kind.OUTSIDE ? FlowSim.STEP_NANOS : 0;
         require(slowedNanos <= MAX_OUTSIDE_NANOS + SECOND, "an outside replica slows writes for too long");
+    }
+
+    /// What the replica received before the stall can count as progress once more. So does each MiB of a trickle.
+    private void writesDoNotWaitForAStalledReplica() {
+        if (stalledNanos > 2 * MAX_STOP_NANOS + MAX_WAIT_NANOS) {
+            slowedInStallNanos += FlowSim.STEP_NANOS;
+            long periods =
+                    scenario.event() == Event.TRICKLE ? 1 + bytesIn(stalledNanos, FlowSim.TRICKLE_RATE) / MIB : 0;
+            require(slowedInStallNanos <= periods * MAX_STOP_NANOS, "writes wait for a stalled replica");
+        }
     }
 
     private void buffersStayBounded(Step step) {
@@ -212,15 +244,17 @@ final class FlowChecks {
         }
     }
 
-    /// The replica may have to start over only for a fault during its connection, or as an outside replica that has
-    /// used up its time.
+    /// The replica may have to start over only for a fault during its connection, for a script or a lowered limit that
+    /// overdraws its full sync, or as an outside replica that has used up its time.
     void disconnected() {
         hasOutlastedThrottle |= scenario.kind() == Kind.OUTSIDE && now - catchUpSinceNanos >= MAX_OUTSIDE_NANOS;
         boolean hasMetEvent =
                 now + FlowSim.STEP_NANOS >= scenario.eventNanos() && connectedNanos <= scenario.eventEndNanos();
         boolean isExcused = switch (scenario.event()) {
             case NONE, LARGE_WRITES, LULL, SAVE, PAUSE, BURSTS, DISK_FREED -> false;
-            case SCRIPT, LIMIT_LOWERED, FREEZE, TRICKLE, QUORUM_LOST, DISK_HANGS, DISK_FAILS -> hasMetEvent;
+            case SCRIPT -> hasMetEvent && hasScriptOverdrawn;
+            case LIMIT_LOWERED -> hasMetEvent && !isOnline;
+            case FREEZE, TRICKLE, QUORUM_LOST, DISK_HANGS, DISK_FAILS -> hasMetEvent;
         };
         require(isExcused || hasOutlastedThrottle, "a replica that keeps reading needs another full sync");
     }
