@@ -36,7 +36,7 @@ final class Checks {
         clients.forEach(client -> client.pause(true));
         await("the members' replication offsets differ", this::verifyDigests);
         await("the set has not stayed healthy", () -> verifyHistory() && cluster.isHealthy());
-        cluster.pods().forEach(Pod::recovered);
+        cluster.recovered();
         clients.forEach(client -> client.pause(false));
         world.trace().add("checks", "converged", history.acknowledgements() + " writes, " + time.events() + " events");
     }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// The single faults from which [Rounds] are made. Each lasts until [#heal].
+/// The single faults from which [Rounds] are made. [#heal] ends the lasting ones.
 final class Faults {
     private final World world;
     private final Timeline time;
@@ -34,7 +34,8 @@ final class Faults {
         return time.oneIn(3) ? cluster.master() : time.anyOf(cluster.pods());
     }
 
-    /// @param victim the only member that may lose its volume, or its memory in the modes without fsync
+    /// @param victim the only member that may lose its volume in this round, or its memory in the modes without fsync.
+    ///     Only the `Async` round that interrupts a full sync takes two volumes, and it uses [#loseVolume].
     void crash(Pod victim) {
         boolean isFsynced = world.scenario().durability() == Durability.QUORUM_FSYNC;
         Pod pod = isFsynced ? anyPod() : victim;
@@ -60,6 +61,7 @@ final class Faults {
     }
 
     void squeezeMemory(Pod pod) {
+        cluster.markMemoryPressure();
         inject("memory squeeze", pod, pod::squeezeMemory);
     }
 

@@ -84,6 +84,10 @@ final class Pod {
         return process != null && !isDeleting && process.isReady();
     }
 
+    boolean isLoadingFullSync() {
+        return process != null && process.isLoadingFullSync();
+    }
+
     /// The pod as the operator sees it; empty if it does not exist.
     Optional<RuntimeNode> observe() {
         if (!exists) {

@@ -9,7 +9,11 @@ import java.util.List;
 /// Combines random [Faults] into rounds, within what the durability mode promises to survive.
 ///
 /// Without fsync, only one member per round may lose its memory. With it, all may, but only one may lose its volume.
+/// The exception is `Async`, where two members may lose their volumes while the third loads a full sync.
 final class Rounds {
+    /// The event of two members that lose their volumes while the third loads a full sync.
+    static final String VOLUME_LOSS_DURING_LOAD = "volume loss during a load";
+
     private static final long KIB = 1024;
     private static final long MIB = 1024 * KIB;
 
@@ -40,14 +44,28 @@ final class Rounds {
 
     /// Runs one round on a healthy set, and then ends its faults. Every second round aims at the scenario's limits.
     void run(int number) {
-        List<Runnable> aimed = switch (world.scenario().limits()) {
+        if (number % 2 == 0) {
+            runAfterCopyingFiles(aimedRounds());
+        } else if (time.oneIn(4)) {
+            damageReplica();
+        } else {
+            runAfterCopyingFiles(List.of(this::overlap, this::overlap, this::failOneMember));
+        }
+        faults.heal();
+    }
+
+    private List<Runnable> aimedRounds() {
+        return switch (world.scenario().limits()) {
             case AMPLE -> List.of(this::overlap);
             case TIGHT_MEMORY -> List.of(this::interruptSync, this::interruptSync, this::squeeze);
             case SMALL_BUFFERS -> List.of(this::outrunReplica);
         };
-        List<Runnable> general = List.of(this::overlap, this::damageReplica, this::failOneMember);
-        time.anyOf(number % 2 == 0 ? aimed : general).run();
-        faults.heal();
+    }
+
+    /// Runs one of the rounds. A later [#damageReplica] may roll a file back to its state before that round.
+    private void runAfterCopyingFiles(List<Runnable> rounds) {
+        cluster.pods().forEach(damage::remember);
+        time.anyOf(rounds).run();
     }
 
     private Pod anyReplica() {
@@ -55,7 +73,6 @@ final class Rounds {
     }
 
     private void overlap() {
-        cluster.pods().forEach(damage::remember);
         Pod victim = faults.anyPod();
         for (long left = time.between(1, 4); left > 0; left--) {
             if (time.oneIn(2)) {
@@ -101,6 +118,7 @@ final class Rounds {
         time.runUntil(() -> world.trace().countOf(SimProcess.FULL_SYNC_LOAD) > loads, MAX_WAIT_NANOS);
         time.runFor(time.between(0, 2 * MS));
         if (world.scenario().durability() == Durability.ASYNC && !time.oneIn(3)) {
+            world.trace().count(VOLUME_LOSS_DURING_LOAD, replica.isLoadingFullSync() ? 1 : 0);
             cluster.others(replica).forEach(faults::loseVolume);
             return;
         }

@@ -63,6 +63,7 @@ final class SimClient {
 
     /// Writes about this much as fast as the set accepts it.
     void burst(long bytes) {
+        cluster.markMemoryPressure();
         burstWritesLeft = BURST_WRITES;
         burstValueBytes = Math.toIntExact(bytes / BURST_WRITES);
     }
@@ -179,8 +180,8 @@ final class SimClient {
 
     private void checkError(String error) {
         String code = error.split(" ", 2)[0];
-        boolean mayLackMemory = code.equals("OOM") && world.scenario().limits() == Scenario.Limits.TIGHT_MEMORY;
-        if (!EXPECTED_ERRORS.contains(code) && !mayLackMemory) {
+        boolean isExpected = code.equals("OOM") ? cluster.mayLackMemory() : EXPECTED_ERRORS.contains(code);
+        if (!isExpected) {
             throw new AssertionError("unexpected error from " + member + ":" + port + ": " + error);
         }
         world.trace().count("error " + code, 1);

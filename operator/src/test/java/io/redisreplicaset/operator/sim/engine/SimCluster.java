@@ -18,6 +18,7 @@ final class SimCluster {
     private @Nullable SimCoordinator coordinator;
     private int coordinators;
     private int version;
+    private boolean hasMemoryPressure;
 
     SimCluster(World world) {
         this.world = world;
@@ -57,6 +58,21 @@ final class SimCluster {
                 && record.unfinished().isEmpty()
                 && record.config().voters().size() == pods.size()
                 && pods.stream().allMatch(Pod::isReady);
+    }
+
+    /// Records a memory squeeze or a burst of writes, whose effects may last until [#recovered].
+    void markMemoryPressure() {
+        hasMemoryPressure = true;
+    }
+
+    /// Whether a member may reply -OOM. Without pressure, eviction must free enough memory for every write.
+    boolean mayLackMemory() {
+        return hasMemoryPressure && world.scenario().limits() == Scenario.Limits.TIGHT_MEMORY;
+    }
+
+    void recovered() {
+        hasMemoryPressure = false;
+        pods.forEach(Pod::recovered);
     }
 
     /// Replaces the record by compare-and-swap.

@@ -30,6 +30,11 @@ final class SimProcess implements ProcessExit {
     /// The event of a member that begins to load a full sync.
     static final String FULL_SYNC_LOAD = "full sync load";
 
+    /// The beginning of the log lines that start and finish the load of a full sync.
+    private static final String SYNC_LOG_PREFIX = "MASTER <-> REPLICA sync: ";
+
+    private static final String LOAD_LOG_PREFIX = SYNC_LOG_PREFIX + "Loading DB in memory";
+
     /// The virtual time that an event-loop iteration takes.
     private static final long ITERATION_NANOS = 20 * MICROSECOND;
 
@@ -39,11 +44,11 @@ final class SimProcess implements ProcessExit {
     private static final Pattern PID = Pattern.compile("(?<=pid |temp-|backlog-|spill-)\\d+");
 
     /// The beginnings of the log lines that are counted as events.
-    private static final Map<String, String> LOGGED_EVENTS = Map.of(
-            "MASTER <-> REPLICA sync: Loading DB in memory", FULL_SYNC_LOAD,
-            "No memory or disk space for a second copy", "old data dropped before a full sync",
-            "Not enough memory for both the old and the new data", "full sync stored on disk first",
-            "Writes are slowed for replica", "throttled writes");
+    private static final Map<String, String> LOGGED_EVENTS = Map.ofEntries(
+            Map.entry(LOAD_LOG_PREFIX, FULL_SYNC_LOAD),
+            Map.entry("No memory or disk space for a second copy", "old data dropped before a full sync"),
+            Map.entry("Not enough memory for both the old and the new data", "full sync stored on disk first"),
+            Map.entry("Writes are slowed for replica", "throttled writes"));
 
     private final Timeline time;
     private final Trace trace;
@@ -58,6 +63,7 @@ final class SimProcess implements ProcessExit {
     private long nextIterationAt = Long.MAX_VALUE;
     private boolean isFrozen;
     private boolean hasEnded;
+    private boolean isLoadingFullSync;
 
     /// Whether a replica has depended on a part of the stream that was only on disk.
     private boolean hasUsedDiskBacklog;
@@ -104,6 +110,9 @@ final class SimProcess implements ProcessExit {
             String portable = line.replace(pod.volume().root().toString(), "/data");
             trace.add(pod.name(), "log", PID.matcher(portable).replaceAll("PID"));
             LOGGED_EVENTS.forEach((start, event) -> trace.count(event, line.startsWith(start) ? 1 : 0));
+            if (line.startsWith(SYNC_LOG_PREFIX)) {
+                isLoadingFullSync = line.startsWith(LOAD_LOG_PREFIX);
+            }
         }
     }
 
@@ -171,6 +180,10 @@ final class SimProcess implements ProcessExit {
 
     boolean isReady() {
         return !isFrozen && wiring.admin().notReadyReason().isEmpty();
+    }
+
+    boolean isLoadingFullSync() {
+        return isLoadingFullSync;
     }
 
     SimMemory memory() {
