@@ -8,7 +8,8 @@ import java.util.Optional;
 ///
 /// @param priority `replica-priority`
 /// @param candidate the node ID of the candidate that has its promise on disk; empty if the operator has it, or none
-/// @param grant present if the sender is a master or lacks one, and neither it nor a peer that it hears is suspended
+/// @param grant present if the sender is a master or has had no master for 2.5 detection timeouts, and neither it nor
+///     a peer that it receives heartbeats from is suspended
 public record Ballot(Stance stance, long historyEpoch, long priority, String candidate, Optional<Grant> grant) {
     private static final int WORDS = 4;
     private static final int WORDS_WITH_GRANT = 6;

@@ -10,7 +10,7 @@ import java.util.Optional;
 /// @param committedEpoch the highest epoch whose marker the node knows to be committed. Replicas pass it on, for a
 ///     peer that cannot reach the master
 /// @param savedSlots a digest of the hash slots on its disk; -1 until they are saved, and 0 if it saves none
-/// @param ballot present while the node holds a permit for self-election
+/// @param ballot present while the node holds a permit for self-election, or is a stalled master
 /// @param ancestry sent only by a master
 public record HeartbeatAnswer(
         String nodeId,

@@ -41,11 +41,13 @@ public final class Permits {
         return keep(new Permit(limit, durability, history.voters(), false));
     }
 
-    /// Takes the permit that a peer passes on.
+    /// Takes the permit that a peer passes on. The first one must come from a master: without a permit, a suspension is
+    /// not saved, so this data node may have forgotten a pause.
     List<Effect> peerAnswered(HeartbeatAnswer peer) {
         boolean isOwnMaster =
                 peer.isOfMaster() && peer.epoch() == history.epoch() && peer.epoch() == promises.promisedEpoch();
         return grantOf(peer)
+                .filter(_ -> peer.isOfMaster() || latest.isPresent())
                 .map(terms -> terms.voters().isEmpty() && isOwnMaster
                         ? new Ballot.Grant(terms.limit(), terms.durability(), history.voters())
                         : terms)

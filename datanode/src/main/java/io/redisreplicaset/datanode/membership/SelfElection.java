@@ -142,32 +142,32 @@ public final class SelfElection {
         }
         return answer.isBusy()
                 ? answer.busyMillis() < conditions.busyTimeoutMillis()
-                : answer.ballot()
-                        .map(ballot -> isWorthKeeping(ballot, answer.offset()))
-                        .orElse(true);
+                : answer.ballot().map(ballot -> isWorthKeeping(answer, ballot)).orElse(true);
     }
 
     /// Whether `peer` is a stalled master that this data node would vote to replace, if it had a permit.
     boolean hasGivenUpOn(HeartbeatAnswer peer) {
         return peer.ballot()
-                .filter(ballot -> ballot.stance() == Stance.STALLED && !isWorthKeeping(ballot, peer.offset()))
+                .filter(ballot -> ballot.stance() == Stance.STALLED && !isWorthKeeping(peer, ballot))
                 .isPresent();
     }
 
     /// A stalled master may be waiting for this data node's full sync, which an election would only begin again. A
     /// data node with a failing disk would do no better than that master.
-    private boolean isWorthKeeping(Ballot master, long masterOffset) {
-        if (master.stance() != Stance.STALLED) {
-            return master.stance() == Stance.SERVING;
+    private boolean isWorthKeeping(HeartbeatAnswer master, Ballot ballot) {
+        if (ballot.stance() != Stance.STALLED) {
+            return ballot.stance() == Stance.SERVING;
         }
-        return conditions.isInFullSync() || conditions.isDiskFailing() || mustCatchUp(master, masterOffset);
+        return conditions.isInFullSync() || conditions.isDiskFailing() || mustCatchUp(master, ballot);
     }
 
-    /// In `Async`, an election would lose the acknowledged writes that this data node lacks. In the quorum modes, a
-    /// master whose writes are still arriving is only slow.
-    private boolean mustCatchUp(Ballot master, long masterOffset) {
-        boolean isBehind = node.history.epoch() < master.historyEpoch() || node.history.offset() < masterOffset;
-        return isBehind && (!node.config.holdsReplies() || receivedNanos >= lastStepNanos - timeoutNanos);
+    /// In `Async`, an election would lose the acknowledged writes that this data node lacks. Under a permit there
+    /// are none before the master's marker is committed. In every mode, a master whose writes are still arriving is
+    /// only slow.
+    private boolean mustCatchUp(HeartbeatAnswer master, Ballot ballot) {
+        boolean isBehind = node.history.epoch() < ballot.historyEpoch() || node.history.offset() < master.offset();
+        boolean mayHaveAsyncWrites = !node.config.holdsReplies() && master.committedEpoch() == master.epoch();
+        return isBehind && (mayHaveAsyncWrites || receivedNanos >= lastStepNanos - timeoutNanos);
     }
 
     Optional<Ballot> ballot(long nowNanos) {

@@ -76,6 +76,15 @@ final class PermitsTest {
     }
 
     @Test
+    void a_voter_that_may_have_forgotten_a_pause_takes_its_first_permit_only_from_a_master() {
+        at.execute(at.node.resign(at.now));
+
+        hear("cache-1", ONE, "replica", 1, 0, "WILLING 1 100 - 101 async " + String.join(",", THREE_VOTERS));
+
+        assertThat(permits.latest()).isEmpty();
+    }
+
+    @Test
     void a_willing_voter_gives_the_operators_election_the_whole_delay() {
         resignWithPermit();
         for (int seconds = 0; seconds <= 5; seconds++) {

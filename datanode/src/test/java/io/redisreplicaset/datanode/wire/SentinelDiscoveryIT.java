@@ -118,7 +118,7 @@ final class SentinelDiscoveryIT {
 
     private static boolean seesPeer(Member node, String role, String epoch) {
         return node.status().rows("peers").stream()
-                .anyMatch(peer -> peer.subList(peer.size() - 2, peer.size()).equals(List.of(role, epoch)));
+                .anyMatch(peer -> peer.subList(6, 8).equals(List.of(role, epoch)));
     }
 
     @Test
