@@ -214,9 +214,16 @@ final class NodeStatusReader {
                     StatusMap.integer(row.get(3), "peers") != 0,
                     StatusMap.integer(row.get(PEER_HEARD), "peers"),
                     StatusMap.integer(row.get(5), "peers"),
-                    row.size() > PEER_STALLED && StatusMap.integer(row.get(PEER_STALLED), "peers") != 0));
+                    isNotServing(row)));
         }
         return peers;
+    }
+
+    /// Older releases omit these fields, and the role is empty until the peer has replied.
+    private static boolean isNotServing(List<RespReply> peer) throws StatusMap.MissingField {
+        String role = peer.size() > PEER_ROLE ? StatusMap.text(peer.get(PEER_ROLE), "peers") : "";
+        boolean isStalled = peer.size() > PEER_STALLED && StatusMap.integer(peer.get(PEER_STALLED), "peers") != 0;
+        return isStalled || (!role.isEmpty() && !role.equals(NodeRole.MASTER.word()));
     }
 
     private static NodeRole role(String word) throws StatusMap.MissingField {

@@ -35,7 +35,7 @@ public final class StatusDiff {
                         peer.connected(),
                         Math.min(0, peer.heardMillis()),
                         peer.promisedEpoch(),
-                        peer.isStalledMaster()))
+                        peer.isNotServing()))
                 .toList();
         NodeStatus.History history = status.history();
         NodeStatus.Link link = status.link();

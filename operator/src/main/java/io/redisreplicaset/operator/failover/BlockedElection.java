@@ -45,7 +45,9 @@ final class BlockedElection {
         }
         all.addAll(actions);
         all.add(new Action.WaitUntil(view.now().plus(Deadlines.COMMAND_RETRY), why));
-        return new FailoverStep(all, policy.memory(), Phase.BLOCKED, advice);
+        CoordinatorState next =
+                forecast instanceof ElectionResult.Lacking ? policy.memory().blockedAt(view.now()) : policy.memory();
+        return new FailoverStep(all, next, Phase.BLOCKED, advice);
     }
 
     /// @param note says when the [LossPolicy] acts, or why it does not

@@ -29,6 +29,7 @@ import java.util.function.Consumer;
 /// @param backOffUntil the earliest time for a new election
 /// @param missed the switchovers aborted before voting began; not counted in `failures`
 /// @param lastBusy when each [#recentlyBusy] node was last seen in a long command, by node name
+/// @param lastBlocked when the election of the current master's successor last lacked voters
 public record CoordinatorState(
         String coordinator,
         Instant watchingSince,
@@ -40,7 +41,8 @@ public record CoordinatorState(
         Optional<Instant> backOffUntil,
         MissedSwitchovers missed,
         OutageMemory outage,
-        Map<String, Instant> lastBusy) {
+        Map<String, Instant> lastBusy,
+        Optional<Instant> lastBlocked) {
     /// The epoch of a master, and when this operator process first saw that epoch.
     public record SeenMaster(long epoch, Instant since) {}
 
@@ -64,7 +66,8 @@ public record CoordinatorState(
                 Optional.empty(),
                 MissedSwitchovers.NONE,
                 OutageMemory.NONE,
-                Map.of());
+                Map.of(),
+                Optional.empty());
     }
 
     CoordinatorState observing(SetRecord record, Instant now) {
@@ -86,6 +89,7 @@ public record CoordinatorState(
             next.attempt = seen;
             next.uncommitted = waiting;
             next.outage = outage.observing(record);
+            next.lastBlocked = lastBlocked.filter(_ -> seenMaster.equals(master));
         });
     }
 
@@ -118,6 +122,18 @@ public record CoordinatorState(
     /// detection timeout, which replication, heartbeats and the readiness probe need to recover.
     Set<String> recentlyBusy() {
         return lastBusy.keySet();
+    }
+
+    CoordinatorState blockedAt(Instant now) {
+        return copy(next -> next.lastBlocked = Optional.of(now));
+    }
+
+    /// Whether a [LossCountdown] runs, or an election lacked voters so recently that one would.
+    boolean wasBlockedLately(Instant now) {
+        return outage.lossCountdown().isPresent()
+                || lastBlocked
+                        .filter(at -> !at.plus(LossCountdown.MAX_INTERRUPTION).isBefore(now))
+                        .isPresent();
     }
 
     CoordinatorState withLostDisks(Set<String> disks) {
@@ -197,6 +213,7 @@ public record CoordinatorState(
         MissedSwitchovers missed = missed();
         OutageMemory outage = outage();
         Map<String, Instant> lastBusy = lastBusy();
+        Optional<Instant> lastBlocked = lastBlocked();
 
         CoordinatorState build() {
             return new CoordinatorState(
@@ -210,7 +227,8 @@ public record CoordinatorState(
                     backOffUntil,
                     missed,
                     outage,
-                    lastBusy);
+                    lastBusy,
+                    lastBlocked);
         }
     }
 }

@@ -118,7 +118,7 @@ final class OpenAttempt {
     }
 
     private Action fenceOf(ObservedNode node) {
-        return new Action.Fence(node.name(), attempt.epoch(), PermitRenewal.of(attempt, view));
+        return new Action.Fence(node.name(), attempt.epoch(), PermitRenewal.permitFor(node, attempt, view));
     }
 
     /// Whether further votes cannot improve the result: only the master can win a change of voters.

@@ -72,7 +72,7 @@ final class SafetyRules {
         boolean isNewAttempt = after.attempt().isPresent()
                 && !before.attempt().map(Attempt::epoch).equals(after.attempt().map(Attempt::epoch));
         require(
-                !isNewAttempt || after.epoch() > before.epoch(),
+                !isNewAttempt || after.attempt().orElseThrow().epoch() > before.epoch(),
                 "every attempt has an epoch of its own, above all before it",
                 step);
         boolean wasInitialized = before.isInitialized();

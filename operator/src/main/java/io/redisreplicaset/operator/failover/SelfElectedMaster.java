@@ -35,15 +35,15 @@ final class SelfElectedMaster {
                 .map(status -> adopt(view, status, memory));
     }
 
-    /// Returns what a failover's reason must add if a self-elected master has failed before its adoption, or else "".
+    /// Returns what a failover's reason must add if a master has failed before its adoption, or else "". That master
+    /// was self-elected, or the target of an aborted [PermitRenewal].
     static String noteOnLostWinner(ClusterView view) {
         return view.observed().nodes().stream()
                 .flatMap(node -> view.fresh(node).stream())
                 .map(NodeStatus::historyEpoch)
                 .filter(epoch -> view.record().hasOpenPermit() && view.record().mayBeSelfElected(epoch))
                 .max(Comparator.naturalOrder())
-                .map(epoch ->
-                        "; the master that was elected in epoch " + epoch + " without the operator is unavailable")
+                .map(epoch -> "; the unrecorded master of epoch " + epoch + " is unavailable")
                 .orElse("");
     }
 

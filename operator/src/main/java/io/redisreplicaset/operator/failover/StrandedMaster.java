@@ -43,7 +43,7 @@ final class StrandedMaster {
             return Optional.of("has too few replicas that reach it and can acknowledge writes");
         }
         if (view.servingMaster().isEmpty() && !links.hasQuorum(master, voter -> mayFollow(voter) && !hasLeft(voter))) {
-            return Optional.of("does not answer, its replicas report a later epoch or stalled writes");
+            return Optional.of("does not answer and no longer serves according to its replicas");
         }
         return view.servingMaster()
                 .filter(status -> cannotStore(status)
@@ -51,12 +51,12 @@ final class StrandedMaster {
                 .map(_ -> "has a failing disk and no replica to switch over to");
     }
 
-    /// Whether the voter has given up on a master that it may still hear: one that an aborted election has fenced, or
-    /// that is stalled.
+    /// Whether the voter has given up on a master that it may still hear: the voter has promised a later epoch, or the
+    /// master has stepped down, has restarted or is stalled.
     private boolean hasLeft(String voter) {
         return view.fresh(voter)
                 .filter(status -> status.promisedEpoch() > view.record().masterEpoch()
-                        || status.peer(master).stream().anyMatch(PeerReport::isStalledMaster))
+                        || status.peer(master).stream().anyMatch(PeerReport::isNotServing))
                 .isPresent();
     }
 

@@ -209,13 +209,29 @@ final class NodeStatusReaderTest {
     void a_stalled_master_and_a_renewable_permit_are_read_only_if_reported() {
         fields.put("permitLimit", integer(101));
         assertThat(parsed().promise().permit()).contains(new NodeStatus.HeldPermit(101, false, false));
-        assertThat(parsed().peers()).noneMatch(PeerReport::isStalledMaster);
+        assertThat(parsed().peers()).noneMatch(PeerReport::isNotServing);
 
         fields.put("permitRenewable", integer(1));
         fields.put("peers", array(row(peer("cache-0", "disk-0"), integer(1))));
 
         assertThat(parsed().promise().permit()).contains(new NodeStatus.HeldPermit(101, false, true));
-        assertThat(parsed().peers()).allMatch(PeerReport::isStalledMaster);
+        assertThat(parsed().peers()).allMatch(PeerReport::isNotServing);
+    }
+
+    @Test
+    void a_peer_that_reports_another_role_than_master_is_not_serving() {
+        RespReply fenced = array(
+                text("cache-0"),
+                text("10.0.0.1:6379"),
+                text("disk-0"),
+                integer(1),
+                integer(12),
+                integer(4),
+                text("fenced"),
+                integer(3));
+        fields.put("peers", array(fenced));
+
+        assertThat(parsed().peers()).singleElement().matches(PeerReport::isNotServing);
     }
 
     @Test

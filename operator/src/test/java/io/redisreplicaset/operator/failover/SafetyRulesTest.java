@@ -79,6 +79,16 @@ final class SafetyRulesTest {
     }
 
     @Test
+    void rejects_a_renewal_that_reuses_an_epoch() {
+        set.record(record -> record.withPermit(101));
+        Attempt attempt = set.attempt(101, FailoverKind.FAILOVER, FailoverStage.FENCING);
+
+        refuses(
+                "every attempt has an epoch of its own",
+                save(set.record.withAttempt(Optional.of(attempt)).withPermit(201)));
+    }
+
+    @Test
     void rejects_an_election_that_reuses_an_epoch() {
         set.record(
                 record -> record.withAttempt(Optional.of(set.attempt(3, FailoverKind.FAILOVER, FailoverStage.FENCING)))

@@ -110,7 +110,7 @@ final class SelfElectedMasterTest {
                 .with(2, node -> node.asReplicaIn(2, 1).historyEpoch = 2);
 
         assertThat(StepUnderTest.of(set).requireSaved().attempt().orElseThrow().reason())
-                .contains("elected in epoch 2 without the operator");
+                .contains("the unrecorded master of epoch 2 is unavailable");
     }
 
     @Test

@@ -80,9 +80,10 @@ final class LastingFaultSimTest {
         assertThat(failure(fault, steps, new SplittableRandom(1))).isEmpty();
     }
 
-    @Test
-    void a_hidden_master_that_an_aborted_election_has_fenced_is_replaced() {
-        assertThat(failureOfSeed(1170)).isEmpty();
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"its voters are fenced, 1170", "only it is fenced, 910264", "it has restarted, 910283"})
+    void a_hidden_master_that_only_answers_heartbeats_is_replaced(String name, long seed) {
+        assertThat(failureOfSeed(seed)).as(name).isEmpty();
     }
 
     private static List<String> words(String text) {

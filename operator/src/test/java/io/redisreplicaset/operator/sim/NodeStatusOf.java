@@ -95,6 +95,7 @@ final class NodeStatusOf {
                 peer.connected(),
                 peer.heardMillis(),
                 peer.promisedEpoch(),
-                peer.isStalledMaster());
+                peer.isStalledMaster()
+                        || (!peer.role().isEmpty() && !peer.role().equals(Role.MASTER.word())));
     }
 }

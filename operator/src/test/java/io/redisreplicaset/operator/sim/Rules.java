@@ -390,13 +390,14 @@ final class Rules {
         latestTarget = record.attempt()
                 .filter(open -> open.stage() == FailoverStage.PROMOTING)
                 .or(() -> latestTarget)
-                .filter(open -> open.epoch() == record.targetedEpoch());
+                .filter(open -> open.epoch() == record.targetedEpoch()
+                        || (record.hasOpenPermit() && open.epoch() < record.permitLimit()));
         latestTarget
                 .flatMap(Attempt::votersToBe)
                 .ifPresent(voters -> require(
                         record.groups().stream().anyMatch(voters::isSameAs),
                         Rule.LATEST_VOTERS_STAY_RECORDED,
-                        "the record drops the voters of epoch " + record.targetedEpoch()));
+                        "the record drops the voters of its latest target, " + voters));
     }
 
     void recorded(SetRecord before, SetRecord after) {

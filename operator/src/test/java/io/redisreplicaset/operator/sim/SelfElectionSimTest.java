@@ -532,6 +532,25 @@ final class SelfElectionSimTest {
     }
 
     @Test
+    void an_old_async_master_votes_for_a_successor_whose_other_voter_died_before_the_marker() {
+        Schedule at = permitted(SimSettings.of(3, Durability.ASYNC));
+        at.advance(10_000);
+        at.writeWithout("n-0", "n-1", "n-2", "alpha");
+        at.resetLink("n-1");
+        at.resetLink("n-2");
+        at.immediatelyWhen(() -> at.isAt(FailoverStage.PROMOTING), () -> isolate(at, "n-2"));
+        assertThat(record(at).hasOpenPermit()).isTrue();
+        at.until(() -> at.node("n-1").isMaster());
+
+        at.heal("n-0", "n-1");
+        at.until(() -> at.node("n-1").membership().isSelfElected());
+        at.advance(5_000);
+
+        at.writeWithout("n-1");
+        assertThat(record(at).lastDataLoss()).isPresent();
+    }
+
+    @Test
     void a_winner_that_the_voters_could_not_have_elected_waits_for_an_election_that_revokes_the_permit() {
         Schedule at = permitted(SimSettings.of(3, Durability.ASYNC));
         at.immediatelyWhen(() -> at.isAt(FailoverStage.FENCING), () -> at.loseDisk("n-2"), () -> at.loseDisk("n-0"));

@@ -65,6 +65,7 @@ public final class NodeFixture {
     public boolean shuttingDown;
     public int priority = 100;
     public boolean canPromise = true;
+    public Optional<NodeStatus.HeldPermit> permit = Optional.empty();
     public boolean awaitsDisk;
     public boolean awaitsSave;
     public boolean awaitsCutover;
@@ -238,7 +239,7 @@ public final class NodeFixture {
                 runId,
                 role,
                 epoch,
-                new NodeStatus.Promise(promisedEpoch, promisedEpoch == 0 ? "" : promisedTo),
+                new NodeStatus.Promise(promisedEpoch, promisedEpoch == 0 ? "" : promisedTo, permit),
                 new NodeStatus.History(
                         new NodeStatus.Marker(historyEpoch, rootEpoch, voters, writeQuorum),
                         offset,

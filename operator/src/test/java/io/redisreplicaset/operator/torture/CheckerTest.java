@@ -410,6 +410,15 @@ final class CheckerTest {
     }
 
     @Test
+    void the_winner_of_an_election_that_renews_the_permit_is_not_self_elected() {
+        try (EpochWriters writers = new EpochWriters()) {
+            writers.add("cache-1", 102, Optional.of(new Masterships.MasterSample("cache-0", 1, 202, 102)));
+
+            assertThat(writers.selfElected()).isZero();
+        }
+    }
+
+    @Test
     void two_masters_of_one_epoch_are_a_violation() {
         try (EpochWriters writers = new EpochWriters()) {
             var recorded = Optional.of(new Masterships.MasterSample("cache-0", 1, 101));

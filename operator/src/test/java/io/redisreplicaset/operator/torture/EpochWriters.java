@@ -49,9 +49,11 @@ final class EpochWriters implements AutoCloseable {
 
     /// @param recorded read after the data node's answer
     synchronized void add(String master, long epoch, Optional<Masterships.MasterSample> recorded) {
-        // The coordinator's own winner first appears in the highest epoch that is reserved.
+        // The coordinator's own winner first appears in the highest reserved epoch or, if the election renews the
+        // permit, in that election's epoch.
         if (!masters.containsKey(epoch)
                 && recorded.filter(sample -> sample.epoch() < epoch && epoch < sample.highestEpoch())
+                        .filter(sample -> epoch != sample.electionEpoch())
                         .isPresent()) {
             selfElected.add(epoch);
         }

@@ -14,7 +14,12 @@ final class Masterships {
 
     /// @param epoch the master's epoch
     /// @param highestEpoch the highest epoch ever reserved
-    record MasterSample(String master, long epoch, long highestEpoch) {}
+    /// @param electionEpoch the epoch of the coordinator's running election; 0 for none
+    record MasterSample(String master, long epoch, long highestEpoch, long electionEpoch) {
+        MasterSample(String master, long epoch, long highestEpoch) {
+            this(master, epoch, highestEpoch, 0);
+        }
+    }
 
     /// @param at the time at which sampling began, in nanoseconds
     synchronized void add(long at, MasterSample sample) {

@@ -39,7 +39,8 @@ record StatusView(JsonNode status) {
                 : Optional.of(new MasterSample(
                         master,
                         status.path("masterEpoch").asLong(),
-                        status.path("epoch").asLong()));
+                        status.path("epoch").asLong(),
+                        status.path("failover").path("epoch").asLong()));
     }
 
     boolean hasElection() {

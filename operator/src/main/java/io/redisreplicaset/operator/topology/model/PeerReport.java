@@ -4,7 +4,8 @@ package io.redisreplicaset.operator.topology.model;
 ///
 /// @param nodeId empty until the peer has replied
 /// @param heardMillis time since the peer's last reply; -1 if it has never replied
-/// @param isStalledMaster whether the peer is a master that completes no writes, and the data node would replace it
+/// @param isNotServing whether the peer's last reply shows a role other than master, or a master that completes no
+///     writes and that the data node would replace
 public record PeerReport(
         String name,
         String address,
@@ -12,4 +13,4 @@ public record PeerReport(
         boolean connected,
         long heardMillis,
         long promisedEpoch,
-        boolean isStalledMaster) {}
+        boolean isNotServing) {}

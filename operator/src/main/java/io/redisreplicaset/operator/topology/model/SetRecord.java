@@ -67,7 +67,8 @@ public record SetRecord(
         return laterEpoch - epoch <= MAX_EPOCH_STEP;
     }
 
-    /// Whether the voters may elect a master by themselves. The next target closes the permit.
+    /// Whether the voters may elect a master by themselves. The next target closes the permit, unless its election
+    /// has renewed it.
     public boolean hasOpenPermit() {
         return permitLimit == targetedEpoch && permitLimit > masterEpoch();
     }
