@@ -195,6 +195,11 @@ final class ReshardingIT {
         assertThat(set.awaitOutcome(migration)).isFalse();
         assertThat(set.report(1).get("failure")).contains("do not fit");
         assertThat(count("*session")).isEqualTo(1);
+
+        // The lowered limit must not make the retry ask for all the memory that was free before.
+        limit("100mb", "volatile-lru");
+        scaleIn();
+        assertThat(reported(0, "keys")).isEqualTo(4011);
     }
 
     @Test

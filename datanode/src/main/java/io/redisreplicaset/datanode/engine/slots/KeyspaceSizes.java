@@ -111,8 +111,13 @@ final class KeyspaceSizes implements ShardData {
         return bytes - Math.clamp(stream.capacityBytes() - stream.allocatedBytes(), 0, bytes / 2);
     }
 
+    /// `maxmemory` without the reserve.
+    long importLimitBytes() {
+        return memoryUse.maxBytes() - memoryUse.maxBytes() / RESERVE_DIVISOR;
+    }
+
     long unusedBytes() {
-        return memoryUse.maxBytes() - memoryUse.maxBytes() / RESERVE_DIVISOR - memoryUse.countedBytes();
+        return importLimitBytes() - memoryUse.countedBytes();
     }
 
     /// Whether the reserve is in use, and eviction certainly cannot free it.

@@ -44,6 +44,7 @@ final class SlotImport implements WriteObserver {
     private final StateMerge state;
     private final KeyspaceSizes sizes;
     private final long initialFreeBytes;
+    private final long initialLimitBytes;
     private final boolean mayEvict;
     private final WriteFilter filter;
     private final TableGrowth growth;
@@ -64,6 +65,7 @@ final class SlotImport implements WriteObserver {
         this.state = new StateMerge(parts);
         this.sizes = sizes;
         this.initialFreeBytes = sizes.freeBytes();
+        this.initialLimitBytes = sizes.importLimitBytes();
         this.mayEvict = sizes.hasEvictableKeys();
         this.filter = new WriteFilter(parts.commands(), migration.slots());
         this.growth = new TableGrowth(parts.dataset().keyspace().database(0));
@@ -128,9 +130,12 @@ final class SlotImport implements WriteObserver {
         }
     }
 
+    /// The source holds its retries to the reported size, so memory that a lowered `maxmemory` took away must not
+    /// count.
     private void failForMemory() {
-        long minNeededBytes = initialFreeBytes + Math.max(1, -sizes.unusedBytes());
-        failure = failure.or(() -> Optional.of(MigrationFailure.outgrown(minNeededBytes, initialFreeBytes)));
+        long freeBytes = initialFreeBytes + sizes.importLimitBytes() - initialLimitBytes;
+        long minNeededBytes = Math.max(1, freeBytes + Math.max(1, -sizes.unusedBytes()));
+        failure = failure.or(() -> Optional.of(MigrationFailure.outgrown(minNeededBytes, Math.max(0, freeBytes))));
     }
 
     /// Fails the import unless an `END` from this connection proves that the copy is complete, and it still fits.
