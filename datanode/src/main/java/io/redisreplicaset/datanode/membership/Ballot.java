@@ -3,8 +3,8 @@ package io.redisreplicaset.datanode.membership;
 import java.util.List;
 import java.util.Optional;
 
-/// What the holder of a [Permit] adds to its heartbeat replies. These are the only messages of a [SelfElection]. A
-/// stalled master sends one even without a permit.
+/// The election state in the heartbeat replies of a data node that has a [Permit], or is a stalled master. Ballots are
+/// the only messages of a [SelfElection].
 ///
 /// @param priority `replica-priority`
 /// @param candidate the node ID of the candidate that has its promise on disk; empty if the operator has it, or none
