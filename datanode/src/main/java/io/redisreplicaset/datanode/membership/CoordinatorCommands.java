@@ -82,6 +82,17 @@ public final class CoordinatorCommands {
     /// Handles `REPLICASET PROMOTE`, which makes this node the master for epoch `newEpoch`. The same operator
     /// process must first have obtained this node's vote for that epoch with `REPLICASET FENCE`.
     public Outcome promote(String setId, long newEpoch, String coordinator, int writeQuorum, List<String> voters) {
+        return promote(setId, newEpoch, coordinator, writeQuorum, voters, Optional.empty());
+    }
+
+    /// Promotes this node, which accepts no write at any moment if `closedAs` applies: see [SourceMark#first].
+    public Outcome promote(
+            String setId,
+            long newEpoch,
+            String coordinator,
+            int writeQuorum,
+            List<String> voters,
+            Optional<SourceStage> closedAs) {
         Optional<Refused> refusal = node.config
                 .refusalOf(setId)
                 .or(() -> node.promises.refusalToBegin(newEpoch))
@@ -100,15 +111,22 @@ public final class CoordinatorCommands {
             return new Refused("ERR voters: expected this node's id " + node.nodeId() + " among them, got " + voters);
         }
         try {
-            return new Accepted(becomeMaster(newEpoch, writeQuorum, voters));
+            return new Accepted(becomeMaster(newEpoch, writeQuorum, voters, closedAs));
         } catch (IllegalArgumentException e) {
             return new Refused("ERR " + e.getMessage());
         }
     }
 
     List<Effect> becomeMaster(long newEpoch, int writeQuorum, List<String> voters) {
+        return becomeMaster(newEpoch, writeQuorum, voters, Optional.empty());
+    }
+
+    private List<Effect> becomeMaster(
+            long newEpoch, int writeQuorum, List<String> voters, Optional<SourceStage> closedAs) {
         long rootEpoch = node.history.rootEpoch() == 0 ? newEpoch : node.history.rootEpoch();
-        Optional<SourceMark> source = node.history.marker().flatMap(last -> last.sourceAt(node.history.offset()));
+        long offset = node.history.offset();
+        Optional<SourceMark> source =
+                SourceMark.first(node.history.marker().flatMap(last -> last.sourceAt(offset)), closedAs, offset);
         var marker = new HistoryMarker(node.config.setId(), newEpoch, voters, writeQuorum, rootEpoch, source);
         // An uninterrupted master is still the only writer under its replication ID, so it keeps the ID and its links.
         boolean continuesOwnStream = node.isOrWasMaster();

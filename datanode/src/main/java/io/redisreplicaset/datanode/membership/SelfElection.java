@@ -4,6 +4,7 @@ import io.redisreplicaset.datanode.membership.Ballot.Stance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -31,6 +32,7 @@ public final class SelfElection {
     private final NodeState node;
     private final CoordinatorCommands commands;
     private final WriteStall stall;
+    private final MasterStall masterStall;
     private final long timeoutNanos;
     private Conditions conditions = new Conditions(false, false, 0, false, 0, 0);
     private long lastStepNanos = PeerTable.NEVER;
@@ -64,6 +66,7 @@ public final class SelfElection {
         this.node = node;
         this.commands = commands;
         this.stall = new WriteStall(node);
+        this.masterStall = new MasterStall(stall.limitNanos());
         this.timeoutNanos = node.config.detectionTimeoutNanos();
     }
 
@@ -75,6 +78,7 @@ public final class SelfElection {
         lastStepNanos = nowNanos;
         stall.observe(current.isDiskFailing(), wasDeaf, nowNanos);
         observeStream(nowNanos);
+        masterStall.observe(received, nowNanos);
         if (observeOperatorsElection() || wasDeaf || node.isMaster() || isServing(received)) {
             masterSeenNanos = nowNanos;
             supportedSinceNanos = NOT_YET;
@@ -162,11 +166,12 @@ public final class SelfElection {
     }
 
     /// In `Async`, an election would lose the acknowledged writes that this data node lacks. Under a permit there
-    /// are none before the master's marker is committed. In every mode, a master whose writes are still arriving is
-    /// only slow.
+    /// are none before the master's marker is committed. In every mode, a master is only slow while the writes that
+    /// it stalled on are still arriving. Later writes do not count, because one of them is often in transit.
     private boolean mustCatchUp(HeartbeatAnswer master, Ballot ballot) {
-        boolean isBehind = node.history.epoch() < ballot.historyEpoch() || node.history.offset() < master.offset();
         boolean mayHaveAsyncWrites = !node.config.holdsReplies() && master.committedEpoch() == master.epoch();
+        long needed = mayHaveAsyncWrites ? master.offset() : masterStall.offsetOf(master);
+        boolean isBehind = node.history.epoch() < ballot.historyEpoch() || node.history.offset() < needed;
         return isBehind && (mayHaveAsyncWrites || receivedNanos >= lastStepNanos - timeoutNanos);
     }
 
@@ -262,7 +267,13 @@ public final class SelfElection {
         }
         supportedSinceNanos = Math.min(supportedSinceNanos, nowNanos);
         long better = others.stream().filter(other -> other.outranks(self)).count();
-        return nowNanos - supportedSinceNanos >= (better + rounds) * timeoutNanos;
+        return nowNanos - supportedSinceNanos >= (better + rounds) * timeoutNanos + jitterNanos();
+    }
+
+    /// Two voters that see different peers can take the same turn, and would then split the votes in every round.
+    private long jitterNanos() {
+        long seed = 31L * node.nodeId().hashCode() + ownEpoch();
+        return rounds == 0 ? 0 : new SplittableRandom(seed).nextLong(timeoutNanos);
     }
 
     private static boolean hasMajority(Permit permit, Elector self, List<Elector> others, Predicate<Elector> supports) {

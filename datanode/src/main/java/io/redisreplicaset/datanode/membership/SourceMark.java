@@ -24,6 +24,19 @@ public record SourceMark(SourceStage stage, Optional<SourcePosition> position, l
         }
     }
 
+    /// Returns the mark with which a new master begins its epoch at `offset`.
+    ///
+    /// @param inherited the mark of the master's data
+    /// @param remembered the read-only stage that the set had before it lost its data, according to the operator.
+    ///     AWAITING permits a full sync, so it never replaces a completed import
+    static Optional<SourceMark> first(Optional<SourceMark> inherited, Optional<SourceStage> remembered, long offset) {
+        return remembered
+                .filter(stage -> inherited.isEmpty()
+                        || (stage == SourceStage.YIELDED && inherited.get().stage == SourceStage.CUT_OVER))
+                .map(stage -> new SourceMark(stage, Optional.empty(), offset))
+                .or(() -> inherited);
+    }
+
     String render() {
         String place = position.map(at -> at.id().hex() + " " + at.offset()).orElse(NONE + " " + NONE);
         return stage.word() + " " + place + " " + startOffset;

@@ -44,6 +44,29 @@ public final class SourceSide {
         return node.mastership.committedOffset();
     }
 
+    /// Says how many voters are missing, if too few answer this master's heartbeats to commit anything.
+    public Optional<String> quorumShortfall(long nowNanos) {
+        long replicas = node.peers.answersSince(nowNanos - node.config.detectionTimeoutNanos()).stream()
+                .filter(peer -> peer.role().equals(Role.REPLICA.word()) && peer.epoch() == node.epoch())
+                .map(HeartbeatAnswer::nodeId)
+                .filter(node.history.voters()::contains)
+                .distinct()
+                .count();
+        int needed = node.history.writeQuorum();
+        return replicas + 1 >= needed
+                ? Optional.empty()
+                : Optional.of("it needs " + needed + " data nodes and reaches " + (replicas + 1));
+    }
+
+    public String setId() {
+        return node.config.setId();
+    }
+
+    /// This data node's name without its ordinal.
+    public String setName() {
+        return node.config.name().replaceFirst("(?<=.)-[0-9]+$", "");
+    }
+
     /// The epoch in which this node is master; 0 if it is not the master.
     public long masterEpoch() {
         return node.isMaster() ? node.epoch() : 0;
@@ -116,22 +139,18 @@ public final class SourceSide {
         };
     }
 
-    /// Makes this replica set permanently read-only, so that another one that is importing its data can take over
-    /// the writes.
-    ///
-    /// @param isFollowed whether a replica from outside this replica set is connected; if not, the request is
-    ///     refused
-    public Outcome yieldWrites(boolean isFollowed) {
+    /// Returns an error unless this is the master of a set that could give up its writes, or has done so.
+    public Optional<Refused> refusalToYield() {
         if (!node.isMaster()) {
-            return notMaster();
+            return Optional.of(notMaster());
         }
-        if (stage().filter(SourceStage::needsSource).isPresent()) {
-            return new Refused("ERR This set follows a source itself");
-        }
-        if (!hasYielded() && !isFollowed) {
-            return new Refused("ERR No other set follows this one");
-        }
-        return new Accepted(hasYielded() ? List.of() : enter(SourceStage.YIELDED, Optional.empty()));
+        return stage().filter(SourceStage::needsSource).map(_ -> new Refused("ERR This set follows a source itself"));
+    }
+
+    /// Makes this replica set permanently read-only, so that another one that is importing its data can take over
+    /// the writes. Requires that there is no [#refusalToYield].
+    public List<Effect> yieldWrites() {
+        return hasYielded() ? List.of() : enter(SourceStage.YIELDED, Optional.empty());
     }
 
     /// Whether this is the master of a set that another one has taken over from, or is about to.
@@ -170,8 +189,12 @@ public final class SourceSide {
 
     /// Completes the import from an external Redis server, and starts accepting client writes.
     public List<Effect> cutOver() {
-        boolean isClosed = stage().flatMap(SourceStage::refusal).isPresent();
-        return isClosed ? enter(SourceStage.CUT_OVER, Optional.empty()) : List.of();
+        return isClosed() ? enter(SourceStage.CUT_OVER, Optional.empty()) : List.of();
+    }
+
+    /// Whether the stage makes this replica set read-only.
+    public boolean isClosed() {
+        return stage().flatMap(SourceStage::refusal).isPresent();
     }
 
     private List<Effect> enter(SourceStage stage, Optional<SourcePosition> position) {

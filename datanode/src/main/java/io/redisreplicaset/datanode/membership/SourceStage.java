@@ -21,6 +21,7 @@ public enum SourceStage {
     /// The master replicates from the external server, and forwards that stream unchanged to its own replicas.
     FOLLOWING("following"),
     /// A command replicated from the external server failed on this node, so the import needs a new full sync.
+    /// A relaying master also passes through this stage to add an entry of its own to the stream.
     TORN("torn"),
     CUT_OVER("cut-over"),
     /// This replica set is read-only, because its data was migrated to another one that now takes the writes.

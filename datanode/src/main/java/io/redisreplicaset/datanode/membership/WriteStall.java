@@ -37,6 +37,10 @@ final class WriteStall {
                 : committed == 0 && node.wasPromotedUnderPermit;
     }
 
+    long limitNanos() {
+        return limitNanos;
+    }
+
     boolean isStalled() {
         return isStalled;
     }

@@ -233,6 +233,7 @@ public final class NodeWiring {
             MigrateConnectionPool transfers, Optional<SentinelPort> sentinelPort, ProcessParts process) {
         List<EventLoopTask> parts = new ArrayList<>(List.of(
                 services.scheduler(), aof, services.snapshots(), firstSnapshot, loading, replication, transfers));
+        membership.ifPresent(_ -> parts.addFirst(replication.forkRecorder()));
         membership.ifPresent(present -> parts.addAll(List.of(present.member(), present.peers(), present.masterPort())));
         sentinelPort.ifPresent(parts::add);
         parts.addAll(process.peerTasks());

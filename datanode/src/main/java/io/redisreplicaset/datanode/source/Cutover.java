@@ -2,8 +2,10 @@ package io.redisreplicaset.datanode.source;
 
 import io.redisreplicaset.datanode.membership.LatencyAllowance;
 import io.redisreplicaset.datanode.membership.SourcePosition;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the last step of an import: moving writes from the external Redis server (the source) to this replica set. Each
@@ -21,8 +23,9 @@ import org.jspecify.annotations.Nullable;
 /// wait instead of fail while aborting is still possible.
 ///
 /// **The source's writes are never unblocked.** A new master may have replaced this node unnoticed, and may already
-/// accept writes. So FENCING only moves forward, and any later master can repeat it. If writes are already blocked at
-/// the start, the earlier stages are skipped, since aborting would leave neither side writable.
+/// accept writes. So FENCING begins only while both sides can commit, it only moves forward, and any later master can
+/// repeat it. If this import has already blocked the writes, the earlier stages are skipped, since aborting would leave
+/// neither side writable. If another one has, the cut-over fails in any stage: see [ImportIdentity].
 ///
 /// **Writes are blocked with `min-replicas-to-write`, not `REPLICAOF`.** The source keeps its data and stays a master,
 /// so it can still send its remaining writes if the link or this node fails midway.
@@ -30,6 +33,9 @@ public final class Cutover {
     static final long REHEARSAL_NANOS = 100_000_000;
     static final long HOLD_NANOS = 1_000_000_000;
     static final long RETRY_NANOS = 250_000_000;
+
+    /// How long either side may lack its quorum before the cut-over fails. A pod's start usually takes less.
+    static final long MAX_OBSTRUCTED_NANOS = 60_000_000_000L;
 
     /// At the end of an import from another replica set, that replica set must block its writes. It is polled this
     /// often until a quorum of its nodes has confirmed the block.
@@ -41,15 +47,8 @@ public final class Cutover {
     /// works only if its config file is writable.
     static final List<String> REWRITE = List.of("CONFIG", "REWRITE");
 
-    /// Makes the external Redis server being imported reject writes, by setting `min-replicas-to-write` impossibly
-    /// high. `min-replicas-max-lag` is set too, because 0 would disable that check.
-    static final List<List<String>> FENCE = List.of(
-            List.of("CONFIG", "SET", "min-replicas-max-lag", "10"),
-            List.of("CONFIG", "SET", SourceInfo.FENCE_SETTING, SourceInfo.FENCE_VALUE));
-
-    /// Blocks writes on the server being imported, if it belongs to another of our replica sets. CONFIG SET is not
-    /// enough there, because a failover would undo it.
-    static final List<List<String>> FENCE_OF_A_SET = List.of(List.of("REPLICASET", "YIELD"));
+    /// Sent with the fence, because a lag of 0 would disable `min-replicas-to-write`.
+    private static final List<String> ENABLE_FENCE = List.of("CONFIG", "SET", "min-replicas-max-lag", "10");
 
     /// The progress of CONFIG REWRITE on the external Redis server being imported, which keeps its writes blocked
     /// after a restart.
@@ -75,7 +74,9 @@ public final class Cutover {
     ///     replicating
     /// @param offset the same point, as this replica set's own replication offset
     /// @param committedOffset this replica set's own offset that a write quorum has reached
-    public record Progress(Optional<SourcePosition> position, long offset, long committedOffset) {}
+    /// @param obstacle why this replica set could commit nothing more
+    public record Progress(
+            Optional<SourcePosition> position, long offset, long committedOffset, Optional<String> obstacle) {}
 
     public sealed interface Step {
         record Wait() implements Step {}
@@ -92,16 +93,19 @@ public final class Cutover {
     private final long rehearsalNanos;
     private final long holdNanos;
     private final boolean fences;
+    private final Supplier<ImportIdentity> identity;
     private Stage stage = Stage.WAITING;
     private String note = "the link to the source is not up";
     private boolean isAsking;
-    private boolean isOfSet;
+    private boolean mayReadFence;
     private boolean mayBeFenced;
     private boolean wasFoundClosed;
     private boolean mayBePaused;
     private SourceInfo.Scripts scripts = SourceInfo.Scripts.OBEY_FENCE;
     private Rewrite rewrite = Rewrite.NOT_YET;
     private Optional<String> rewriteRefusal = Optional.empty();
+    private Optional<Long> overwrittenFence = Optional.empty();
+    private Optional<Long> obstructedSinceNanos = Optional.empty();
     private long notBeforeNanos;
     private long heldSinceNanos;
     private Optional<SourceInfo> lastInfo = Optional.empty();
@@ -112,11 +116,13 @@ public final class Cutover {
 
     /// @param fences whether to block writes on the external Redis server being imported; false if the user
     ///     guarantees that they have already stopped
-    public Cutover(boolean fences, LatencyAllowance latency, long nowNanos) {
+    /// @param identity final only once the first full sync is loaded, which may be after the cut-over is requested
+    public Cutover(boolean fences, Supplier<ImportIdentity> identity, LatencyAllowance latency, long nowNanos) {
         // Both wait for a commit. The hold also covers a round trip to the source.
         this.rehearsalNanos = latency.extendNanos(REHEARSAL_NANOS, 1);
         this.holdNanos = latency.extendNanos(HOLD_NANOS, 2);
         this.fences = fences;
+        this.identity = identity;
         this.notBeforeNanos = nowNanos;
     }
 
@@ -161,6 +167,9 @@ public final class Cutover {
         if (stage == Stage.HOLDING && nowNanos - heldSinceNanos > holdNanos) {
             fail("the set did not catch up within " + holdNanos / 1_000_000 + " ms of pausing the source's writes");
         }
+        if (fences && target != null && stage != Stage.FENCING) {
+            requireQuorums(held, nowNanos);
+        }
         SourcePosition wanted = target;
         if (wanted != null && isReached(wanted, held)) {
             target = null;
@@ -176,6 +185,28 @@ public final class Cutover {
         }
         boolean isDue = target == null && !isAsking && canAsk && nowNanos - notBeforeNanos >= 0;
         return isDue ? ask(held) : new Step.Wait();
+    }
+
+    /// Holds the cut-over back while either side could not commit its part. An idle set has committed everything even
+    /// without its replicas, so catching up does not prove that.
+    private void requireQuorums(Progress held, long nowNanos) {
+        Optional<String> obstacle = lastInfo.flatMap(SourceInfo::yieldObstacle)
+                .map(why -> "the source could not commit its yield, because " + why + ". Restore its data nodes, or"
+                        + " stop its writers and cut over unfenced")
+                .or(() -> held.obstacle()
+                        .map(why -> "the set could not commit the cut-over, because " + why + ". Restore its data"
+                                + " nodes"));
+        long sinceNanos = obstructedSinceNanos.orElse(nowNanos);
+        obstructedSinceNanos = obstacle.map(_ -> sinceNanos);
+        if (obstacle.isEmpty()) {
+            return;
+        }
+        if (stage == Stage.HOLDING || nowNanos - sinceNanos >= MAX_OBSTRUCTED_NANOS) {
+            fail(obstacle.get());
+        } else {
+            note = obstacle.get();
+            askAgain(nowNanos + RETRY_NANOS);
+        }
     }
 
     private boolean isReached(SourcePosition wanted, Progress held) {
@@ -236,7 +267,18 @@ public final class Cutover {
     }
 
     private List<List<String>> fence() {
-        return isOfSet ? FENCE_OF_A_SET : FENCE;
+        SourceInfo source = lastInfo.orElseThrow();
+        if (source.isSet()) {
+            return List.of(identity.get().yieldCommand(source));
+        }
+        // Redis has no compare-and-set. It runs one pipeline without a break, so CONFIG GET shows what is overwritten.
+        List<String> close = setFence(identity.get().fenceValue());
+        return mayReadFence ? List.of(SourceInfo.GET_FENCE, ENABLE_FENCE, close) : List.of(ENABLE_FENCE, close);
+    }
+
+    /// Makes a Redis server reject writes, by demanding impossibly many replicas.
+    private static List<String> setFence(long value) {
+        return List.of("CONFIG", "SET", SourceInfo.FENCE_SETTING, Long.toString(value));
     }
 
     /// Handles a reply from the external Redis server being imported. It is safe to pass replies that this object
@@ -251,7 +293,13 @@ public final class Cutover {
             return;
         }
         boolean isFencing = stage == Stage.FENCING;
-        isOfSet = info.isSet();
+        if (isClosedByAnother(refusal, info)) {
+            overwrittenFence = Optional.of(
+                            info.closure() instanceof Closure.Fenced(long value) ? value : Closure.UNNAMED_FENCE)
+                    .filter(_ -> isFencing && !info.isSet());
+            fail(identity.get().refusal(info));
+            return;
+        }
         if (rewrite == Rewrite.DUE) {
             rewrite = Rewrite.ANSWERED;
             rewriteRefusal = refusal;
@@ -260,7 +308,8 @@ public final class Cutover {
             return;
         }
         boolean isSurvey = fences && stage == Stage.WAITING;
-        mayBeFenced |= isFencing || (isSurvey && info.isClosed());
+        mayBeFenced |= isFencing || (isSurvey && info.closure().isClosed());
+        mayReadFence |= isSurvey && refusal.isEmpty();
         scripts = isSurvey ? info.scripts() : scripts;
         if (!info.isMaster()) {
             retryOrFail("the source is a replica, and writes would continue on its master", nowNanos);
@@ -274,16 +323,27 @@ public final class Cutover {
             wasFoundClosed = true;
             heldSinceNanos = nowNanos;
             beginFencing();
-        } else if (isFencing && isOfSet && !info.hasYielded()) {
-            note = "waiting for a quorum of the source's nodes to confirm that writes are blocked";
+        } else if (isFencing && info.isSet() && !info.hasYielded()) {
+            note = "waiting for a quorum of the source's nodes to confirm that writes are blocked"
+                    + info.yieldObstacle()
+                            .map(why -> ", but " + why + ". Restore its data nodes, or force the cut-over")
+                            .orElse("");
             askAgain(nowNanos + (nowNanos - heldSinceNanos > holdNanos ? RETRY_NANOS : POLL_NANOS));
-        } else if (isFencing && !isOfSet && rewrite == Rewrite.NOT_YET) {
+        } else if (isFencing && !info.isSet() && rewrite == Rewrite.NOT_YET) {
             rewrite = Rewrite.DUE;
         } else {
             target = info.end();
             targetSinceNanos = nowNanos;
             offsetAtTarget = Long.MAX_VALUE;
         }
+    }
+
+    /// A set of an older release names no successor, so its yield counts as ours unless it refuses our YIELD.
+    private boolean isClosedByAnother(Optional<String> refusal, SourceInfo info) {
+        if (stage == Stage.FENCING && info.isSet() && info.closure() instanceof Closure.Unnamed) {
+            return refusal.filter(error -> error.startsWith("YIELDED ")).isPresent();
+        }
+        return identity.get().isForeign(info.closure());
     }
 
     /// Handles a lost connection to the external Redis server being imported. Unanswered commands may or may not
@@ -324,10 +384,15 @@ public final class Cutover {
         target = null;
     }
 
-    /// Returns CLIENT UNPAUSE if the external Redis server being imported may still be paused. The command is
-    /// returned only once.
+    /// Returns the commands that undo this attempt's side effects on the source: its pause, and its overwriting of
+    /// another set's fence. Each command is returned only once.
     public List<List<String>> cleanupCommands() {
-        List<List<String>> words = mayBePaused ? List.of(UNPAUSE) : List.of();
+        List<List<String>> words = new ArrayList<>();
+        overwrittenFence.ifPresent(value -> words.add(setFence(value)));
+        if (mayBePaused) {
+            words.add(UNPAUSE);
+        }
+        overwrittenFence = Optional.empty();
         mayBePaused = false;
         return words;
     }

@@ -19,12 +19,14 @@ public final class FullSyncPolicy {
     /// @param info the server's latest INFO; the server may have restarted or been replaced since
     public static boolean allows(
             Optional<SourcePosition> held, boolean holdsData, SourcePosition offered, Optional<SourceInfo> info) {
-        if (held.isEmpty() || !holdsData || offered.includes(held.get())) {
+        if (held.isEmpty() || !holdsData) {
             return true;
         }
+        if (offered.id().equals(held.get().id())) {
+            return offered.includes(held.get());
+        }
         return info.filter(reported -> reported.end().id().equals(offered.id()))
-                .flatMap(SourceInfo::fork)
-                .filter(fork -> fork.includes(held.get()))
+                .filter(reported -> reported.includesEarlier(held.get()))
                 .isPresent();
     }
 }

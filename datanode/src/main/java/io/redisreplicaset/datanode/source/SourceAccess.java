@@ -14,7 +14,22 @@ import java.util.function.UnaryOperator;
 /// @param token identifies this version of the values, so that the operator can check whether the node is up to date
 /// @param user empty for the default user
 /// @param password empty for none
-public record SourceAccess(String token, String host, int port, String user, String password, Optional<Tls> tls) {
+/// @param selfId the [Successor] id that all shards of a sharded set share
+/// @param selfName what the source calls this set in messages
+public record SourceAccess(
+        String token,
+        String host,
+        int port,
+        String user,
+        String password,
+        Optional<Tls> tls,
+        Optional<String> selfId,
+        Optional<String> selfName) {
+    /// Creates the settings of a client that is no set.
+    public SourceAccess(String token, String host, int port, String user, String password, Optional<Tls> tls) {
+        this(token, host, port, user, password, tls, Optional.empty(), Optional.empty());
+    }
+
     /// The TLS settings for connecting to the external Redis server being imported.
     ///
     /// @param serverName the name that the server's certificate must match
@@ -54,7 +69,9 @@ public record SourceAccess(String token, String host, int port, String user, Str
                 Integer.parseInt(port),
                 field.apply("user"),
                 field.apply("password"),
-                tls);
+                tls,
+                Optional.ofNullable(values.get("self-id")).map(Successor::requireId),
+                Optional.ofNullable(values.get("self-name")).map(Successor::requireName));
     }
 
     /// The AUTH command for the external Redis server being imported; empty if there is no password.
@@ -63,8 +80,12 @@ public record SourceAccess(String token, String host, int port, String user, Str
                 .filter(_ -> !password.isEmpty());
     }
 
+    public String address() {
+        return host + ":" + port;
+    }
+
     @Override
     public String toString() {
-        return host + ":" + port;
+        return address();
     }
 }

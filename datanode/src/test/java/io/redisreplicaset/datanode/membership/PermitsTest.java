@@ -185,6 +185,7 @@ final class PermitsTest {
         works through a backlog    | quorum     | 9000 | true    | false    | CONTENT
         receives one large value   | quorum     | 9000 | false   | true     | CONTENT
         keeps up with every write  | quorum     | 0    | true    | false    | WILLING
+        lacks only the last write  | quorum     | 1    | true    | false    | WILLING
         """)
     void a_voter_that_is_behind_keeps_a_stalled_master_in_async_or_while_writes_arrive(
             String name, String durability, long lag, boolean applies, boolean receives, Ballot.Stance stance) {
@@ -208,6 +209,26 @@ final class PermitsTest {
         assertThat(at.node.heartbeatAnswer(at.now).ballot().orElseThrow().stance())
                 .as(name)
                 .isEqualTo(stance);
+    }
+
+    @Test
+    void a_voter_that_missed_the_end_of_a_stall_waits_for_the_writes_of_the_next_one() {
+        at = NodeUnderTest.quorum().withTwoPeers().asMasterOf(1);
+        at.accept(at.node.permits().grant(SET, 1, 101, "quorum"));
+        at.execute(at.node.resign(at.now));
+        peerOffset = at.offset;
+        hear("cache-1", ONE, "master", 1, 0, "STALLED 1 100 -");
+
+        at.pass(11 * SECOND);
+        peerOffset += 9000;
+        for (int seconds = 0; seconds <= 20; seconds++) {
+            at.pass(SECOND);
+            at.write();
+            hear("cache-1", ONE, "master", 1, 0, "STALLED 1 100 -");
+        }
+
+        assertThat(at.node.heartbeatAnswer(at.now).ballot().orElseThrow().stance())
+                .isEqualTo(Ballot.Stance.CONTENT);
     }
 
     @ParameterizedTest

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +46,7 @@ final class SourceSideTest {
         assertThat(master.node.writeVerdict(master.now)).isInstanceOf(WriteVerdict.Refuse.class);
         assertThat(master.node.masterRoute(master.now)).isEqualTo(new MasterRoute.Here());
         assertThat(error(side.end())).contains("only a cut-over");
-        assertThat(error(side.yieldWrites(true))).contains("follows a source itself");
+        assertThat(error(side.refusalToYield().orElseThrow())).contains("follows a source itself");
     }
 
     @Test
@@ -72,9 +71,8 @@ final class SourceSideTest {
     void replicaset_yield_commits_on_a_quorum_ack_without_delaying_replies_to_earlier_writes() {
         master.write();
         long written = master.offset;
-        assertThat(error(side.yieldWrites(false))).contains("No other set follows");
-        master.accept(side.yieldWrites(true));
-        assertThat(side.yieldWrites(false)).isEqualTo(new Outcome.Accepted(List.of()));
+        master.execute(side.yieldWrites());
+        assertThat(side.yieldWrites()).isEmpty();
 
         master.execute(master.node.acked(ONE, 1, written));
         assertThat(master.node.repliesReleasedUpToOffset()).isEqualTo(written);

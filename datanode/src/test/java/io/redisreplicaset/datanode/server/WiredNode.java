@@ -138,6 +138,7 @@ public final class WiredNode {
         snapshots.beforeBlockingSave(replication::beforeBlockingSave);
         made.add(new RealParts(replication, snapshots, member));
         List<EventLoopTask> all = new ArrayList<>(List.of(scheduler, snapshots, replication));
+        member.ifPresent(_ -> all.addFirst(replication.forkRecorder()));
         member.ifPresent(all::add);
         DataGate gate = member.isPresent() ? member.get() : DataGate.OPEN;
         return new EnginePorts(

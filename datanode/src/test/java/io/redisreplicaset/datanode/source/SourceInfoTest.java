@@ -30,12 +30,22 @@ final class SourceInfoTest {
     @ParameterizedTest
     @CsvSource({
         "min-replicas-to-write:1000000, true",
+        "min-replicas-to-write:2001000000, true",
         "min-replicas-to-write:1, false",
         "source_stage:yielded, true",
         "source_stage:cut-over, false"
     })
     void a_source_counts_as_closed_to_writes_only_if_info_shows_the_write_block_set_by_a_cutover(
             String line, boolean isClosed) {
-        assertThat(infoWith(line).isClosed()).isEqualTo(isClosed);
+        assertThat(infoWith(line).closure().isClosed()).isEqualTo(isClosed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, false", "2, 1, true", "2, 2, false", "3, 2, true"})
+    void a_set_of_an_older_release_is_judged_by_its_connected_replicas(int quorum, int replicas, boolean isObstructed) {
+        SourceInfo info = infoWith("set_id:east", "write_quorum:" + quorum, "connected_slaves:" + replicas);
+
+        assertThat(info.yieldObstacle().isPresent()).isEqualTo(isObstructed);
+        assertThat(info.namesSuccessors()).isFalse();
     }
 }

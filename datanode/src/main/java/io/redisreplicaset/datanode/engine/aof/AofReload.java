@@ -69,7 +69,8 @@ final class AofReload implements BlockReason.DeferredReply {
         if (!file.writer.flush()) {
             throw new IOException("pending writes could not be flushed to disk");
         }
-        return new AofReplay(env, stats, dataset, aofBuffer, memoryLimits, file, AofReplay.listParts(file));
+        return new AofReplay(
+                env, stats, dataset, aofBuffer, memoryLimits, file, AofReplay.listParts(file), new MemoryPeak());
     }
 
     long nanosUntilNextRun(long nowNanos) {

@@ -43,6 +43,7 @@ final class AofReplay {
     private final Dataset dataset;
     private final AofBuffer aofBuffer;
     private final MemoryLimits memoryLimits;
+    private final MemoryPeak peak;
     private List<AofPart> parts;
     private int index;
     private long bytesBefore;
@@ -58,7 +59,8 @@ final class AofReplay {
             AofBuffer aofBuffer,
             MemoryLimits memoryLimits,
             AppendOnlyFile file,
-            List<AofPart> parts) {
+            List<AofPart> parts,
+            MemoryPeak peak) {
         this.file = file;
         this.env = env;
         this.stats = stats;
@@ -66,6 +68,8 @@ final class AofReplay {
         this.aofBuffer = aofBuffer;
         this.memoryLimits = memoryLimits;
         this.parts = parts;
+        this.peak = peak;
+        peak.begin();
         dataset.state().beginLoading();
         aofBuffer.replaying(true);
         dropData();
@@ -93,12 +97,16 @@ final class AofReplay {
     /// @return whether the load is complete
     boolean runSlice() throws IOException, Failure {
         if (index == parts.size()) {
+            if (peak.hasDiscarded()) {
+                peak.finish();
+                throw new Failure(memoryLimits.use().loadBudget().refusal(peak.bytes()), true);
+            }
             stats.dirty = 0;
             return true;
         }
         AofPart part = parts.get(index);
         PartReplay replay = present == null
-                ? new PartReplay(env, dataset, memoryLimits.use(), memoryLimits.reservations(), file.ports, part)
+                ? new PartReplay(env, dataset, memoryLimits.use(), memoryLimits.reservations(), file.ports, part, peak)
                 : present;
         present = replay;
         CommandReader read;
@@ -120,6 +128,8 @@ final class AofReplay {
             closePart();
             index++;
             bytesBefore += part.bytes();
+        }
+        if (read != null && !peak.hasDiscarded()) {
             hasSkippedCommands |= replay.hasSkippedCommands();
             Optional<String> gap = continuity.add(part, replay.preambleCommitRecord(), read);
             if (gap.isPresent()) {
@@ -175,6 +185,7 @@ final class AofReplay {
         index = 0;
         bytesBefore = 0;
         continuity = new AofContinuity();
+        peak.begin();
         dropData();
     }
 

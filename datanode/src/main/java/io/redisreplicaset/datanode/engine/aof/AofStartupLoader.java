@@ -17,6 +17,7 @@ import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.persistence.aof.AofCommitRecord;
 import io.redisreplicaset.datanode.persistence.disk.AofDirectory;
 import io.redisreplicaset.datanode.persistence.disk.AofPart;
+import io.redisreplicaset.datanode.persistence.disk.DisplacedFiles;
 import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.io.IOException;
@@ -55,6 +56,7 @@ public final class AofStartupLoader implements EventLoopTask {
     private boolean isKnownComplete;
     private long beganNanos;
     private final LoadBackoff backoff = new LoadBackoff();
+    private final MemoryPeak peak = new MemoryPeak();
     private @Nullable AofReplay replay;
 
     /// The step to run in each event-loop iteration; null if there is none.
@@ -97,6 +99,9 @@ public final class AofStartupLoader implements EventLoopTask {
             // Blocking I/O is safe here: the disk thread has no work yet, and no client is served.
             AofDirectory directory = file.writer.directory();
             List<AofPart> parts = isOn() || file.ports.isMember() ? directory.findParts() : List.of();
+            if (parts.isEmpty() && file.ports.isMember()) {
+                directory.displaceUnlistedParts().ifPresent(this::warnOfUnlistedParts);
+            }
             if (parts.isEmpty() && !isOn()) {
                 snapshot.begin(dropsExpired, loadListener);
                 return;
@@ -112,6 +117,11 @@ public final class AofStartupLoader implements EventLoopTask {
                 load(parts);
             }
         });
+    }
+
+    private void warnOfUnlistedParts(DisplacedFiles.Copy copy) {
+        env.log()
+                .warning("The append-only files have no manifest, so they are not loaded. Kept them in " + copy.name());
     }
 
     private boolean isOn() {
@@ -136,7 +146,7 @@ public final class AofStartupLoader implements EventLoopTask {
     // ---- Loading the data set from the AOF
 
     private void load(List<AofPart> parts) {
-        AofReplay begun = new AofReplay(env, stats, dataset, aofBuffer, memoryLimits, file, parts);
+        AofReplay begun = new AofReplay(env, stats, dataset, aofBuffer, memoryLimits, file, parts, peak);
         replay = begun;
         step = () -> {
             try {
@@ -180,6 +190,7 @@ public final class AofStartupLoader implements EventLoopTask {
     }
 
     private void loaded(Optional<AofCommitRecord> lastCommit) throws IOException {
+        dataset.loadProgress().unblock();
         double seconds = (env.clock().nanos() - beganNanos) / 1e9;
         env.log().notice(String.format(Locale.ROOT, "DB loaded from append only file: %.3f seconds", seconds));
         boolean claimsComplete =

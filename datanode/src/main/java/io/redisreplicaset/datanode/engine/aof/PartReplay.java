@@ -14,7 +14,6 @@ import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.heap.HeapSize;
-import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.persistence.aof.AofCommitRecord;
 import io.redisreplicaset.datanode.persistence.aof.AofFormatException;
 import io.redisreplicaset.datanode.persistence.aof.CommandReader;
@@ -42,12 +41,16 @@ final class PartReplay {
     private final Client client;
     private final RespWriter discarded = RespWriter.discarding();
     private final LoadMemoryBudget loadBudget;
+    private final MemoryPeak peak;
     private final boolean stopsAtFailure;
 
     private @Nullable SnapshotLoad snapshot;
     private RdbMetadata metadata = RdbMetadata.NONE;
     private CommandReader reader;
     private long failures;
+
+    /// Whether the RDB preamble did not fit, so that the start of the commands is unknown.
+    private boolean isAbandoned;
 
     // The last block passed to the RDB loader. It may also contain the first commands.
     private byte[] lastBlock = {};
@@ -59,7 +62,8 @@ final class PartReplay {
             MemoryUse memoryUse,
             Reservations reservations,
             AppendOnlyFile.Ports ports,
-            AofPart part)
+            AofPart part,
+            MemoryPeak peak)
             throws IOException {
         this.env = env;
         this.dataset = dataset;
@@ -71,6 +75,8 @@ final class PartReplay {
                 .orElseThrow(() -> new IOException(part.name() + " no longer exists"));
         this.client = new Client(0, new NullConnection("aof"), env.clock().unixMillis());
         this.loadBudget = memoryUse.loadBudget();
+        this.peak = peak;
+        dataset.loadProgress().limitedTo(loadBudget.hardLimitBytes());
         this.stopsAtFailure = ports.isMember()
                 || env.settings().get(Directives.PROPAGATION_ERROR_BEHAVIOR).equals("panic");
         this.reader = readerFrom(0);
@@ -118,7 +124,7 @@ final class PartReplay {
                 loadSnapshot(snapshot);
                 return null;
             }
-            return runBlocks() ? reader : null;
+            return isAbandoned || runBlocks() ? reader : null;
         } catch (AofFormatException damaged) {
             throw new Failure(
                     "Bad file format reading the append only file " + part.name() + " " + damaged.getMessage(), false);
@@ -131,9 +137,14 @@ final class PartReplay {
         dataset.state().beginLoading();
         switch (state) {
             case LOADING -> {}
-            case FAILED ->
-                throw new Failure(
-                        "Can't load the snapshot in " + part.name() + ": " + load.failure(), load.lacksMemory());
+            case FAILED -> {
+                if (!load.lacksMemory()) {
+                    throw new Failure("Can't load the snapshot in " + part.name() + ": " + load.failure(), false);
+                }
+                snapshot = null;
+                isAbandoned = true;
+                discardData(load.neededBytes());
+            }
             case LOADED -> {
                 snapshot = null;
                 metadata = load.metadata();
@@ -168,30 +179,68 @@ final class PartReplay {
         applier.beginBurst();
         for (Request request = reader.next(); request != null; request = reader.next()) {
             discarded.clear();
+            boolean isFlush = request.is(0, "flushall");
+            if (isFlush) {
+                peak.used(usedBytes());
+                peak.flushed();
+            }
             UnappliedCommand failed = applier.apply(client, request, discarded);
+            if (isFlush && peak.hasDiscarded()) {
+                freeDroppedData();
+            }
             // Ignore a failed SCRIPT command. Redis before 7.0 wrote those to the AOF, but replay does not need them,
             // because each script call was logged with its full source.
             if (failed != null
                     && (request.isTruncated()
                             || (!failed.isMessage() && !failed.name().startsWith("script|")))) {
-                handleFailure(failed, reader.offset() - request.wireLength());
+                handleFailure(failed, request);
             }
         }
         requireMemory();
     }
 
     private void requireMemory() throws Failure {
-        Keyspace keyspace = dataset.keyspace();
-        if (!keyspace.freeDownTo(loadBudget.hardLimitBytes())) {
-            throw new Failure(loadBudget.refusal(keyspace.memory().usedBytes()), true);
+        if (dataset.keyspace().freeDownTo(loadBudget.hardLimitBytes())) {
+            peak.used(usedBytes());
+        } else {
+            discardData(usedBytes());
         }
+    }
+
+    /// Makes space, so that the rest of the replay can measure the [MemoryPeak].
+    ///
+    /// @param bytes the memory that the data so far needs
+    private void discardData(long bytes) throws Failure {
+        if (peak.isKnown()) {
+            throw new Failure(loadBudget.refusal(peak.bytes()), true);
+        }
+        peak.discarded(bytes);
+        dataset.dropData();
+        freeDroppedData();
+    }
+
+    private void freeDroppedData() {
+        dataset.keyspace().endCommand();
+        boolean _ = dataset.keyspace().freeDownTo(0);
+    }
+
+    private long usedBytes() {
+        return dataset.keyspace().memory().usedBytes();
     }
 
     /// Handles a command that failed during AOF replay. It is normally skipped, as in Redis, because it may depend
     /// on writes that a script kept out of the AOF.
     ///
     /// @throws Failure this node cannot execute the command, or is not allowed to skip commands
-    private void handleFailure(UnappliedCommand failed, long offset) throws Failure {
+    private void handleFailure(UnappliedCommand failed, Request request) throws Failure {
+        if (failed.lackedMemory() && !request.isTruncated()) {
+            discardData(usedBytes() + request.wireLength());
+        }
+        // A command may need a key that was discarded.
+        if (peak.hasDiscarded()) {
+            return;
+        }
+        long offset = reader.offset() - request.wireLength();
         String what =
                 " command '" + failed.name() + "' reading the append only file " + part.name() + " at offset " + offset;
         if (failed.error().startsWith("ERR unknown command")) {

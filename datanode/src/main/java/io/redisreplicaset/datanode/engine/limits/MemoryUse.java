@@ -152,6 +152,11 @@ public final class MemoryUse {
         return EvictionPolicy.of(settings.get(Directives.MAX_MEMORY_POLICY)) != EvictionPolicy.NOEVICTION;
     }
 
+    /// Whether memory use is over the limit, and eviction has not yet failed to lower it.
+    public boolean awaitsEviction() {
+        return evictsKeys() && isOverLimit() && !isFull;
+    }
+
     /// The container's memory limit; 0 without one.
     public long containerLimitBytes() {
         return budget.isContainer() ? budget.limitBytes() : 0;

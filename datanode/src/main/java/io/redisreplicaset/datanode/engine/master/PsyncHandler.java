@@ -64,6 +64,10 @@ public final class PsyncHandler {
             resumeArchiver(in, peer, bySync);
             return;
         }
+        if (peer.isStandby() && !isIdCommitted()) {
+            roster.awaitCommitOfStream();
+            throw new ErrorReply("NOMASTERLINK A quorum has not confirmed the set's new master yet");
+        }
         // Skip the check for hash field TTL support if the client uses SYNC or wants only an RDB. Such tools just print
         // or save the data.
         peer.supportsFieldTtls |= bySync || peer.wantsSnapshotOnly;
@@ -81,6 +85,12 @@ public final class PsyncHandler {
             case PsyncVerdict.Resume(long from) -> resume(peer, from);
             case PsyncVerdict.FullSync(PsyncVerdict.Reason why) -> beginFullSync(in, peer, bySync, why);
         }
+    }
+
+    /// Whether a quorum has a byte of the current replication id. A standby must not adopt the id before that, because
+    /// the next master may never have heard of it.
+    private boolean isIdCommitted() {
+        return membership.announceableOffset() >= Math.max(1, lineage.history().secondOffset());
     }
 
     private PsyncVerdict judge(Invocation in, ReplicaPeer peer) {

@@ -87,9 +87,11 @@ public final class ReplconfHandler {
         }
         for (int i = 1; i < in.count(); i += 2) {
             switch (Option.at(in, i)) {
-                case LISTENING_PORT ->
+                case LISTENING_PORT -> {
                     peer.listeningPort =
                             (int) in.longArgument(i + 1, 0, 65535, "ERR value is not an integer or out of range");
+                    peer.hasAnnouncedNoPort = peer.listeningPort == 0;
+                }
                 case IP_ADDRESS -> peer.announcedAddress = address(in, i + 1);
                 case CAPA -> capability(in, i + 1, peer);
                 case RDB_ONLY ->
@@ -150,7 +152,10 @@ public final class ReplconfHandler {
             peer.supportsEof = true;
         } else if (in.is(index, "psync2")) {
             peer.supportsPsync2 = true;
-        } else if (in.is(index, HandshakeParameters.FIELD_TTL_CAPABILITY) || in.is(index, REDIS_8)) {
+        } else if (in.is(index, HandshakeParameters.FIELD_TTL_CAPABILITY)) {
+            peer.supportsFieldTtls = true;
+            peer.isDataNode = true;
+        } else if (in.is(index, REDIS_8)) {
             peer.supportsFieldTtls = true;
         } else if (in.is(index, CommitNotice.CAPABILITY)
                 && isFromANode(in)

@@ -32,6 +32,8 @@ public final class ReplicaPeer implements FlowControl.Replica {
     String announcedAddress = "";
     boolean supportsEof;
     boolean supportsPsync2;
+    boolean hasAnnouncedNoPort;
+    boolean isDataNode;
     /// Whether the replica is known to support hash field TTLs. Redis 7.4 does, but cannot be told apart from 7.0.
     boolean supportsFieldTtls;
 
@@ -237,6 +239,18 @@ public final class ReplicaPeer implements FlowControl.Replica {
     void becomeArchiver(@Nullable ArchiveFeed feed) {
         isArchiver = true;
         archive = feed;
+    }
+
+    /// Whether this is the master of a set that follows this one. In every release, it is the only replica that both
+    /// announces port 0 and has this server's own capability for hash field TTLs.
+    boolean isStandby() {
+        return hasAnnouncedNoPort && isDataNode && hello == null;
+    }
+
+    /// The last offset that this replica may receive, in the stream or in a snapshot. A standby gets no write that a
+    /// quorum lacks: a failover may undo it, and the standby could then follow the new master only with approval.
+    long limit(long streamOffset, long commitOffset) {
+        return isStandby() ? Math.min(streamOffset, commitOffset) : streamOffset;
     }
 
     /// Whether the connection has taken none of the pending RDB for `timeoutNanos`.

@@ -118,6 +118,16 @@ public final class ReplicaRegistry {
         return replicas;
     }
 
+    /// Runs in every event-loop iteration, so it allocates nothing.
+    boolean hasStandby() {
+        for (int i = 0; i < replicas.size(); i++) {
+            if (replicas.get(i).isStandby()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /// Turns the client's connection into a replica connection.
     void attach(ReplicaPeer peer) {
         peer.client().kind(Client.Kind.REPLICA);
@@ -182,6 +192,9 @@ public final class ReplicaRegistry {
     /// @param commitOffset sent to the replicas that support commit notices
     public void pump(long commitOffset, Occasion occasion, long nowNanos) {
         trackFieldTtls();
+        if (hasStandby()) {
+            awaitCommitOfStream();
+        }
         sender.pump(commitOffset, occasion, nowNanos);
     }
 
@@ -251,6 +264,11 @@ public final class ReplicaRegistry {
             peer.commits.await(offset);
             awaitedOffset = Math.max(awaitedOffset, offset);
         }
+    }
+
+    /// Asks for the commit notices that a replica needs in order to serve a standby.
+    void awaitCommitOfStream() {
+        awaitedOffset = Math.max(awaitedOffset, writePath.stream().offset());
     }
 
     /// The highest offset for which a replica has asked to be notified once a quorum has it. If this node is itself

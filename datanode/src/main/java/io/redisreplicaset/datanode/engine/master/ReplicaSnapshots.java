@@ -77,9 +77,11 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
     }
 
     /// Advances all RDB transfers, and starts a snapshot if one is due.
-    public void serve(long nowNanos) {
+    ///
+    /// @param commitOffset a standby's transfer waits until this has reached the snapshot's offset
+    public void serve(long commitOffset, long nowNanos) {
         if (!groups.isEmpty()) {
-            advanceTransfers();
+            advanceTransfers(commitOffset);
             waiting(false).forEach(this::joinLate);
         }
         waiting(true).forEach(this::sendKeyless);
@@ -90,6 +92,9 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
         if (waiting.stream().anyMatch(replica -> replica.hello != null)) {
             snapshotScheduler.preempt("a replica needs a full sync");
         }
+        if (!SnapshotSharing.mayJoin(groups.size()) && !waiting.stream().allMatch(ReplicaPeer::isStandby)) {
+            dropStandbysThatAwaitCommit(commitOffset);
+        }
         if (!SnapshotSharing.mayJoin(groups.size())) {
             dropStalledBackup(nowNanos);
         }
@@ -99,6 +104,27 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
         if (snapshotScheduler.mayBegin(nowNanos) && SnapshotSharing.isDue(times, groups.size(), policy(), nowNanos)) {
             begin();
         }
+    }
+
+    /// Frees the snapshots that standbys cannot receive yet. Their wait has no timeout, and the commit may depend on
+    /// the full sync of a member.
+    private void dropStandbysThatAwaitCommit(long commitOffset) {
+        for (ReplicaGroup group : List.copyOf(groups)) {
+            for (FullSyncTransfer fullSync : group.transfers()) {
+                ReplicaPeer replica = fullSync.replica();
+                if (awaitsCommit(replica, group, commitOffset)) {
+                    env.log()
+                            .warning("Disconnecting standby " + replica.name()
+                                    + ": its snapshot is not committed, and another full sync is waiting");
+                    roster.drop(replica);
+                }
+            }
+        }
+    }
+
+    private static boolean awaitsCommit(ReplicaPeer replica, ReplicaGroup group, long commitOffset) {
+        long offset = group.nextOffset() - 1;
+        return replica.limit(offset, commitOffset) < offset;
     }
 
     /// Applies `repl-timeout` to one backup if backups hold every snapshot in transfer. A hung store or a
@@ -283,14 +309,14 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
 
     // ---- Sending the RDB to replicas
 
-    private void advanceTransfers() {
+    private void advanceTransfers(long commitOffset) {
         for (ReplicaGroup group : List.copyOf(groups)) {
             for (FullSyncTransfer fullSync : group.transfers()) {
                 String failure = fullSync.failure();
                 if (failure != null) {
                     env.log().warning("Full sync aborted: " + failure);
                     roster.drop(fullSync.replica());
-                } else if (fullSync.sendAvailable()) {
+                } else if (!awaitsCommit(fullSync.replica(), group, commitOffset) && fullSync.sendAvailable()) {
                     end(group, fullSync, true);
                     sent(fullSync.replica());
                 }

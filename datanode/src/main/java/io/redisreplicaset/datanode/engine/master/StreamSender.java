@@ -57,7 +57,7 @@ final class StreamSender {
             BacklogReader reader = peer.reader();
             peer.isDeferred = false;
             if (reader != null && takesStream(peer)) {
-                long unsentBytes = pumpedOffset - reader.nextOffset() + 1;
+                long unsentBytes = peer.limit(pumpedOffset, commitOffset) - reader.nextOffset() + 1;
                 peer.isDeferred = unsentBytes > 0 && !peer.pacer.isDue(occasion, unsentBytes, commitOffset, nowNanos);
                 if (!peer.isDeferred && send(peer, reader, commitOffset)) {
                     peer.pacer.sent(nowNanos);
@@ -107,7 +107,9 @@ final class StreamSender {
         if (peer.archive != null) {
             return next(reader, peer.archive, commitOffset);
         }
-        return peer.commits == null ? reader.nextUpTo(pumpedOffset) : next(reader, peer.commits, commitOffset);
+        return peer.commits == null
+                ? reader.nextUpTo(peer.limit(pumpedOffset, commitOffset))
+                : next(reader, peer.commits, commitOffset);
     }
 
     private @Nullable ByteBuf next(BacklogReader reader, ArchiveFeed feed, long commitOffset) {

@@ -15,6 +15,7 @@ import io.redisreplicaset.datanode.membership.Outcome;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.membership.ReplicaSide;
 import io.redisreplicaset.datanode.membership.Role;
+import io.redisreplicaset.datanode.membership.SourcePosition;
 import io.redisreplicaset.datanode.membership.SourceSide;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +57,20 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
         return membership != null
                 && membership.role() == Role.MASTER
                 && !membership.source().isRelaying();
+    }
+
+    @Override
+    public boolean insertIntoStream(Runnable append) {
+        if (!hasMasterRole() || side().isPaused()) {
+            return false;
+        }
+        // Replicas count the bytes after a `following` marker as the source's. So the relay is suspended, and a
+        // failover that keeps only a part of these entries causes a full sync rather than a wrong position.
+        Optional<SourcePosition> relayed = side().position().filter(_ -> side().isRelaying());
+        relayed.ifPresent(_ -> applyEffects(side().torn()));
+        append.run();
+        relayed.ifPresent(position -> applyEffects(side().reached(position)));
+        return true;
     }
 
     @Override

@@ -55,6 +55,7 @@ final class MemberMachine {
     private @Nullable NodeMembership membership;
     private final RespWriter scratch = new RespWriter(2048);
     private volatile @Nullable StatusSnapshot snapshot;
+    private Optional<RestoreCheck> restore = Optional.empty();
     private boolean hasStopped;
     private boolean isLeaving;
     private boolean lackedBase;
@@ -201,6 +202,12 @@ final class MemberMachine {
         takeSnapshot(nowNanos).writeStatus(reply, diagnostics.busy(), nowNanos);
     }
 
+    /// Starts the check of the restored data that was just loaded.
+    void checkRestore() {
+        restore = Optional.of(new RestoreCheck(
+                diagnostics.stats(), memoryUse, dataset.keyspace().size()));
+    }
+
     Activity activity(long nowNanos) {
         return Activity.of(diagnostics.busy(), ports().replication().link(), nowNanos);
     }
@@ -220,6 +227,7 @@ final class MemberMachine {
                 diagnostics,
                 dataset,
                 memoryUse,
+                restore,
                 ports().replication(),
                 backlogHold.apply(ports().replication().backlog(), nowNanos),
                 new DiskReport(

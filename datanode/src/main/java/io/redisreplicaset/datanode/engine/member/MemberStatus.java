@@ -16,6 +16,7 @@ import io.redisreplicaset.datanode.membership.HeardMaster;
 import io.redisreplicaset.datanode.membership.MembershipStatus;
 import io.redisreplicaset.datanode.membership.PeerStatus;
 import io.redisreplicaset.datanode.membership.Permit;
+import io.redisreplicaset.datanode.membership.Role;
 import io.redisreplicaset.datanode.persistence.disk.DisplacedFiles;
 import io.redisreplicaset.datanode.replication.BacklogReport;
 import io.redisreplicaset.datanode.replication.FullSyncLog;
@@ -44,6 +45,7 @@ final class MemberStatus {
             Diagnostics diagnostics,
             Dataset dataset,
             MemoryUse memoryUse,
+            Optional<RestoreCheck> restore,
             MemberReplication replication,
             BacklogReport backlog,
             DiskReport disk,
@@ -59,6 +61,7 @@ final class MemberStatus {
         fields.text("promisedTo", status.promisedTo());
         fields.integer("permitLimit", permit.map(Permit::limit).orElse(0L));
         fields.flag("permitRenewable", true);
+        fields.flag("canPromoteYielded", true);
         if (permit.filter(Permit::isSuspended).isPresent()) {
             fields.flag("permitSuspended", true);
         }
@@ -120,6 +123,7 @@ final class MemberStatus {
         fields.integer("memoryLimit", memoryUse.containerLimitBytes());
         fields.flag("memoryFull", memoryUse.isFull());
         fields.text("maxMemoryPolicy", settings.get(Directives.MAX_MEMORY_POLICY));
+        restore.ifPresent(check -> check.write(fields, status.role() == Role.MASTER));
         certificates(fields, diagnostics.identity().certificates());
         fields.texts("runtimeSettings", diagnostics.runtimeChanges().settings());
         fields.texts("runtimeUsers", diagnostics.runtimeChanges().users());

@@ -192,6 +192,11 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         history.beganWithBackup();
     }
 
+    /// Adds a [RestoreCheck] of the loaded data to `REPLICASET STATUS`.
+    public void checkRestore() {
+        machine.checkRestore();
+    }
+
     /// Whether the AOF has every write that this node has acknowledged ([NodeMembership#aofHoldsAllAcks]). While
     /// the data is still loading, it returns true if the node is configured to fsync before acknowledging.
     public boolean aofHoldsAllAcks() {

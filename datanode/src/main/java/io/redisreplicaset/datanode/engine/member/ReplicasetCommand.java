@@ -22,6 +22,7 @@ import io.redisreplicaset.datanode.membership.MetaQueue;
 import io.redisreplicaset.datanode.membership.Outcome;
 import io.redisreplicaset.datanode.membership.PeerAddress;
 import io.redisreplicaset.datanode.membership.Permits;
+import io.redisreplicaset.datanode.membership.SourceStage;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.ArrayList;
 import java.util.List;
@@ -140,13 +141,15 @@ final class ReplicasetCommand implements MembershipControl {
                 machine.watchers().add(in.client());
             }
             case "source" -> {
-                require(in, 5, 6);
+                require(in, 5, 7);
                 source().run(in, epoch(in, 3));
                 machine.watchers().push("link");
                 machine.writeStatus(in.reply());
             }
             case "yield" -> {
-                require(in, 2, 2);
+                if (in.count() != 2) {
+                    require(in, 4, 4);
+                }
                 source().yieldWrites(in);
                 in.reply().ok();
             }
@@ -252,8 +255,12 @@ final class ReplicasetCommand implements MembershipControl {
         int writeQuorum = (int) in.longArgument(
                 5, 1, Integer.MAX_VALUE, "ERR writeQuorum: expected a positive integer, got '" + in.text(5) + "'");
         boolean isProven = !in.is(in.count() - 1, "unproven");
-        List<String> voters = in.texts(6, in.count() - (isProven ? 0 : 1));
-        machine.applyPromotion(commands.promote(in.text(2), epoch(in, 3), in.text(4), writeQuorum, voters), isProven);
+        int end = in.count() - (isProven ? 0 : 1);
+        boolean isClosed = in.is(end - 1, "yielded") || in.is(end - 1, "awaiting");
+        List<String> voters = in.texts(6, isClosed ? end - 1 : end);
+        Optional<SourceStage> closedAs = isClosed ? source().stageOfPromotion(in, end - 1) : Optional.empty();
+        machine.applyPromotion(
+                commands.promote(in.text(2), epoch(in, 3), in.text(4), writeQuorum, voters, closedAs), isProven);
         in.node().control().resumeClients();
         machine.writeStatus(in.reply());
     }
@@ -343,7 +350,7 @@ final class ReplicasetCommand implements MembershipControl {
                 "    Return this node's role, epochs, replication state and health.",
                 "FENCE <setId> <epoch> <coordinator> [<limit> <durability> <voter> [<voter> ...]]",
                 "    Stop accepting writes, and promise to serve no lower epoch.",
-                "PROMOTE <setId> <epoch> <coordinator> <writeQuorum> <voter> [<voter> ...] [UNPROVEN]",
+                "PROMOTE <setId> <epoch> <coordinator> <writeQuorum> <voter> [<voter> ...] [YIELDED|AWAITING] [UNPROVEN]",
                 "    Become the master of the epoch that was promised.",
                 "FOLLOW <setId> <epoch> <host> <port>",
                 "    Become a replica of that address.",
@@ -363,11 +370,13 @@ final class ReplicasetCommand implements MembershipControl {
                 "    Apply settings, users and passwords; return the serial of the active profile.",
                 "SOURCE <setId> <epoch> BEGIN|END|UNLINK|REPLACE <name>|FORCE <name>|LINK <sealed>|CUTOVER <how>",
                 "    Replicate from an external server, or cut over from it.",
+                "SOURCE <setId> <epoch> CLOSE <successorId> <successorName>",
+                "    Restore a yield that was lost with the data.",
                 "SLOTS <setId> REPORT|MAP|FREEZE|ASSIGN|MOVE|CANCEL [<arg> ...]",
                 "    Report, assign or migrate the hash slots of a shard.",
                 "CUT RESERVE|CHECK|HOLD|RELEASE|CONFIRM",
                 "    Briefly pause a shard's writes, to back up all shards at one instant.",
-                "YIELD",
+                "YIELD [<successorId> <successorName>]",
                 "    Stop accepting writes. Sent at cut-over by a set that imports from this one.",
                 "WATCH",
                 "    Push the status at every change.",

@@ -15,6 +15,13 @@ public interface SetMembership {
     /// replica set only the current master may. A demoted master that did so would diverge from the new one.
     boolean producesStream();
 
+    /// Lets a master add its own entries to the stream, even while it relays a source. Call between requests.
+    ///
+    /// @return false, without running `append`, on any other node and during the pause of a switchover
+    default boolean insertIntoStream(Runnable append) {
+        return false;
+    }
+
     /// Whether this node is the master of a replica set, even one that is isolated or imports from a source.
     default boolean hasMasterRole() {
         return false;

@@ -211,6 +211,18 @@ public final class Propagation {
         }
     }
 
+    /// Appends a master's command that uses no database and changes no data. The stream gets neither a SELECT nor a
+    /// time record, which would also apply to the relayed writes that follow. Call between requests.
+    public void appendBare(byte[]... arguments) {
+        if (aofBuffer.takesChanges()) {
+            aofBuffer.next(0, false).add(arguments);
+            aofBuffer.commit(true);
+        }
+        gathered.add(arguments);
+        gathered.appendTo(stream);
+        clear();
+    }
+
     /// Buffers a command of a slot migration that was applied without the dispatcher.
     public void gatherImported(int database, Request request) {
         hasChangedData = true;

@@ -9,6 +9,7 @@ import io.redisreplicaset.datanode.config.UpstreamAddress;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.EngineWiring;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.master.ForkRecorder;
 import io.redisreplicaset.datanode.engine.master.PsyncHandler;
 import io.redisreplicaset.datanode.engine.master.ReplconfHandler;
 import io.redisreplicaset.datanode.engine.master.ReplicaOutput;
@@ -80,6 +81,7 @@ public final class Replication
     private final ReplicaRegistry roster;
     private final PsyncHandler requests;
     private final ReplicaSnapshots snapshots;
+    private final ForkRecorder forks;
     private final ReplicationCron cron;
     private final VerifyCommand verify;
     private @Nullable EngineWiring engine;
@@ -132,6 +134,8 @@ public final class Replication
                 new PsyncHandler(env.clock(), env.log(), diagnostics.stats(), lineage, roster, ports.membership());
         this.snapshots = new ReplicaSnapshots(
                 env, diagnostics.stats(), dataset.functions(), lineage, roster, ports.snapshotScheduler(), this);
+        this.forks = new ForkRecorder(
+                lineage, roster, ports.membership(), dataset.runtimeState().forkRecord());
         this.cron = new ReplicationCron(env, writePath.stream(), this, ports.membership(), lineage, roster, snapshots);
         this.verify = new VerifyCommand(dataset, writePath.stream(), ports.snapshotScheduler(), env.clock());
         writePath.propagation().closedWhile(() -> !producesStream());
@@ -187,6 +191,11 @@ public final class Replication
     public void beforeBlockingSave() {
         flushStream();
         backlog.yieldToSave();
+    }
+
+    /// A task for members only: see [ForkRecorder].
+    public EventLoopTask forkRecorder() {
+        return forks;
     }
 
     public BacklogReport backlogReport() {
@@ -514,9 +523,9 @@ public final class Replication
         connected().failover().endOfIteration(nowNanos);
         follower().endOfIteration(nowNanos);
         connected().cycles().endOfIteration();
-        snapshots.serve(nowNanos);
-        cron.askForAcks();
         long commitOffset = ports.membership().announceableOffset();
+        snapshots.serve(commitOffset, nowNanos);
+        cron.askForAcks();
         // A replica forwards at once: its upstream has batched the stream, and may be waiting for a relayed ack.
         boolean isMaster = producesStream();
         roster.pump(
@@ -574,6 +583,7 @@ public final class Replication
     public void describe(String section, InfoLines lines) {
         if (section.equals("replication")) {
             info().describe(lines);
+            dataset.runtimeState().forkRecord().forks().ifPresent(known -> lines.add("repl_forks", known.text()));
         } else if (section.equals("stats")) {
             info().describeBacklog(lines);
         }

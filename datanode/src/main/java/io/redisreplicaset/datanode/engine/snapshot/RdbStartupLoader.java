@@ -120,6 +120,7 @@ public final class RdbStartupLoader implements EventLoopTask {
             case LOADING -> {}
             case LOADED -> {
                 run = null;
+                dataset.loadProgress().unblock();
                 double seconds = (env.clock().nanos() - present.startedNanos) / 1e9;
                 env.log().notice(String.format(Locale.ROOT, "DB loaded from disk: %.3f seconds", seconds));
                 present.attempt.listener.loaded(present.load.metadata());

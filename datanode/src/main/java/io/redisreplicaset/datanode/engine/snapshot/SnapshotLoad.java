@@ -102,6 +102,7 @@ public final class SnapshotLoad {
     private boolean needsInput = true;
     private String failure = "";
     private boolean lacksMemory;
+    private long neededBytes;
     private long lastKeyNanos;
 
     /// @param onEnd called when the load succeeds or fails
@@ -133,6 +134,7 @@ public final class SnapshotLoad {
         if (!mode.isAside) {
             dataset.state().beginLoading();
         }
+        dataset.loadProgress().limitedTo(budget.hardLimitBytes());
         dataset.loadProgress().reached(0);
     }
 
@@ -266,12 +268,13 @@ public final class SnapshotLoad {
 
     private void failForMemory() {
         lacksMemory = true;
-        fail(budget.refusal(neededBytes()));
+        neededBytes = Math.max(metadata().memoryBytes(), takenBytes());
+        fail(budget.refusal(neededBytes));
     }
 
-    /// Estimates the memory that the RDB needs: the larger of its `used-mem` field and the memory used so far.
-    private long neededBytes() {
-        return Math.max(metadata().memoryBytes(), takenBytes());
+    /// The memory that the RDB needs if it [#lacksMemory]: the larger of its `used-mem` field and the memory used.
+    public long neededBytes() {
+        return neededBytes;
     }
 
     /// The memory that this load has used so far.

@@ -12,6 +12,8 @@ import io.redisreplicaset.datanode.engine.replica.UpstreamConnection;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.membership.SourceSide;
 import io.redisreplicaset.datanode.membership.SourceStage;
+import io.redisreplicaset.datanode.source.CommitWatch;
+import io.redisreplicaset.datanode.source.ImportRecord;
 import io.redisreplicaset.datanode.source.SourceAccess;
 import io.redisreplicaset.datanode.source.Takeover;
 import java.util.Optional;
@@ -29,10 +31,11 @@ public final class Importer implements EventLoopTask {
     private final ClientRegistry clients;
     private final SourcePorts ports;
     private final SourcePorts.Member member;
+    private final HandoverJournal journal;
+    private final CommitWatch commits = new CommitWatch();
     private Optional<SourceConfig> sourceConfig = Optional.empty();
     private Optional<SourceSession> session = Optional.empty();
     private Optional<Failback> failback = Optional.empty();
-    private String outcome = "";
     private long lastOffset;
     private long lastGrownNanos;
     private boolean hasAppended;
@@ -60,6 +63,11 @@ public final class Importer implements EventLoopTask {
         this.clients = clients;
         this.ports = ports;
         this.member = member;
+        this.journal = new HandoverJournal(env, dataset.runtimeState().handover(), member);
+    }
+
+    HandoverJournal journal() {
+        return journal;
     }
 
     // ---- Handling the coordinator's commands to connect, disconnect and cut over
@@ -88,7 +96,6 @@ public final class Importer implements EventLoopTask {
         session.ifPresent(SourceSession::close);
         session = Optional.empty();
         endFailback();
-        outcome = "";
     }
 
     private void endFailback() {
@@ -112,15 +119,25 @@ public final class Importer implements EventLoopTask {
     /// Ends the import at once, and starts accepting writes on the data received so far. The external Redis server
     /// is not closed for writes.
     void force() {
+        String source = importedFrom();
         unlink();
-        member.applyEffects(member.side().cutOver());
-        outcome = "forced: writes not yet received from the source are missing, and the source was "
-                + "not closed for writes";
+        if (!member.side().isClosed()) {
+            return;
+        }
+        String outcome = member.side().hasYielded()
+                ? "forced: the set had yielded, and lacks any writes that its successor has accepted"
+                : "forced: writes not yet received from the source are missing, and the source may still accept"
+                        + " writes";
+        journal.force(source, outcome);
         env.log().warning("Cut over, " + outcome);
     }
 
-    void recordYield() {
-        dataset.runtimeState().handover().recordYield(env.newId());
+    /// Why this master could not commit a change of stage now; empty if it could.
+    Optional<String> commitObstacle() {
+        return member.side()
+                .quorumShortfall(env.clock().nanos())
+                .or(() -> Optional.of("its latest writes have not reached a quorum")
+                        .filter(_ -> commits.isStalled()));
     }
 
     /// A short name for the current data set, taken from its replication ID. It changes with each new master and
@@ -135,8 +152,10 @@ public final class Importer implements EventLoopTask {
     public void tick(long nowNanos) {
         session.ifPresent(present -> present.tick(nowNanos));
         SourceSide side = member.side();
-        if (writePath.stream().offset() != lastOffset || side.masterEpoch() == 0 || !side.isRelaying()) {
-            lastOffset = writePath.stream().offset();
+        long offset = writePath.stream().offset();
+        commits.observe(offset, side.masterEpoch() == 0 ? offset : side.committedOffset(), env.latency(), nowNanos);
+        if (offset != lastOffset || side.masterEpoch() == 0 || !side.isRelaying()) {
+            lastOffset = offset;
             lastGrownNanos = nowNanos;
         }
         // Keep the replicas from timing out while the Redis server being imported sends nothing. As a keepalive, send
@@ -175,7 +194,6 @@ public final class Importer implements EventLoopTask {
         session.ifPresent(present -> present.endOfIteration(nowNanos));
         hasAppended = writePath.stream().offset() != before;
         if (session.filter(SourceSession::isOver).isPresent()) {
-            outcome = note();
             session = Optional.empty();
         }
     }
@@ -202,7 +220,7 @@ public final class Importer implements EventLoopTask {
         failback.get().poll(nowNanos).filter(_ -> !side.isPaused()).ifPresent(position -> {
             endFailback();
             env.log().notice("Following " + source.access() + ", which took over at its " + position);
-            member.applyEffects(side.failBack(position));
+            journal.failBack(source.access(), position);
         });
     }
 
@@ -233,7 +251,26 @@ public final class Importer implements EventLoopTask {
                         session.map(SourceSession::cutoverStage).orElse("none"),
                         session.map(SourceSession::cutoverKind).orElse(""),
                         note(),
-                        yieldId().isPresent()));
+                        yieldId().isPresent(),
+                        session.filter(_ -> stage.needsSource())
+                                .map(SourceSession::seen)
+                                .orElse(SourceReport.Seen.NOTHING),
+                        new SourceReport.Done(importedFrom(), result(), journal.successor()),
+                        dataset.keyspace().size(),
+                        commitObstacle()));
+    }
+
+    /// A link that has delivered nothing does not count. One that resumes the same stream at a new address does.
+    private String importedFrom() {
+        return session.flatMap(SourceSession::streamingFrom)
+                .or(() -> journal.current().map(ImportRecord::source))
+                .orElse("");
+    }
+
+    private Optional<ImportRecord.Result> result() {
+        return journal.current()
+                .flatMap(ImportRecord::result)
+                .filter(_ -> !member.side().isClosed());
     }
 
     /// Adds the import status to INFO's `replicaset` section. A takeover is shown once it survives a failover, because
@@ -241,6 +278,9 @@ public final class Importer implements EventLoopTask {
     public void describe(InfoLines lines) {
         report().ifPresent(report -> report.describe(lines));
         SourceSide side = member.side();
+        if (side.masterEpoch() > 0) {
+            lines.add("yield_obstacle", commitObstacle().orElse(""));
+        }
         boolean isFinal = side.stage()
                 .map(stage -> !stage.needsSource() && side.isStageCommitted())
                 .orElse(true);
@@ -256,6 +296,7 @@ public final class Importer implements EventLoopTask {
     private String note() {
         return session.map(SourceSession::cutoverNote)
                 .filter(note -> !note.isEmpty())
-                .orElse(outcome);
+                .or(() -> result().map(ImportRecord.Result::note))
+                .orElse("");
     }
 }

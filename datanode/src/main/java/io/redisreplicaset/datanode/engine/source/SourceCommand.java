@@ -8,12 +8,14 @@ import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.Effect;
 import io.redisreplicaset.datanode.membership.Outcome;
 import io.redisreplicaset.datanode.membership.SourceSide;
+import io.redisreplicaset.datanode.membership.SourceStage;
 import io.redisreplicaset.datanode.slots.SlotRecord;
 import io.redisreplicaset.datanode.source.SourceAccess;
+import io.redisreplicaset.datanode.source.Successor;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 
 /// Handles the commands that control a live import from another Redis server: `REPLICASET SOURCE` and `REPLICASET
 /// YIELD`. See `docs/development/node-protocol.md`.
@@ -47,8 +49,12 @@ public final class SourceCommand {
         SourceSide side = member.side();
         side.refusal(in.text(2), epoch).ifPresent(this::applyOutcome);
         String verb = Ascii.lowerCase(in.text(VERB));
-        boolean hasArgument = in.count() > ARGUMENT;
-        if (hasArgument != Set.of("replace", "link", "cutover", "force").contains(verb)) {
+        int arguments = switch (verb) {
+            case "close" -> 2;
+            case "replace", "link", "cutover", "force" -> 1;
+            default -> 0;
+        };
+        if (in.count() != ARGUMENT + arguments) {
             throw ErrorReply.syntax();
         }
         switch (verb) {
@@ -65,6 +71,7 @@ public final class SourceCommand {
                 requireName(in);
                 importer.force();
             }
+            case "close" -> close(in);
             default -> throw ErrorReply.syntax();
         }
     }
@@ -72,17 +79,63 @@ public final class SourceCommand {
     /// Handles REPLICASET YIELD, which makes this replica set stop accepting writes. Another replica set sends it
     /// when it has imported this one's data and is about to take over.
     public void yieldWrites(Invocation in) {
-        boolean isFollowed = in.node().clients().all().stream().anyMatch(each -> each.isReplica() && !each.isControl());
-        boolean hadYielded = member.side().hasYielded();
-        if (!hadYielded && movesSlots()) {
+        Optional<Successor> asking = in.count() > 2 ? Optional.of(successor(in, 2)) : Optional.empty();
+        member.side().refusalToYield().ifPresent(this::applyOutcome);
+        if (member.side().hasYielded()) {
+            requireSuccessor(asking);
+            return;
+        }
+        if (movesSlots()) {
             throw new ErrorReply("TRYAGAIN A slot migration or its cleanup is running");
         }
-        applyOutcome(member.side().yieldWrites(isFollowed));
-        if (!hadYielded) {
-            importer.recordYield();
-            // What they wait for will be written to the other set.
-            clients.dropBlockedClients("UNBLOCKED This set was cut over to another one");
+        if (in.node().clients().all().stream().noneMatch(each -> each.isReplica() && !each.isControl())) {
+            throw new ErrorReply("ERR No other set follows this one");
         }
+        Optional<String> obstacle = importer.commitObstacle();
+        if (obstacle.isPresent()) {
+            throw new ErrorReply("NOQUORUM This set could not commit a yield, because " + obstacle.get());
+        }
+        importer.journal().yieldTo(asking);
+        dropBlockedClients();
+    }
+
+    /// Only the successor may repeat its YIELD, which it does after a failover or a lost reply.
+    private void requireSuccessor(Optional<Successor> asking) {
+        Optional<Successor> successor = importer.journal().successor();
+        if (!successor.map(Successor::id).equals(asking.map(Successor::id))) {
+            throw new ErrorReply("YIELDED This set has already yielded to "
+                    + successor.map(Successor::name).orElse("a set that gave no name"));
+        }
+    }
+
+    /// Restores a yield that the operator remembers and the data does not.
+    private void close(Invocation in) {
+        Optional<Successor> successor =
+                in.text(ARGUMENT).equals("-") ? Optional.empty() : Optional.of(successor(in, ARGUMENT));
+        member.side().refusalToYield().ifPresent(this::applyOutcome);
+        importer.journal().closeFor(successor);
+        dropBlockedClients();
+    }
+
+    /// The stage that the argument of PROMOTE at `index` asks for. An import would replace the data, so it begins
+    /// this way only if there is none.
+    public Optional<SourceStage> stageOfPromotion(Invocation in, int index) {
+        return in.is(index, "yielded")
+                ? Optional.of(SourceStage.YIELDED)
+                : Optional.of(SourceStage.AWAITING).filter(_ -> !dataset.holdsData());
+    }
+
+    private static Successor successor(Invocation in, int index) {
+        try {
+            return new Successor(in.text(index), in.text(index + 1));
+        } catch (IllegalArgumentException invalid) {
+            throw new ErrorReply("ERR " + invalid.getMessage());
+        }
+    }
+
+    /// Releases the blocked clients, because the writes that they wait for now go to the other set.
+    private void dropBlockedClients() {
+        clients.dropBlockedClients("UNBLOCKED This set was cut over to another one");
     }
 
     /// A shard that has yielded writes no slot record, so it could not finish a migration.

@@ -25,7 +25,7 @@ final class SourceControlConnection {
 
     /// One INFO per section, since Redis before 7.0 accepts only one. Redis returns an empty `replicaset` section.
     private static final List<List<String>> INFO =
-            List.of(List.of("INFO", "replicaset"), List.of("INFO", "replication"));
+            List.of(List.of("INFO", "keyspace"), List.of("INFO", "replicaset"), List.of("INFO", "replication"));
 
     interface Listener {
         /// Handles the result of a batch of commands, and the INFO reply that followed.

@@ -9,14 +9,16 @@ import io.redisreplicaset.datanode.engine.replica.LinkReport;
 import io.redisreplicaset.datanode.engine.replica.UpstreamConnection;
 import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
 import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.state.HandoverRecords;
 import io.redisreplicaset.datanode.membership.SourcePosition;
 import io.redisreplicaset.datanode.membership.SourceSide;
+import io.redisreplicaset.datanode.source.Closure;
 import io.redisreplicaset.datanode.source.Cutover;
+import io.redisreplicaset.datanode.source.ImportIdentity;
 import io.redisreplicaset.datanode.source.SourceAccess;
+import io.redisreplicaset.datanode.source.SourceChain;
 import io.redisreplicaset.datanode.source.SourceInfo;
 import io.redisreplicaset.datanode.source.SourceLag;
-import io.redisreplicaset.datanode.source.Takeover;
+import io.redisreplicaset.datanode.source.Successor;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -33,16 +35,16 @@ final class SourceSession implements SourceControlConnection.Listener {
     private final SourcePorts ports;
     private final SourcePorts.Member member;
     private final SourceAccess access;
-    private final HandoverRecords handover;
+    private final HandoverJournal journal;
     private final SourceSink sink;
     private final UpstreamFollower follower;
     private final SourceControlConnection control;
     private final SourceLag lag;
+    private final SourceWatch watch = new SourceWatch();
     private final Deque<List<String>> cleanupCommands = new ArrayDeque<>();
     private Optional<SourceInfo> info = Optional.empty();
     private Optional<Cutover> cutover = Optional.empty();
     private String controlError = "";
-    private String outcome = "";
     private long askedAtNanos;
     private boolean isLeaving;
     private boolean isOver;
@@ -63,8 +65,8 @@ final class SourceSession implements SourceControlConnection.Listener {
         this.ports = ports;
         this.member = member;
         this.access = access;
-        this.handover = dataset.runtimeState().handover();
-        this.sink = new SourceSink(env.log(), dataset, writePath.stream(), ports, member, access, () -> info);
+        this.journal = new HandoverJournal(env, dataset.runtimeState().handover(), member);
+        this.sink = new SourceSink(env.log(), dataset, writePath.stream(), ports, member, journal, access, () -> info);
         this.follower = new UpstreamFollower(
                 env,
                 stats,
@@ -139,15 +141,14 @@ final class SourceSession implements SourceControlConnection.Listener {
         } else if (isLeaving && (control.isIdle() || !controlError.isEmpty())) {
             close();
             return;
-        } else if (control.isIdle() && !holdsWrites() && nowNanos - askedAtNanos >= POLL_PERIOD_NANOS) {
-            ask(List.of(), nowNanos);
+        } else if (control.isIdle() && !isIn(Cutover.Stage.HOLDING) && nowNanos - askedAtNanos >= POLL_PERIOD_NANOS) {
+            ask(watch.poll(), nowNanos);
         }
         control.maintain(nowNanos);
     }
 
-    private boolean holdsWrites() {
-        return cutover.filter(attempt -> attempt.stage() == Cutover.Stage.HOLDING)
-                .isPresent();
+    private boolean isIn(Cutover.Stage stage) {
+        return cutover.filter(attempt -> attempt.stage() == stage).isPresent();
     }
 
     private void ask(List<List<String>> commands, long nowNanos) {
@@ -168,6 +169,7 @@ final class SourceSession implements SourceControlConnection.Listener {
         refusal.ifPresent(error -> env.log().notice("The source " + access + " answers " + error));
         controlError = "";
         info = Optional.of(reported);
+        watch.answered(reported, isIn(Cutover.Stage.FENCING));
         lag.recordSourcePosition(reported.end(), nowNanos);
         boolean isBack = !follower.isFollowing()
                 && sink.refusal().filter(SourceSink.Refusal::isDiverged).isPresent()
@@ -181,6 +183,7 @@ final class SourceSession implements SourceControlConnection.Listener {
     @Override
     public void lost(String why) {
         controlError = why;
+        watch.lost();
         info = Optional.empty();
         cutover.ifPresent(attempt -> attempt.lost(why, env.clock().nanos()));
     }
@@ -192,8 +195,13 @@ final class SourceSession implements SourceControlConnection.Listener {
     void cutOver(boolean fences) {
         if (cutover.filter(attempt -> attempt.fences() == fences).isEmpty()) {
             cancelCutover();
-            cutover = Optional.of(new Cutover(fences, env.latency(), env.clock().nanos()));
+            cutover = Optional.of(new Cutover(
+                    fences, this::identity, env.latency(), env.clock().nanos()));
         }
+    }
+
+    private ImportIdentity identity() {
+        return journal.identity(access, watch.isOwnUnnamedYield());
     }
 
     void cancelCutover() {
@@ -210,16 +218,16 @@ final class SourceSession implements SourceControlConnection.Listener {
     private void step(Cutover attempt, long nowNanos) {
         SourceSide side = member.side();
         Optional<SourcePosition> position = side.position().filter(_ -> isStreaming());
-        var held = new Cutover.Progress(position, writePath.stream().offset(), side.committedOffset());
+        var held = new Cutover.Progress(
+                position, writePath.stream().offset(), side.committedOffset(), side.quorumShortfall(nowNanos));
         switch (attempt.next(held, control.isIdle() && cleanupCommands.isEmpty(), nowNanos)) {
             case Cutover.Step.Wait() -> {}
             case Cutover.Step.Ask(List<List<String>> commands) -> ask(commands, nowNanos);
             case Cutover.Step.Open() -> {
                 cleanupCommands.addAll(attempt.cleanupCommands());
                 leave();
-                member.applyEffects(side.cutOver());
-                recordTakeover();
-                outcome = attempt.outcome(env.clock().nanos());
+                String outcome = attempt.outcome(env.clock().nanos());
+                journal.takeOver(kindOf(attempt), access, outcome, this::ownPosition);
                 env.log().notice("Cut over from " + access + ": " + outcome);
             }
         }
@@ -228,11 +236,9 @@ final class SourceSession implements SourceControlConnection.Listener {
         }
     }
 
-    /// Lets a source that is a set follow this one from here, if its yield was the last thing that changed the data.
-    private void recordTakeover() {
-        var here = new SourcePosition(
+    private SourcePosition ownPosition() {
+        return new SourcePosition(
                 ports.lineage().history().id(), writePath.stream().offset());
-        handover.yieldId().ifPresent(id -> handover.recordTakeover(new Takeover(id, here).text()));
     }
 
     // ---- Reporting the status of the link and the cut-over
@@ -247,14 +253,39 @@ final class SourceSession implements SourceControlConnection.Listener {
     }
 
     String cutoverKind() {
-        return cutover.map(attempt -> attempt.fences() ? "safe" : "unfenced").orElse("");
+        return cutover.map(SourceSession::kindOf).orElse("");
+    }
+
+    private static String kindOf(Cutover attempt) {
+        return attempt.fences() ? "safe" : "unfenced";
+    }
+
+    /// The source's address, while its replication stream arrives.
+    Optional<String> streamingFrom() {
+        return Optional.of(access.address()).filter(_ -> isStreaming());
+    }
+
+    SourceReport.Seen seen() {
+        Closure closure = watch.closure();
+        ImportIdentity identity = identity();
+        String closed = !isIn(Cutover.Stage.FENCING) && identity.isForeign(closure) ? "other" : "own";
+        return new SourceReport.Seen(
+                closure.isClosed() ? closed : "",
+                closure instanceof Closure.Yielded(Successor successor) ? successor.name() : "",
+                watch.keys(),
+                Optional.of(identity.fenceValue()),
+                chain());
+    }
+
+    private SourceChain chain() {
+        return info.map(SourceInfo::chain).orElse(SourceChain.EMPTY);
     }
 
     /// Status text for the move of writes from the external Redis server to this replica set: what it is waiting
-    /// for, why it failed, or its result.
+    /// for, or why it failed.
     String cutoverNote() {
         return cutover.map(attempt -> awaitsSave(attempt) ? "the imported data is not on disk yet" : attempt.note())
-                .orElse(outcome);
+                .orElse("");
     }
 
     SourceReport.Link link(long nowNanos) {
@@ -270,7 +301,9 @@ final class SourceSession implements SourceControlConnection.Listener {
                         && info.isPresent();
         String state = isDiverged ? "diverged" : follower.isFollowing() ? link.status() : "down";
         long lagMillis = lag.millis(isStreaming() && controlError.isEmpty(), nowNanos);
-        return new SourceReport.Link(state, error(link), lag.bytes(), lagMillis);
+        String error = error(link);
+        boolean isCircle = error.isEmpty() && chain().includes(ownPosition().id());
+        return new SourceReport.Link(state, isCircle ? SourceChain.CIRCLE : error, lag.bytes(), lagMillis);
     }
 
     private String error(LinkReport link) {

@@ -10,7 +10,9 @@ import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.membership.SourcePosition;
 import io.redisreplicaset.datanode.membership.SourceSide;
+import io.redisreplicaset.datanode.replication.Forks;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
+import io.redisreplicaset.datanode.replication.ReplicationHistory.Fork;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
@@ -37,6 +39,7 @@ final class SourceSink implements ReplicationSink {
     private final ReplicationStream stream;
     private final SourcePorts ports;
     private final SourcePorts.Member member;
+    private final HandoverJournal journal;
     private final SourceAccess access;
     private final Supplier<Optional<SourceInfo>> info;
     private final long epoch;
@@ -56,6 +59,7 @@ final class SourceSink implements ReplicationSink {
             ReplicationStream stream,
             SourcePorts ports,
             SourcePorts.Member member,
+            HandoverJournal journal,
             SourceAccess access,
             Supplier<Optional<SourceInfo>> info) {
         this.log = log;
@@ -63,6 +67,7 @@ final class SourceSink implements ReplicationSink {
         this.stream = stream;
         this.ports = ports;
         this.member = member;
+        this.journal = journal;
         this.access = access;
         this.info = info;
         this.epoch = member.side().masterEpoch();
@@ -147,8 +152,20 @@ final class SourceSink implements ReplicationSink {
         return UpstreamLoad.beside(ports.loads(), new FullSync(new SourcePosition(id.orElseThrow(), offset)), framing);
     }
 
+    /// Empty before an import's first full sync, which may replace unrelated data.
+    private Optional<Forks> continuedForks() {
+        var end = new Forks(List.of(new Fork(ports.lineage().history().id(), stream.offset() + 1)));
+        return member.side()
+                .position()
+                .flatMap(_ -> dataset.runtimeState().forkRecord().forks())
+                .map(known -> known.with(end));
+    }
+
     private final class FullSync implements FullSyncListener {
         private final SourcePosition position;
+        private final String importId = journal.importId();
+        /// The forks of this set's own streams in the new data. A standby of this set may have followed them.
+        private Optional<Forks> continued = Optional.empty();
 
         FullSync(SourcePosition position) {
             this.position = position;
@@ -163,12 +180,15 @@ final class SourceSink implements ReplicationSink {
 
         @Override
         public void beforeSwap() {
+            continued = continuedForks();
             ports.stopReaders().run();
         }
 
         @Override
         public void onLoaded(RdbMetadata facts) {
+            continued.ifPresent(dataset.runtimeState().forkRecord()::add);
             ports.lineage().renew();
+            journal.fullSyncLoaded(importId, access);
             database(facts.position().map(ReplicationPosition::streamDatabase).orElse(0));
             member.applyEffects(member.side().reached(position));
             member.history().onFullSyncLoaded();

@@ -9,6 +9,7 @@ public final class LoadProgress {
 
     private int percent = ALL;
     private String blockReason = "";
+    private long limitBytes;
     private boolean isBrief;
 
     /// The percentage loaded; 100 if no load is running.
@@ -22,11 +23,23 @@ public final class LoadProgress {
 
     public void reached(int percentLoaded) {
         percent = percentLoaded;
-        blockReason = "";
     }
 
     public void finish() {
         reached(ALL);
+    }
+
+    /// Records the memory that a load may use. A retry with the same limit still counts as blocked, so that the status
+    /// does not alternate between the cause and a percentage.
+    public void limitedTo(long bytes) {
+        if (bytes != limitBytes) {
+            unblock();
+        }
+        limitBytes = bytes;
+    }
+
+    public void unblock() {
+        blockReason = "";
     }
 
     /// Records why the load is blocked and will be retried.

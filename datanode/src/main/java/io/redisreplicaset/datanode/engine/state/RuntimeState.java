@@ -36,11 +36,18 @@ public final class RuntimeState {
     private Optional<EventsOverride> events = Optional.empty();
     private Optional<byte[]> slotRecord = Optional.empty();
 
+    private Optional<byte[]> forkRecord = Optional.empty();
+
     private final Map<String, byte[]> handover = new HashMap<>();
 
     /// The records of the RDB that this state was read from, for the [HandoverRecords].
     Map<String, byte[]> handover() {
         return handover;
+    }
+
+    /// The forks of the RDB that this state was read from, for the [ForkRecord].
+    Optional<byte[]> forkRecord() {
+        return forkRecord;
     }
 
     /// The slot record of the RDB that this state was read from, for the [SlotRecordStore].
@@ -70,8 +77,10 @@ public final class RuntimeState {
             case SCRIPT_LOAD -> scripts.add(ScriptEngine.digest(value), new Source(value, true));
             case SCRIPT_EVAL -> scripts.add(ScriptEngine.digest(value), new Source(value, false));
             case SCRIPT_FLUSH -> scripts.clear();
+            case ForkRecord.NAME -> forkRecord = Optional.of(value);
             case SlotRecord.NAME -> slotRecord = Optional.of(value);
-            case HandoverRecords.YIELD, HandoverRecords.TAKEOVER -> handover.put(name, value);
+            case HandoverRecords.YIELD, HandoverRecords.TAKEOVER, HandoverRecords.SUCCESSOR, HandoverRecords.IMPORT ->
+                handover.put(name, value);
             default -> {
                 return false;
             }

@@ -41,6 +41,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     private final KeyspaceEvents keyspaceEvents;
     private final SlotRecordStore slotRecord;
     private final HandoverRecords handover;
+    private final ForkRecord forkRecord;
     private RuntimeState state = new RuntimeState();
     private boolean isMember;
     private BooleanSupplier isMaster = () -> false;
@@ -62,11 +63,16 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         this.propagation = propagation;
         this.keyspaceEvents = keyspaceEvents;
         this.slotRecord = new SlotRecordStore(settings, log);
-        this.handover = new HandoverRecords(propagation);
+        this.handover = new HandoverRecords(settings, propagation);
+        this.forkRecord = new ForkRecord(propagation);
     }
 
     public HandoverRecords handover() {
         return handover;
+    }
+
+    public ForkRecord forkRecord() {
+        return forkRecord;
     }
 
     public SlotRecordStore slotRecord() {
@@ -114,6 +120,16 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     private void append(int database, String name, byte[] value) {
         boolean _ = state.apply(name, value);
         propagation.gather(database, command(name, value));
+    }
+
+    /// Replicates a record at once. It changes no data, so it does not void the id of a yield.
+    static void replicateAlone(Propagation propagation, String name, byte[] value) {
+        boolean hadChangedData = propagation.hasChangedData();
+        propagation.gather(0, command(name, value));
+        propagation.commit(true);
+        if (!hadChangedData) {
+            propagation.watchForChanges();
+        }
     }
 
     static byte[][] command(String name, byte[] value) {
@@ -284,6 +300,9 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
             if (slotRecord.apply(in.bytes(VALUE))) {
                 in.propagateAnyway();
             }
+        } else if (isMember && name.equals(ForkRecord.NAME)) {
+            forkRecord.apply(in.bytes(VALUE));
+            in.propagateAnyway();
         } else if (isMember && handover.apply(name, in.bytes(VALUE))) {
             in.propagateAnyway();
         } else if (isMember && state.apply(name, in.bytes(VALUE))) {
@@ -302,6 +321,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     public void write(RdbWriter writer) {
         slotRecord.write(writer);
         handover.write(writer);
+        forkRecord.write(writer);
         state.forEachRecord(writer::aux);
     }
 
@@ -313,6 +333,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
             Optional<String> before = override();
             state = loaded;
             handover.replace(loaded.handover());
+            forkRecord.replace(loaded.forkRecord());
             followEvents(before);
         }
     }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -115,6 +116,16 @@ public final class AofDirectory {
         } catch (AofFormatException damaged) {
             throw new IOException(manifestFile() + ": " + damaged.getMessage(), damaged);
         }
+    }
+
+    /// Moves the directory aside if it has parts, which a new AOF would overwrite. They may be all that is left of the
+    /// data. Call it only if [#findParts] has found none.
+    public Optional<DisplacedFiles.Copy> displaceUnlistedParts() throws IOException {
+        Pattern part = Pattern.compile(Pattern.quote(stem) + "\\.\\d+\\.(base|incr)\\.(rdb|aof)");
+        return DirectoryUsage.list(directory)
+                        .anyMatch(file -> part.matcher(file.getName()).matches())
+                ? Optional.of(new DisplacedFiles(volume, parent).keepUnlistedAof(directory))
+                : Optional.empty();
     }
 
     /// Deletes temporary files left by an earlier process.

@@ -17,9 +17,10 @@ import java.util.regex.Pattern;
 /// ```
 ///   displaced-<epoch>-<offset>.rdb     a snapshot
 ///   displaced-<epoch>-<offset>.aof/    the manifest and the files of an AOF
+///   displaced-0-<number>.aof/          the files of an AOF that had no manifest
 /// ```
-/// The files are hard links, so the originals stay valid for a restart until they are replaced. Every method blocks on
-/// disk I/O.
+/// The first two are hard links, so the originals stay valid for a restart until they are replaced. Every method
+/// blocks on disk I/O.
 public final class DisplacedFiles {
     private static final Pattern NAME = Pattern.compile("displaced-(\\d{1,18})-(\\d{1,18})\\.(rdb|aof)");
 
@@ -27,7 +28,12 @@ public final class DisplacedFiles {
     private static final String UNFINISHED = "temp-displaced.aof";
 
     /// One snapshot or AOF, with the position of its last write.
-    public record Copy(String name, long epoch, long offset) {}
+    public record Copy(String name, long epoch, long offset) {
+        /// Whether it is an AOF that had no manifest, and so has no known position.
+        public boolean isUnlisted() {
+            return epoch == 0;
+        }
+    }
 
     private final Volume volume;
     private final Path directory;
@@ -41,13 +47,15 @@ public final class DisplacedFiles {
         return NAME.matcher(file.getName()).matches();
     }
 
-    /// Returns the copies, the oldest first.
+    /// Returns the copies, the oldest first. Unlisted ones come last, because they may be of any age.
     public List<Copy> list() {
         return DirectoryUsage.list(directory)
                 .map(file -> NAME.matcher(file.getName()))
                 .filter(Matcher::matches)
                 .map(name -> new Copy(name.group(), Long.parseLong(name.group(1)), Long.parseLong(name.group(2))))
-                .sorted(Comparator.comparingLong(Copy::epoch).thenComparingLong(Copy::offset))
+                .sorted(Comparator.comparing(Copy::isUnlisted)
+                        .thenComparingLong(Copy::epoch)
+                        .thenComparingLong(Copy::offset))
                 .toList();
     }
 
@@ -84,6 +92,20 @@ public final class DisplacedFiles {
         } finally {
             delete(unfinished);
         }
+    }
+
+    /// Moves an AOF directory without a manifest aside. Its position is unknown, so it gets epoch 0 and the next free
+    /// number as its offset.
+    Copy keepUnlistedAof(Path aofDirectory) throws IOException {
+        long number = list().stream()
+                .filter(Copy::isUnlisted)
+                .mapToLong(earlier -> earlier.offset() + 1)
+                .max()
+                .orElse(0);
+        Copy copy = copy(0, number, "aof");
+        volume.rename(aofDirectory, pathOf(copy));
+        volume.syncDirectory(directory);
+        return copy;
     }
 
     private static List<Manifest.Part> parts(Path manifest) throws IOException {

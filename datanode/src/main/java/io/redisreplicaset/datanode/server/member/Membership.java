@@ -148,6 +148,9 @@ public record Membership(
                 .filter(found -> restoredFor.map(found.setId()::equals).orElse(true));
         if (restoredFor.isPresent()) {
             member.beganWithBackup();
+            if (marker.isEmpty()) {
+                member.checkRestore();
+            }
         }
         member.boot(
                 disk.persisted(),

@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFailure;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
+import io.redisreplicaset.datanode.engine.state.LoadProgress;
 import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotTail;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests how a node loads the AOF directory that it finds at startup.
 final class AofStartupLoaderTest {
+    private static final long MEBIBYTE = 1 << 20;
+
     @TempDir
     Path directory = Path.of("");
 
@@ -45,6 +49,27 @@ final class AofStartupLoaderTest {
                     .isEqualTo("\"1\"");
             assertThat(again.offset()).isEqualTo(offset);
             assertThat(again.start.isKnownComplete()).isEqualTo(isMember);
+            again.end();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"appendonly yes", "appendonly no"})
+    void a_member_keeps_aside_each_aof_that_has_lost_its_manifest(String setting) throws IOException {
+        for (int loss = 0; loss < 2; loss++) {
+            AofNode first = AofNode.member(directory);
+            first.ask("SET a " + loss);
+            Path increment = first.part("1.incr.aof");
+            byte[] writes = Files.readAllBytes(increment);
+            first.end();
+            Files.delete(first.part("manifest"));
+
+            AofNode again = AofNode.member(directory, setting);
+
+            String copy = "displaced-0-" + loss + ".aof";
+            assertThat(directory.resolve(copy).resolve(increment.getFileName())).hasBinaryContent(writes);
+            assertThat(again.log()).contains("no manifest", copy);
+            assertThat(again.start.isKnownComplete()).isFalse();
             again.end();
         }
     }
@@ -76,6 +101,60 @@ final class AofStartupLoaderTest {
         use.process(() -> 125L << 20);
 
         assertThat(again.started().ask("LLEN l")).as(again.log()).isEqualTo(":1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_log_that_does_not_fit_is_refused_with_its_peak_and_loads_with_that_much_memory(boolean beginsInBase)
+            throws IOException {
+        AofNode first = AofNode.standalone(directory, "rdbcompression no");
+        int keysInBase = beginsInBase ? 8 : 0;
+        for (int key = 0; key < keysInBase; key++) {
+            first.ask("SETRANGE " + key + " " + MEBIBYTE + " x");
+        }
+        first.ask("BGREWRITEAOF");
+        first.advanceTime(100);
+        for (int key = keysInBase; key < 20; key++) {
+            first.ask("SETRANGE " + key + " " + MEBIBYTE + " " + "x".repeat(100_000));
+        }
+        long peakBytes = first.node.core.dataset().keyspace().memory().usedBytes();
+        first.ask("RENAME 0 renamed");
+        first.ask("FLUSHALL");
+        first.ask("SETRANGE last " + 3 * MEBIBYTE + " x");
+        AofNode again = new AofNode(directory, false);
+        MemoryUse use = again.node.core.memoryLimits().use();
+        use.budget(withLoadLimit(6 * MEBIBYTE));
+        LoadProgress progress = again.node.core.dataset().loadProgress();
+
+        again.start.begin(false, _ -> again.isServing = true);
+        runUntil(again, () -> progress.text().startsWith("the data needs"));
+
+        String refusal = progress.text();
+        double neededBytes = Double.parseDouble(refusal.split(" ", -1)[4]) * MEBIBYTE;
+        assertThat(neededBytes).as(refusal).isBetween(peakBytes * 0.99, peakBytes * 1.2);
+        again.node.clock.advanceMillis(1000);
+        for (int i = 0; i < 50; i++) {
+            again.runIteration();
+            assertThat(progress.text()).as("during a retry").isEqualTo(refusal);
+        }
+
+        use.budget(withLoadLimit((long) neededBytes + MEBIBYTE / 10));
+        again.node.clock.advanceMillis(2000);
+        runUntil(again, () -> again.isServing);
+        assertThat(again.ask("DBSIZE")).isEqualTo(":1");
+        assertThat(progress.text()).doesNotContain("the data needs");
+    }
+
+    private static MemoryBudget withLoadLimit(long bytes) {
+        long all = 256 * MEBIBYTE;
+        return new MemoryBudget(all, false, all, bytes, all, all, all);
+    }
+
+    private static void runUntil(AofNode node, BooleanSupplier condition) {
+        for (int i = 0; i < 1000 && !condition.getAsBoolean(); i++) {
+            node.runIteration();
+        }
+        assertThat(condition.getAsBoolean()).as(node.log()).isTrue();
     }
 
     @Test

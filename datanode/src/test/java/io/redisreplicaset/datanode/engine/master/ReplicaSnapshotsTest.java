@@ -99,7 +99,7 @@ final class ReplicaSnapshotsTest {
     /// Runs event-loop iterations, and the work of the disk and snapshot threads.
     private void runIterations(int count) {
         for (int i = 0; i < count; i++) {
-            snapshots.serve(node.clock.nanos());
+            snapshots.serve(CommitNotice.UNTRACKED, node.clock.nanos());
             disk.runIterations(1);
         }
     }
@@ -146,7 +146,7 @@ final class ReplicaSnapshotsTest {
     @Test
     void a_replica_receives_its_offset_when_the_snapshot_begins() {
         ReplicaPeer replica = replica(true);
-        snapshots.serve(node.clock.nanos());
+        snapshots.serve(CommitNotice.UNTRACKED, node.clock.nanos());
         assertThat(((FakeConnection) replica.client().connection()).takeSent())
                 .asString()
                 .isEqualTo("+FULLRESYNC " + lineage.history().id() + " " + lineage.offset() + "\r\n");
@@ -157,10 +157,10 @@ final class ReplicaSnapshotsTest {
     void a_replica_that_connects_during_a_diskless_snapshot_waits_for_the_next_snapshot() {
         runIterations(0);
         ReplicaPeer first = replica(true);
-        snapshots.serve(node.clock.nanos());
+        snapshots.serve(CommitNotice.UNTRACKED, node.clock.nanos());
         ReplicaPeer second = replica(true);
         node.set(0, "key1", "changed");
-        snapshots.serve(node.clock.nanos());
+        snapshots.serve(CommitNotice.UNTRACKED, node.clock.nanos());
         assertThat(second.transfer()).isNull();
         runIterations(8);
         assertThat(digestOf(taken(second))).isEqualTo(node.digest());
@@ -199,7 +199,7 @@ final class ReplicaSnapshotsTest {
     @Test
     void a_replication_snapshot_is_cancelled_when_its_last_replica_disconnects() throws IOException {
         ReplicaPeer replica = replica(true);
-        snapshots.serve(node.clock.nanos());
+        snapshots.serve(CommitNotice.UNTRACKED, node.clock.nanos());
         node.snapshotRunner.runSome(0);
         registry.drop(replica);
         assertThat(disk.scheduler.isIdle()).isTrue();
@@ -212,7 +212,7 @@ final class ReplicaSnapshotsTest {
     @Test
     void a_snapshot_that_runs_out_of_memory_disconnects_its_replicas() {
         ReplicaPeer replica = replica(true);
-        snapshots.serve(node.clock.nanos());
+        snapshots.serve(CommitNotice.UNTRACKED, node.clock.nanos());
         node.core.dataset().keyspace().memory().prepare(1L << 40);
         runIterations(2);
         assertThat(((FakeConnection) replica.client().connection()).isClosed).isTrue();
@@ -264,7 +264,7 @@ final class ReplicaSnapshotsTest {
     void a_replica_that_requests_no_keys_gets_an_empty_snapshot_at_once() {
         ReplicaPeer replica = replica(true);
         replica.wantsNoKeys = true;
-        snapshots.serve(node.clock.nanos());
+        snapshots.serve(CommitNotice.UNTRACKED, node.clock.nanos());
         assertThat(digestOf(taken(replica))).isEqualTo("0".repeat(40));
         assertThat(disk.scheduler.isIdle()).isTrue();
     }
@@ -277,7 +277,7 @@ final class ReplicaSnapshotsTest {
             ReplicaPeer replica = replica(true);
             replica.wantsNoKeys = true;
             replica.wantsFunctions = wantsFunctions;
-            snapshots.serve(node.clock.nanos());
+            snapshots.serve(CommitNotice.UNTRACKED, node.clock.nanos());
             assertThat(new String(taken(replica), StandardCharsets.ISO_8859_1).contains("name=a"))
                     .isEqualTo(wantsFunctions);
         }
@@ -315,7 +315,7 @@ final class ReplicaSnapshotsTest {
     void a_replica_that_joins_a_running_disk_based_sync_gets_the_same_rdb_and_all_later_writes() {
         node.settings.set(Directives.REPL_DISKLESS_SYNC, false);
         ReplicaPeer first = replica(true);
-        snapshots.serve(node.clock.nanos());
+        snapshots.serve(CommitNotice.UNTRACKED, node.clock.nanos());
         String expected = node.digest();
         node.set(0, "key1", "changed");
         node.core.writePath().stream().append(new byte[] {'x'}, 0, 1);
@@ -334,7 +334,7 @@ final class ReplicaSnapshotsTest {
         node.settings.set(Directives.REPL_DISKLESS_SYNC, false);
         snapshots.savesBy(() -> disk.snapshots.saveInBackground(true, false));
         ReplicaPeer replica = replica(true);
-        snapshots.serve(node.clock.nanos());
+        snapshots.serve(CommitNotice.UNTRACKED, node.clock.nanos());
 
         registry.drop(replica);
         runIterations(5);
@@ -366,7 +366,7 @@ final class ReplicaSnapshotsTest {
     @Test
     void a_flush_aborts_a_running_full_sync() {
         replica(true);
-        snapshots.serve(node.clock.nanos());
+        snapshots.serve(CommitNotice.UNTRACKED, node.clock.nanos());
 
         disk.snapshots.allRemoved();
 
@@ -378,7 +378,7 @@ final class ReplicaSnapshotsTest {
     void the_save_after_flushall_does_not_wait_for_a_stalled_full_sync() throws IOException {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
         ((FakeOutput) replica(true).output()).isFull = true;
-        snapshots.serve(node.clock.nanos());
+        snapshots.serve(CommitNotice.UNTRACKED, node.clock.nanos());
         node.core.dataset().keyspace().clear();
 
         disk.snapshots.allRemoved();

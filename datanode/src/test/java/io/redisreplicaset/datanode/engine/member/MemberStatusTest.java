@@ -62,6 +62,7 @@ final class MemberStatusTest {
                 core.diagnostics(),
                 core.dataset(),
                 core.memoryLimits().use(),
+                Optional.empty(),
                 replication,
                 new BacklogReport(90, 0, 0, "I/O error", "cache-2", 0),
                 new DiskReport(true, "", false, false, false, false, 100, new MetaStore.Space(1000, 145)),

@@ -12,6 +12,7 @@ import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -95,6 +96,19 @@ final class DisplacedCopiesTest {
         worker.run();
         assertThat(node.core.dataset().state().isKeepingFiles()).isFalse();
         assertThat(copies.list()).containsExactly(KEPT);
+    }
+
+    @Test
+    void an_aof_that_had_no_manifest_is_not_outnumbered_by_older_copies() throws IOException {
+        for (String name : List.of("0-0", "1-10", "2-20", "3-30", "4-40")) {
+            Files.createDirectory(directory.resolve("displaced-" + name + ".aof"));
+        }
+        DisplacedCopies copies = start();
+
+        copies.tick(0);
+        worker.run();
+
+        assertThat(copies.list()).extracting(Copy::epoch).containsExactly(2L, 3L, 4L, 0L);
     }
 
     @Test

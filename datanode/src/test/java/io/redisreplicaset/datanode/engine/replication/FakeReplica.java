@@ -19,6 +19,13 @@ public final class FakeReplica {
         client.send("REPLCONF listening-port " + port + " capa eof capa psync2");
     }
 
+    /// Sends the handshake that the standbys of all releases send.
+    public static FakeReplica standbyOf(WiredNode upstream) {
+        FakeReplica standby = new FakeReplica(upstream, 0);
+        standby.client.send("REPLCONF capa hash-field-expiry");
+        return standby;
+    }
+
     /// Creates a replica that has completed a full sync and acknowledged it.
     public static FakeReplica online(WiredNode upstream, int port) {
         FakeReplica replica = new FakeReplica(upstream, port);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /// Replication links between members of a set. Bytes move only when the test delivers them.
-final class WiredLinks {
+public final class WiredLinks {
     /// The local address of every fake connection: a login is bound to it.
     static final String ADDRESS = "10.0.0.9 6379";
 
@@ -19,7 +19,8 @@ final class WiredLinks {
     private final List<Link> links = new ArrayList<>();
 
     /// @param rewrite changes the replica's requests on their way
-    record Link(FakeUpstream ofReplica, WiredNode upstream, ClientUnderTest atUpstream, UnaryOperator<String> rewrite) {
+    public record Link(
+            FakeUpstream ofReplica, WiredNode upstream, ClientUnderTest atUpstream, UnaryOperator<String> rewrite) {
         /// Delivers the replica's requests to the upstream, then the upstream's output to the replica.
         void carry() {
             if (ofReplica.isOver() || atUpstream.isDisconnected()) {
@@ -48,7 +49,7 @@ final class WiredLinks {
         }
     }
 
-    Link follow(WiredNode replica, WiredNode upstream, long epoch) {
+    public Link follow(WiredNode replica, WiredNode upstream, long epoch) {
         return follow(replica, upstream, epoch, UnaryOperator.identity());
     }
 
@@ -72,7 +73,7 @@ final class WiredLinks {
         return link;
     }
 
-    void carryAll() {
+    public void carryAll() {
         carry(links.toArray(Link[]::new));
     }
 

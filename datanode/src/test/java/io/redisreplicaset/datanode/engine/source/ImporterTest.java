@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.engine.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.RequestText;
 import io.redisreplicaset.datanode.engine.replica.FakeUpstream;
 import io.redisreplicaset.datanode.engine.replication.FakeReplica;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ImporterTest {
     private static final String ID = ImportUnderTest.SOURCE_ID;
     private static final String OTHER_ID = "b".repeat(40);
+    private static final String GET_FENCE = "CONFIG GET min-replicas-to-write";
 
     private final ImportUnderTest source;
     private final WiredNode node;
@@ -79,7 +81,7 @@ final class ImporterTest {
 
         assertThat(source.stream().remoteAddress()).isEqualTo("source.example:6380");
         assertThat(source.line().takeRequests())
-                .containsExactly("AUTH copier secret", "INFO replicaset", "INFO replication");
+                .containsExactly("AUTH copier secret", "INFO keyspace", "INFO replicaset", "INFO replication");
         assertThat(source.stream().takeRequests())
                 .startsWith("PING", "AUTH copier secret", "REPLCONF listening-port 0");
     }
@@ -325,6 +327,109 @@ final class ImporterTest {
         source.answer();
 
         assertThat(node.status("sourceLagBytes")).isEqualTo("500");
+    }
+
+    private List<String> poll() {
+        node.advance(1000);
+        return source.answer();
+    }
+
+    @Test
+    void the_key_count_of_the_source_is_reported_even_after_the_source_is_gone() {
+        source.follow();
+        source.moreInfo = "# Keyspace\r\ndb0:keys=40,expires=1\r\ndb3:keys=2,expires=0\r\n";
+
+        poll();
+        source.line().closes();
+
+        assertThat(node.status("sourceKeys")).isEqualTo("42");
+        assertThat(node.status("heldKeys")).isEqualTo("1");
+    }
+
+    @Test
+    void a_standby_reports_that_its_source_has_yielded_to_another_set_until_it_reopens() {
+        source.follow();
+        source.moreInfo = "set_id:east\r\nsource_stage:yielded\r\nsuccessor_id:x\r\nsuccessor_name:north\r\n";
+
+        poll();
+        assertThat(node.status("sourceClosed")).isEqualTo("other");
+        assertThat(node.status("sourceClosedBy")).isEqualTo("north");
+
+        source.moreInfo = "set_id:east\r\nsource_stage:cut-over\r\n";
+        poll();
+        assertThat(node.coordinatorCommand("STATUS")).doesNotContain("sourceClosed");
+    }
+
+    @Test
+    void a_standby_reports_which_import_has_closed_a_redis_server() {
+        source.follow();
+        assertThat(poll()).isEmpty();
+        source.moreInfo = "min_slaves_good_slaves:1\r\n";
+
+        for (String value : List.of("1000000", node.status("sourceFence"))) {
+            source.answers.put(
+                    GET_FENCE,
+                    RequestText.wire("min-replicas-to-write " + value).strip());
+            assertThat(poll()).isEmpty();
+            assertThat(poll()).containsExactly(GET_FENCE);
+            assertThat(node.status("sourceClosed")).isEqualTo(value.equals("1000000") ? "other" : "own");
+        }
+    }
+
+    @Test
+    void a_cancelled_cutover_from_an_older_set_can_be_repeated_until_that_set_is_reopened() {
+        String open = "set_id:east\r\n";
+        String yielded = open + "source_stage:yielded\r\n";
+        source.follow();
+        source.moreInfo = open;
+        source.sourceCommand("CUTOVER safe");
+        source.answer();
+        source.answer();
+        source.moreInfo = yielded;
+        assertThat(source.answer()).containsExactly("REPLICASET YIELD");
+        source.sourceCommand("CUTOVER cancel");
+        source.answer();
+        assertThat(node.status("sourceClosed")).isEqualTo("own");
+
+        source.sourceCommand("CUTOVER safe");
+        source.answer();
+        assertThat(source.answer()).containsExactly("REPLICASET YIELD");
+        source.sourceCommand("CUTOVER cancel");
+
+        source.moreInfo = open;
+        poll();
+        source.moreInfo = yielded;
+        poll();
+        assertThat(node.status("sourceClosed")).isEqualTo("other");
+    }
+
+    @Test
+    void a_standby_reports_a_source_that_follows_it() {
+        String between = "b".repeat(40);
+        source.follow();
+        source.moreInfo = "set_id:east\r\nsource_chain:" + between + "\r\n";
+        poll();
+        assertThat(node.coordinatorCommand("STATUS")).doesNotContain("circle");
+
+        source.moreInfo = "set_id:east\r\nsource_chain:" + between + "," + node.replicationId() + "\r\n";
+        poll();
+        assertThat(node.status("sourceError")).contains("circle");
+
+        source.moreInfo = "set_id:east\r\nsource_stage:cut-over\r\n";
+        poll();
+        assertThat(node.coordinatorCommand("STATUS")).doesNotContain("circle");
+    }
+
+    @Test
+    void a_source_that_forbids_config_is_asked_only_once() {
+        source.follow();
+        source.moreInfo = "min_slaves_good_slaves:1\r\n";
+        source.answers.put(GET_FENCE, "-NOPERM no");
+        poll();
+
+        assertThat(poll()).containsExactly(GET_FENCE);
+        assertThat(poll()).isEmpty();
+        assertThat(poll()).isEmpty();
     }
 
     @Test

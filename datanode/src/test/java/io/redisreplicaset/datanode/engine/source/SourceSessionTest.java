@@ -18,19 +18,22 @@ final class SourceSessionTest {
     private static final String SURVEY = "CONFIG GET min-replicas-to-write";
     private static final String PAUSE = "CLIENT PAUSE 2000 WRITE";
     private static final String UNPAUSE = "CLIENT UNPAUSE";
-    private static final String FENCE = "CONFIG SET min-replicas-to-write 1000000";
 
     private final ImportUnderTest source;
     private final WiredNode node;
+    private final String fence;
 
     SourceSessionTest(@TempDir Path directory) {
         source = new ImportUnderTest(directory, VOTER);
         node = source.node;
         source.follow();
+        fence = "CONFIG SET min-replicas-to-write " + node.status("sourceFence");
+        node.coordinatorCommand("PEERS set-1 cache-1 10.0.0.1 6379");
         voterCatchesUp();
     }
 
     private void voterCatchesUp() {
+        node.heartbeatFrom("cache-1", VOTER, 1);
         node.ackedBy(VOTER, 1);
     }
 
@@ -60,7 +63,7 @@ final class SourceSessionTest {
     }
 
     private void answerFence() {
-        assertThat(source.answer()).endsWith(FENCE);
+        assertThat(source.answer()).endsWith(fence);
         assertThat(source.answer()).containsExactly("CONFIG REWRITE");
     }
 
@@ -174,7 +177,7 @@ final class SourceSessionTest {
     @Test
     void cutover_fails_and_unpauses_the_source_if_fencing_is_rejected() {
         reachFencing();
-        source.answers.put(FENCE, "-NOPERM no");
+        source.answers.put(fence, "-NOPERM no");
 
         source.answer();
 
@@ -184,9 +187,27 @@ final class SourceSessionTest {
     }
 
     @Test
+    void an_idle_set_whose_replica_is_down_does_not_close_the_source() {
+        node.advance(2100);
+        source.answer();
+
+        source.sourceCommand("CUTOVER safe");
+        for (int i = 0; i < 65; i++) {
+            assertThat(source.answer()).isSubsetOf(SURVEY);
+            source.write("PING");
+            node.advance(1000);
+        }
+
+        assertThat(node.status("cutover")).isEqualTo("failed");
+        assertThat(node.status("cutoverNote")).contains("it needs 2 data nodes and reaches 1");
+    }
+
+    @Test
     void cutover_does_not_pause_an_already_fenced_source() {
         source.answers.put(
-                SURVEY, RequestText.wire("min-replicas-to-write 1000000").strip());
+                SURVEY,
+                RequestText.wire("min-replicas-to-write " + node.status("sourceFence"))
+                        .strip());
 
         source.sourceCommand("CUTOVER safe");
         source.answer();
@@ -243,6 +264,8 @@ final class SourceSessionTest {
 
         assertIsOpen();
 
-        assertThat(replica.stream()).endsWith("SELECT 0", "SET own 1");
+        assertThat(replica.stream())
+                .filteredOn(command -> !command.contains("replicaset-import"))
+                .endsWith("SELECT 0", "SET own 1");
     }
 }

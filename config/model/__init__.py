@@ -1,0 +1,1 @@
+"""The Promela model of the cut-over, and its checks."""
