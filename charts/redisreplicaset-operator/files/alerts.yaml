@@ -111,8 +111,11 @@ groups:
         annotations:
           summary: "{{ $labels.namespace }}/{{ $labels.set }} is paused or invalid, so it may not fail over."
           runbook_url: RUNBOOK.md#rrssetunattended
+      # Drains and updates change the master too, by switchovers, so at least one failover is required.
       - alert: RrsMasterKeepsChanging
-        expr: max by (namespace, set) (changes(rrs_operator_set_master_changes[30m])) > 3
+        expr: |
+          max by (namespace, set) (changes(rrs_operator_set_master_changes[30m])) > 3
+          and on () sum(increase(rrs_operator_events_total{reason="FailoverCompleted"}[30m])) > 0
         labels: {severity: warning}
         annotations:
           summary: "The master of {{ $labels.namespace }}/{{ $labels.set }} changed {{ $value }} times in 30 minutes."
@@ -121,9 +124,11 @@ groups:
   # These rules use the data nodes' own metrics, so they also fire while the operator is down.
   - name: redisreplicaset-nodes
     rules:
+      # The data nodes of a new set have promised no epoch while they wait for a restore.
       - alert: RrsWritesClosed
         expr: >-
           max by (namespace, redisreplicaset_io_set) (rrs_node_writes_open) == 0
+          and max by (namespace, redisreplicaset_io_set) (rrs_node_promised_epoch) > 0
           unless max by (namespace, redisreplicaset_io_set) (rrs_node_source_read_only) == 1
         for: 2m
         labels: {severity: critical}

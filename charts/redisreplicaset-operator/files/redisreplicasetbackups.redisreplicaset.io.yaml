@@ -71,6 +71,32 @@ spec:
                 - fieldPath: .annotations
                   message: must have valid annotation keys that are not reserved for the operator
                   rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
+              resources:
+                description: "Requests and limits of this backup's Jobs. Default: spec.backup.resources of the set."
+                properties:
+                  limits:
+                    additionalProperties:
+                      anyOf:
+                      - type: integer
+                      - type: string
+                      maxLength: 32
+                      pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
+                      x-kubernetes-int-or-string: true
+                    description: "Resource limits. The Java heap gets 3/8 of the memory limit. Default: cpu: 1 and memory: 256Mi, each unless requests has it."
+                    maxProperties: 16
+                    type: object
+                  requests:
+                    additionalProperties:
+                      anyOf:
+                      - type: integer
+                      - type: string
+                      maxLength: 32
+                      pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
+                      x-kubernetes-int-or-string: true
+                    description: "Resource requests. Default: cpu: 100m and memory: 256Mi, each unless limits has it."
+                    maxProperties: 16
+                    type: object
+                type: object
               setName:
                 description: "The RedisReplicaSet or RedisShardedSet to back up, in the same namespace."
                 maxLength: 50

@@ -68,6 +68,23 @@ spec:
                         maximum: 840
                         minimum: 1
                         type: integer
+                      spoolVolume:
+                        description: "Gives the archiver a PVC instead of an emptyDir, so that kubectl drain needs no --delete-emptydir-data. The PVC is deleted with the pod. {} turns it on with the defaults."
+                        properties:
+                          size:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: "Size of the volume. Default: 1Gi."
+                            maxLength: 32
+                            pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
+                            x-kubernetes-int-or-string: true
+                          storageClassName:
+                            description: "StorageClass of the volume. Default: the cluster's default class."
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                        type: object
                     type: object
                   jobMetadata:
                     description: "Labels and annotations of new backup Jobs and their pods, and of the archiver. They override inheritedMetadata."
@@ -100,6 +117,32 @@ spec:
                     maximum: 365
                     minimum: 1
                     type: integer
+                  resources:
+                    description: "Requests and limits of new backup Jobs, and of the archiver, which a change restarts. A restore runs with the resources of its data node."
+                    properties:
+                      limits:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          maxLength: 32
+                          pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
+                          x-kubernetes-int-or-string: true
+                        description: "Resource limits. The Java heap gets 3/8 of the memory limit. Default: cpu: 1 and memory: 256Mi, each unless requests has it."
+                        maxProperties: 16
+                        type: object
+                      requests:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          maxLength: 32
+                          pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
+                          x-kubernetes-int-or-string: true
+                        description: "Resource requests. Default: cpu: 100m and memory: 256Mi, each unless limits has it."
+                        maxProperties: 16
+                        type: object
+                    type: object
                   schedule:
                     description: "The backup schedule: a five-field cron expression in UTC, for example \"0 3 * * *\". The first backup starts immediately. Default: on-demand backups only."
                     maxLength: 128
@@ -1278,6 +1321,23 @@ spec:
                             maximum: 840
                             minimum: 1
                             type: integer
+                          spoolVolume:
+                            description: "Gives the archiver a PVC instead of an emptyDir, so that kubectl drain needs no --delete-emptydir-data. The PVC is deleted with the pod. {} turns it on with the defaults."
+                            properties:
+                              size:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: "Size of the volume. Default: 1Gi."
+                                maxLength: 32
+                                pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
+                                x-kubernetes-int-or-string: true
+                              storageClassName:
+                                description: "StorageClass of the volume. Default: the cluster's default class."
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                            type: object
                         type: object
                       jobMetadata:
                         description: "Labels and annotations of new backup Jobs and their pods, and of the archiver. They override inheritedMetadata."
@@ -1310,6 +1370,32 @@ spec:
                         maximum: 365
                         minimum: 1
                         type: integer
+                      resources:
+                        description: "Requests and limits of new backup Jobs, and of the archiver, which a change restarts. A restore runs with the resources of its data node."
+                        properties:
+                          limits:
+                            additionalProperties:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              maxLength: 32
+                              pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
+                              x-kubernetes-int-or-string: true
+                            description: "Resource limits. The Java heap gets 3/8 of the memory limit. Default: cpu: 1 and memory: 256Mi, each unless requests has it."
+                            maxProperties: 16
+                            type: object
+                          requests:
+                            additionalProperties:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              maxLength: 32
+                              pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
+                              x-kubernetes-int-or-string: true
+                            description: "Resource requests. Default: cpu: 100m and memory: 256Mi, each unless limits has it."
+                            maxProperties: 16
+                            type: object
+                        type: object
                       schedule:
                         description: "The backup schedule: a five-field cron expression in UTC, for example \"0 3 * * *\". The first backup starts immediately. Default: on-demand backups only."
                         maxLength: 128
@@ -1406,7 +1492,7 @@ spec:
                     - store
                     type: object
                   bootstrap:
-                    description: "Initial data of a new set. Ignored once the set has started, and may then be removed."
+                    description: "Initial data of a new set. Once the set has started, it is not restored again and may be removed."
                     properties:
                       fromArchive:
                         description: "The archive to restore into a new set, up to a point in time."
@@ -3386,6 +3472,37 @@ spec:
                     description: "The bucket or PVC, with that directory."
                     maxLength: 2048
                     type: string
+                  losses:
+                    description: "The latest points at which the set lost archived writes, the oldest first."
+                    items:
+                      properties:
+                        droppedBytes:
+                          description: How far the replication offset went back.
+                          format: int64
+                          type: integer
+                        kind:
+                          description: "Reset: the set restarted empty or with other data. Rollback: it went on from an earlier position of its replication stream."
+                          maxLength: 16
+                          type: string
+                        restoreTo:
+                          description: "The last time before the loss, for spec.bootstrap.fromArchive.until.time."
+                          format: date-time
+                          type: string
+                        shards:
+                          description: "The shards that lost writes, in a sharded set."
+                          items:
+                            format: int32
+                            type: integer
+                          maxItems: 64
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - kind
+                      - restoreTo
+                      type: object
+                    maxItems: 20
+                    type: array
+                    x-kubernetes-list-type: atomic
                   path:
                     description: "The archive's directory in the store, for spec.bootstrap.fromArchive.path."
                     maxLength: 1024
@@ -3575,6 +3692,42 @@ spec:
                 description: The metadata.generation that this status is based on.
                 format: int64
                 type: integer
+              origin:
+                description: "The last restore, import or cut-over that gave the set its data."
+                properties:
+                  from:
+                    description: "The path of the backup or archive in its store, or the address of the source."
+                    maxLength: 2048
+                    type: string
+                  keys:
+                    description: Number of keys that the set started with. Absent if it is unknown.
+                    format: int64
+                    type: integer
+                  kind:
+                    description: How the set got the data.
+                    enum:
+                    - Archive
+                    - Backup
+                    - CutOver
+                    - Import
+                    type: string
+                  position:
+                    description: "The data's position in the original replication stream, as replication-id:offset."
+                    maxLength: 64
+                    type: string
+                  request:
+                    description: "For a restore, the spec.bootstrap that was carried out, in words."
+                    maxLength: 2048
+                    type: string
+                  time:
+                    description: When the original had this data.
+                    format: date-time
+                    type: string
+                  warning:
+                    description: Why the set has less or older data than it could have had.
+                    maxLength: 2048
+                    type: string
+                type: object
               phase:
                 description: "Summary of the set's state. If several phases apply, the most urgent one."
                 enum:
@@ -3730,7 +3883,12 @@ spec:
                     - Failing
                     - Following
                     - HoldsData
+                    - SourceClosed
                     - Yielded
+                    type: string
+                  successor:
+                    description: "The set to which this one has yielded its writes, as namespace/name, or `another set` if it is unknown."
+                    maxLength: 320
                     type: string
                   unsavedNodes:
                     description: How many closed nodes of the source would accept writes again after a restart.

@@ -2,6 +2,8 @@
 # asked about each.
 - {case: an empty backup store, field: spec.backup.store, spec: {backup: {store: {}}}}
 - {case: backups to two stores, field: spec.backup.store, spec: {backup: {store: {claimName: c, s3: {bucket: b, secretName: k}}}}}
+- {case: an invalid amount for backups, field: spec.backup.resources.limits, spec: {backup: {store: {claimName: c}, resources: {limits: {memory: lots}}}}}
+- {case: an invalid spool size, field: spec.backup.archive.spoolVolume.size, spec: {backup: {store: {claimName: c}, archive: {spoolVolume: {size: big}}}}}
 - {case: no backup is kept, field: spec.backup.keep, spec: {backup: {keep: 0, store: {claimName: c}}}}
 - {case: a schedule with seconds, field: spec.backup.schedule, spec: {backup: {schedule: "0 0 3 * * *", store: {claimName: c}}}}
 - {case: a verification schedule with seconds, field: spec.verification.schedule, spec: {verification: {schedule: "0 0 3 * * *"}}}

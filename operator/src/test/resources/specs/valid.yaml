@@ -129,6 +129,7 @@
 - {case: metadata for all objects and for PVCs, spec: {inheritedMetadata: {labels: {team: shop}, annotations: {a/b: c d}}, pvcMetadata: {labels: {backup: daily}}}}
 - {case: a restricted default user without a password, spec: {auth: {defaultUser: {passwordless: true, rules: "~* +@read"}}}}
 - {case: config values of every scalar type, spec: {config: {timeout: 300, appendonly: true, maxmemory: 2Gi, latency-tracking-info-percentiles: 99.9, list-max-listpack-size: "-2", save: ""}}}
+- {case: a sized archiver, spec: {backup: {store: {claimName: c}, resources: {limits: {cpu: 500m}}, archive: {spoolVolume: {size: 2Gi, storageClassName: fast}}}}}
 - {case: an archive with its defaults, spec: {backup: {store: {claimName: c}, archive: {}}}}
 - {case: a restore to a local time, spec: {bootstrap: {fromArchive: {store: {claimName: c}, path: a/b, until: {time: "2026-12-29 11:41 Europe/Berlin"}}}}}
 - {case: a restore to before a flush, spec: {bootstrap: {fromArchive: {store: {claimName: c}, path: a/b, until: {beforeFlush: 20261229T104107Z-183}}}}}

@@ -34,7 +34,7 @@ final class ArchitectureTest extends ArchitectureRules {
             Map.entry("source", Set.of("api", "topology")),
             Map.entry("clusterimport", Set.of("api", "topology", "source", "sharding")),
             Map.entry("tls", Set.of("api", "topology", "desired", "text")),
-            Map.entry("backup", Set.of("api", "desired", "sharding")),
+            Map.entry("backup", Set.of("api", "archive", "desired", "sharding", "topology")),
             Map.entry(
                     "transfer", Set.of("backup", "desired", "failure", "node", "sharding", "tls", "topology", "text")),
             Map.entry("archive", Set.of("api", "text")),

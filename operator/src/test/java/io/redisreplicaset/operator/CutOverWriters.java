@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
@@ -20,12 +19,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class CutOverWriters implements AutoCloseable {
     private static final int WRITERS = 4;
-    private static final long PAUSE_NANOS = 200_000;
 
     /// Not database 0, to check that a resumed replication stream keeps its selected database.
     private static final String DATABASE = "3";
 
     private final List<Writer> writers = new ArrayList<>();
+    private final Pace pace = new Pace(Duration.ofNanos(200_000));
     private volatile boolean ends;
 
     /// Opens an authenticated connection.
@@ -74,10 +73,14 @@ public final class CutOverWriters implements AutoCloseable {
                     } else if (!isLast) {
                         return;
                     }
-                    LockSupport.parkNanos(PAUSE_NANOS);
+                    pace.pause();
                 }
             }
         }
+    }
+
+    public Pace pace() {
+        return pace;
     }
 
     public long accepted() {

@@ -6,15 +6,17 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.redisreplicaset.operator.tls.Pem;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Key;
+import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HexFormat;
@@ -42,7 +44,9 @@ public final class LoneApiServer implements AutoCloseable {
         int port = etcdPort + 2;
         String token = HexFormat.of().formatHex(new SecureRandom().generateSeed(16));
         Path tokens = Files.writeString(directory.resolve("tokens.csv"), token + ",admin,admin,system:masters\n");
-        Path key = Files.writeString(directory.resolve("service-accounts.key"), privateKeyPem());
+        KeyPair keys = newKeyPair();
+        Path privateKey = writePem(directory.resolve("service-accounts.key"), "PRIVATE KEY", keys.getPrivate());
+        Path publicKey = writePem(directory.resolve("service-accounts.pub"), "PUBLIC KEY", keys.getPublic());
         String etcdUrl = "http://127.0.0.1:" + etcdPort;
         start(
                 "etcd",
@@ -67,8 +71,8 @@ public final class LoneApiServer implements AutoCloseable {
                 // No garbage collector runs, so the Services of all earlier tests keep their addresses.
                 "--service-cluster-ip-range=10.0.0.0/16",
                 "--service-account-issuer=https://kubernetes.default.svc",
-                "--service-account-signing-key-file=" + key,
-                "--service-account-key-file=" + key,
+                "--service-account-signing-key-file=" + privateKey,
+                "--service-account-key-file=" + publicKey,
                 // Validate addresses as Kubernetes 1.36 does. Another release may not know the gate.
                 "--feature-gates=" + (System.getenv("RRS_API_SERVER") == null ? "StrictIPCIDRValidation=true" : ""),
                 // No controller makes the default service account that this plugin waits for.
@@ -140,8 +144,9 @@ public final class LoneApiServer implements AutoCloseable {
 
     private void start(String name, String... command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command);
-        // Trades memory for CPU time in Go's garbage collector.
-        builder.environment().put("GOGC", "300");
+        // Less frequent garbage collection, and no spinning second thread, save a fifth of the CPU time.
+        builder.environment().put("GOGC", "600");
+        builder.environment().put("GOMAXPROCS", "1");
         processes.push(builder.redirectErrorStream(true)
                 .redirectOutput(directory.resolve(name + ".log").toFile())
                 .start());
@@ -164,16 +169,18 @@ public final class LoneApiServer implements AutoCloseable {
                 .findFirst();
     }
 
-    private static String privateKeyPem() {
+    /// An RSA key would take seconds in a JVM without C2.
+    private static KeyPair newKeyPair() {
         try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-            generator.initialize(2048);
-            byte[] der = generator.generateKeyPair().getPrivate().getEncoded();
-            return "-----BEGIN PRIVATE KEY-----\n"
-                    + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der)
-                    + "\n-----END PRIVATE KEY-----\n";
+            KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+            generator.initialize(256);
+            return generator.generateKeyPair();
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has RSA", e);
+            throw new IllegalStateException("the JDK has no EC keys", e);
         }
+    }
+
+    private static Path writePem(Path file, String label, Key key) throws IOException {
+        return Files.writeString(file, Pem.block(label, key.getEncoded()));
     }
 }

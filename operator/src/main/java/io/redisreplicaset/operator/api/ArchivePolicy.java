@@ -22,11 +22,21 @@ public record ArchivePolicy(
         @Min(1)
         @Max(MAX_RETENTION_HOURS)
         @Nullable
-        Integer retentionHours) {
+        Integer retentionHours,
+
+        @JsonPropertyDescription("Gives the archiver a PVC instead of an emptyDir, so that kubectl drain needs no"
+                + " --delete-emptydir-data. The PVC is deleted with the pod. {} turns it on with the defaults.")
+        @Nullable
+        SpoolVolumeSpec spoolVolume) {
     public static final int DEFAULT_INTERVAL_SECONDS = 10;
     public static final int MAX_INTERVAL_SECONDS = 300;
     public static final int DEFAULT_RETENTION_HOURS = 7 * 24;
     static final int MAX_RETENTION_HOURS = 35 * 24;
+
+    /// A policy without `spoolVolume`.
+    public ArchivePolicy(@Nullable Integer intervalSeconds, @Nullable Integer retentionHours) {
+        this(intervalSeconds, retentionHours, null);
+    }
 
     public Duration interval() {
         return Duration.ofSeconds(Objects.requireNonNullElse(intervalSeconds, DEFAULT_INTERVAL_SECONDS));

@@ -30,9 +30,14 @@ public record ArchiveStatus(
         List<WindowStatus> windows,
 
         @JsonPropertyDescription("The latest flushes, the oldest first.") @Size(max = MAX_FLUSHES)
-        List<FlushStatus> flushes) {
+        List<FlushStatus> flushes,
+
+        @JsonPropertyDescription("The latest points at which the set lost archived writes, the oldest first.")
+        @Size(max = MAX_LOSSES)
+        List<LossStatus> losses) {
     public static final int MAX_WINDOWS = 32;
     public static final int MAX_FLUSHES = 20;
+    public static final int MAX_LOSSES = 20;
     private static final int MAX_LOCATION_CHARS = 2 * BackupRules.PATH_CHARS;
     static final int MAX_FLUSH_ID_CHARS = 40;
 
@@ -41,6 +46,17 @@ public record ArchiveStatus(
         location = Absent.orEmpty(location, MAX_LOCATION_CHARS);
         windows = Absent.orEmpty(windows);
         flushes = Absent.orEmpty(flushes);
+        losses = Absent.orEmpty(losses);
+    }
+
+    /// Creates a status without losses.
+    public ArchiveStatus(
+            String path,
+            String location,
+            @Nullable Long lagSeconds,
+            List<WindowStatus> windows,
+            List<FlushStatus> flushes) {
+        this(path, location, lagSeconds, windows, flushes, List.of());
     }
 
     /// One entry of `status.archive.windows`.
@@ -73,6 +89,38 @@ public record ArchiveStatus(
             List<Integer> shards) {
         public FlushStatus {
             shards = Absent.orEmpty(shards);
+        }
+    }
+
+    /// One entry of `status.archive.losses`.
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public record LossStatus(
+            @JsonPropertyDescription("The last time before the loss, for spec.bootstrap.fromArchive.until.time.")
+            @Required
+            @JsonFormat(shape = JsonFormat.Shape.STRING)
+            Instant restoreTo,
+
+            @JsonPropertyDescription("Reset: the set restarted empty or with other data. Rollback: it went on from an"
+                    + " earlier position of its replication stream.")
+            @Required
+            @Size(max = 16)
+            String kind,
+
+            @JsonPropertyDescription("How far the replication offset went back.")
+            long droppedBytes,
+
+            @JsonPropertyDescription("The shards that lost writes, in a sharded set.") @Size(max = 64)
+            List<Integer> shards) {
+        public static final String RESET = "Reset";
+        public static final String ROLLBACK = "Rollback";
+
+        public LossStatus {
+            shards = Absent.orEmpty(shards);
+        }
+
+        public boolean resets() {
+            return kind.equals(RESET);
         }
     }
 

@@ -44,7 +44,12 @@ public record BackupPolicy(
         @JsonPropertyDescription("Archives every write to the store, so that a new set can be restored to any time."
                 + " {} turns it on with the defaults.")
         @Nullable
-        ArchivePolicy archive) {
+        ArchivePolicy archive,
+
+        @JsonPropertyDescription("Requests and limits of new backup Jobs, and of the archiver, which a change restarts."
+                + " A restore runs with the resources of its data node.")
+        @Nullable
+        TransferResources resources) {
 
     private static final int DEFAULT_KEEP = 7;
     private static final Duration DEFAULT_TIMEOUT = Duration.ofHours(1);
@@ -63,6 +68,17 @@ public record BackupPolicy(
             @Nullable Integer timeoutSeconds,
             @Nullable MetadataSpec jobMetadata) {
         this(store, schedule, keep, timeoutSeconds, jobMetadata, null);
+    }
+
+    /// A policy without `resources`.
+    public BackupPolicy(
+            BackupStore store,
+            @Nullable String schedule,
+            @Nullable Integer keep,
+            @Nullable Integer timeoutSeconds,
+            @Nullable MetadataSpec jobMetadata,
+            @Nullable ArchivePolicy archive) {
+        this(store, schedule, keep, timeoutSeconds, jobMetadata, archive, null);
     }
 
     public int kept() {

@@ -88,13 +88,30 @@ final class BackupRules {
         rules.range("spec.backup.keep", policy.kept(), 1, MAX_KEEP);
         int seconds = (int) BackupPolicy.timeout(policy).toSeconds();
         rules.range("spec.backup.timeoutSeconds", seconds, MIN_TIMEOUT_SECONDS, MAX_TIMEOUT_SECONDS);
+        if (policy.resources() != null) {
+            rules.quantities(
+                    "spec.backup.resources.requests", policy.resources().requests());
+            rules.quantities("spec.backup.resources.limits", policy.resources().limits());
+        }
         ArchivePolicy archive = policy.archive();
         if (archive != null) {
             int interval = (int) archive.interval().toSeconds();
             rules.range("spec.backup.archive.intervalSeconds", interval, 1, ArchivePolicy.MAX_INTERVAL_SECONDS);
             int hours = (int) archive.retention().toHours();
             rules.range("spec.backup.archive.retentionHours", hours, 1, ArchivePolicy.MAX_RETENTION_HOURS);
+            if (archive.spoolVolume() != null) {
+                spool(archive.spoolVolume());
+            }
         }
+    }
+
+    private void spool(SpoolVolumeSpec spool) {
+        String field = "spec.backup.archive.spoolVolume";
+        if (spool.size() != null && !QuantitySyntax.isQuantity(spool.size())) {
+            rules.problem(
+                    field + ".size", "a quantity, for example 1Gi", spool.size().toString());
+        }
+        rules.length(field + ".storageClassName", spool.storageClassName(), Bounds.OBJECT_NAME_CHARS);
     }
 
     private void bootstrap(BootstrapSpec bootstrap) {

@@ -27,7 +27,17 @@ public record BackupSpec(
         @JsonPropertyDescription("Labels and annotations of this backup's Jobs and their pods. They override"
                 + " spec.backup.jobMetadata of the set.")
         @Nullable
-        MetadataSpec jobMetadata) {
+        MetadataSpec jobMetadata,
+
+        @JsonPropertyDescription(
+                "Requests and limits of this backup's Jobs. Default: spec.backup.resources of the set.")
+        @Nullable
+        TransferResources resources) {
+
+    /// A backup without `resources`.
+    public BackupSpec(String setName, @Nullable BackupStore store, @Nullable MetadataSpec jobMetadata) {
+        this(setName, store, jobMetadata, null);
+    }
 
     /// A backup without `jobMetadata`.
     public BackupSpec(String setName, @Nullable BackupStore store) {

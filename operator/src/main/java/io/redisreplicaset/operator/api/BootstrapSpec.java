@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// `spec.bootstrap`: the backup or archive that a new set is restored from.
@@ -30,5 +31,15 @@ public record BootstrapSpec(
             return Objects.requireNonNullElse(fromBackup.name(), String.valueOf(fromBackup.path()));
         }
         return fromArchive == null ? "nothing" : "the archive " + fromArchive.path();
+    }
+
+    /// Like [#origin], with the point to restore.
+    public String request() {
+        return origin()
+                + Optional.ofNullable(fromArchive)
+                        .flatMap(archive -> archive.time()
+                                .map(time -> " at " + time)
+                                .or(() -> archive.flush().map(id -> " before the flush " + id)))
+                        .orElse("");
     }
 }

@@ -39,7 +39,13 @@ public record ClusterSourceStatus(
 
         @JsonPropertyDescription("How many closed nodes of the source would accept writes again after a restart.")
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-        int unsavedNodes) {
+        int unsavedNodes,
+
+        @JsonPropertyDescription(
+                "The set to which this one has yielded its writes, as namespace/name, or `another set` if it is unknown.")
+        @Size(max = SourceStatus.MAX_SUCCESSOR_CHARS)
+        @Nullable
+        String successor) {
 
     static final int MAX_CUTOVER_CHARS = 64;
 
@@ -49,6 +55,17 @@ public record ClusterSourceStatus(
     public ClusterSourceStatus {
         masters = Absent.orEmpty(masters);
         cutover = Absent.orEmpty(cutover, MAX_CUTOVER_CHARS);
+    }
+
+    /// The status of a set that has not yielded.
+    public ClusterSourceStatus(
+            @Nullable SourceState state,
+            @Nullable Long lagSeconds,
+            @Nullable String dataName,
+            List<Master> masters,
+            String cutover,
+            int unsavedNodes) {
+        this(state, lagSeconds, dataName, masters, cutover, unsavedNodes, null);
     }
 
     /// One entry of `status.source.masters`.

@@ -96,15 +96,29 @@ public enum Reason {
             Severity.WARNING,
             "An expired backup could not be deleted; the deletion is retried hourly."),
     ARCHIVE_CURRENT("ArchiveCurrent", Severity.NORMAL, "The archive has begun to follow the set, or has caught up."),
-    ARCHIVE_FAILING("ArchiveFailing", Severity.WARNING, "The archive lags, or cannot take a base or delete old files."),
+    ARCHIVE_FAILING(
+            "ArchiveFailing",
+            Severity.WARNING,
+            "The archive lags or has lost files, a base or the retention has failed, or a clock has jumped."),
     ARCHIVE_GAP("ArchiveGap", Severity.WARNING, "A new window has begun; the time before it cannot be restored."),
+    ARCHIVE_RESUMED(
+            "ArchiveResumed",
+            Severity.NORMAL,
+            "A new window has begun after a resharding, a hibernation or an import."),
+    LOSS_ARCHIVED("LossArchived", Severity.NORMAL, "The archive lists a loss, and has the data from before it."),
     RESTORE_STARTED("RestoreStarted", Severity.NORMAL, "The first node of a new set fetches a backup or an archive."),
     RESTORE_BLOCKED(
             "RestoreBlocked", Severity.WARNING, "The backup cannot be restored; the set stays without a master."),
     RESTORE_SKIPPED("RestoreSkipped", Severity.WARNING, "The set found volumes with data, and overwrites none."),
     RESTORE_COMPLETED("RestoreCompleted", Severity.NORMAL, "The set was restored from a backup."),
+    RESTORE_INCOMPLETE(
+            "RestoreIncomplete", Severity.WARNING, "The restore gave less or older data than the set could have had."),
+    RESTORE_REFUSED("RestoreRefused", Severity.WARNING, "A change of spec.bootstrap came too late to be carried out."),
     SOURCE_LINKED("SourceLinked", Severity.NORMAL, "The set is syncing or replicating from its source."),
-    SOURCE_FAILING("SourceFailing", Severity.WARNING, "Replication from the source fails and is being retried."),
+    SOURCE_FAILING(
+            "SourceFailing",
+            Severity.WARNING,
+            "Replication from the source fails and is being retried, or the source is closed."),
     SOURCE_REFUSED(
             "SourceRefused",
             Severity.WARNING,
@@ -122,7 +136,7 @@ public enum Reason {
     DISPLACED_DATA_KEPT(
             "DisplacedDataKept",
             Severity.WARNING,
-            "A data node has kept a snapshot or AOF that may hold lost writes; the message names it."),
+            "A data node has kept a snapshot or AOF that may hold lost writes, or an AOF that had no manifest."),
     STALE_MASTER_DEMOTED(
             "StaleMasterDemoted", Severity.WARNING, "A node that still thought it was master was demoted."),
     MASTER_UPDATE_WAITING(

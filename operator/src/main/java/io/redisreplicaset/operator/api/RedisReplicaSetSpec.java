@@ -172,7 +172,7 @@ public record RedisReplicaSetSpec(
         BackupPolicy backup,
 
         @JsonPropertyDescription(
-                "Initial data of a new set. Ignored once the set has started, and may then be removed.")
+                "Initial data of a new set. Once the set has started, it is not restored again and may be removed.")
         @Nullable
         BootstrapSpec bootstrap,
 

@@ -86,7 +86,10 @@ public record RedisShardedSetStatus(
         @JsonPropertyDescription("The time of the data that was restored from spec.bootstrap.fromArchive.")
         @JsonFormat(shape = JsonFormat.Shape.STRING)
         @Nullable
-        Instant restoredTo)
+        Instant restoredTo,
+
+        @JsonPropertyDescription("The last restore, import or cut-over that gave the set its data.") @Nullable
+        OriginStatus origin)
         implements SetStatus {
 
     /// Enough for a separate entry for every slot.
@@ -145,6 +148,52 @@ public record RedisShardedSetStatus(
                 null);
     }
 
+    /// Creates a status without `origin`.
+    public RedisShardedSetStatus(
+            long observedGeneration,
+            @Nullable Phase phase,
+            String phaseReason,
+            int shardCount,
+            int readyShards,
+            @Nullable String selector,
+            long term,
+            String slotState,
+            int servedSlots,
+            int slotsToMove,
+            List<ShardStatus> shards,
+            List<MigrationStatus> migrations,
+            @Nullable ClusterSourceStatus source,
+            List<SetCondition> conditions,
+            @Nullable LastDataLossStatus lastDataLoss,
+            boolean spreadsMastersByDefault,
+            @Nullable ExternalStatus external,
+            @Nullable AnnotationsStatus annotations,
+            @Nullable ArchiveStatus archive,
+            @Nullable Instant restoredTo) {
+        this(
+                observedGeneration,
+                phase,
+                phaseReason,
+                shardCount,
+                readyShards,
+                selector,
+                term,
+                slotState,
+                servedSlots,
+                slotsToMove,
+                shards,
+                migrations,
+                source,
+                conditions,
+                lastDataLoss,
+                spreadsMastersByDefault,
+                external,
+                annotations,
+                archive,
+                restoredTo,
+                null);
+    }
+
     /// Returns a copy with another phase and other conditions.
     public RedisShardedSetStatus withSummary(long generation, Phase next, String reason, List<SetCondition> latest) {
         return new RedisShardedSetStatus(
@@ -167,7 +216,8 @@ public record RedisShardedSetStatus(
                 external,
                 annotations,
                 archive,
-                restoredTo);
+                restoredTo,
+                origin);
     }
 
     public RedisShardedSetStatus withExternal(@Nullable ExternalStatus latest) {
@@ -191,6 +241,7 @@ public record RedisShardedSetStatus(
                 latest,
                 annotations,
                 archive,
-                restoredTo);
+                restoredTo,
+                origin);
     }
 }

@@ -11,6 +11,9 @@ public interface SetStatus {
     @Nullable
     ArchiveStatus archive();
 
+    @Nullable
+    OriginStatus origin();
+
     default Optional<SetCondition> condition(ConditionType type) {
         return conditions().stream().filter(each -> each.type() == type).findFirst();
     }

@@ -22,6 +22,10 @@ public enum SourceState {
     @JsonProperty("Failing")
     FAILING("Failing"),
 
+    /// The set follows a source that accepts no more writes, because a cut-over has closed it.
+    @JsonProperty("SourceClosed")
+    SOURCE_CLOSED("SourceClosed"),
+
     /// The replica set refuses to replicate from the external server, because it could lose data that this server
     /// lacks.
     @JsonProperty("Diverged")

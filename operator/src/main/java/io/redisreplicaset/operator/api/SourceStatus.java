@@ -27,4 +27,21 @@ public record SourceStatus(
                 + "cutover=force:. It changes with the master and with each full sync.")
         @Size(max = 40)
         @Nullable
-        String dataName) {}
+        String dataName,
+
+        @JsonPropertyDescription(
+                "The set to which this one has yielded its writes, as namespace/name, or `another set` if it is unknown.")
+        @Size(max = MAX_SUCCESSOR_CHARS)
+        @Nullable
+        String successor) {
+
+    static final int MAX_SUCCESSOR_CHARS = 320;
+
+    /// The successor of a yield that names none.
+    public static final String UNKNOWN_SUCCESSOR = "another set";
+
+    /// The status of a set that has not yielded.
+    public SourceStatus(@Nullable SourceState state, @Nullable Long lagSeconds, @Nullable String dataName) {
+        this(state, lagSeconds, dataName, null);
+    }
+}

@@ -222,7 +222,7 @@ public final class SpecRules {
         quantities("spec.resources.limits", resources.limits());
     }
 
-    private void quantities(String field, Map<String, Quantity> amounts) {
+    void quantities(String field, Map<String, Quantity> amounts) {
         entries(field, amounts, Bounds.RESOURCE_ENTRIES);
         amounts.forEach((name, amount) -> {
             if (!QuantitySyntax.isQuantity(amount)) {

@@ -37,6 +37,7 @@ public final class StatusBuilder {
     private @Nullable UnreplicatedWritesStatus unreplicatedWrites;
     private @Nullable ArchiveStatus archive;
     private @Nullable Instant restoredTo;
+    private @Nullable OriginStatus origin;
     private @Nullable VerificationStatus verification;
     private int updatedReplicas;
     private List<DataNodeStatus> nodes = List.of();
@@ -76,6 +77,7 @@ public final class StatusBuilder {
         unreplicatedWrites = from.unreplicatedWrites();
         archive = from.archive();
         restoredTo = from.restoredTo();
+        origin = from.origin();
         verification = from.verification();
         updatedReplicas = from.updatedReplicas();
         nodes = from.nodes();
@@ -119,6 +121,11 @@ public final class StatusBuilder {
 
     public StatusBuilder archive(@Nullable ArchiveStatus value) {
         archive = value;
+        return this;
+    }
+
+    public StatusBuilder origin(@Nullable OriginStatus value) {
+        origin = value;
         return this;
     }
 
@@ -304,6 +311,7 @@ public final class StatusBuilder {
                 archive,
                 restoredTo,
                 unreplicatedWrites,
-                verification);
+                verification,
+                origin);
     }
 }

@@ -6,14 +6,24 @@ import io.redisreplicaset.operator.api.ArchiveStatus;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// What an archiver reports to the operator, as JSON.
 ///
 /// @param loaded whether it has listed the store, so that the windows and flushes are known
 /// @param error why the archive does not advance; empty if it does
-/// @param warning why a base or the retention has failed; empty if neither has
+/// @param warning what has failed besides, such as a base, a clock or the retention; empty if nothing has
+/// @param progress null from an archiver of 0.4.0
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record ArchiveReport(boolean loaded, List<Window> windows, List<Entry> flushes, String error, String warning) {
+public record ArchiveReport(
+        boolean loaded,
+        List<Window> windows,
+        List<Entry> flushes,
+        String error,
+        String warning,
+        @Nullable Progress progress,
+        List<Loss> losses) {
     /// The URL path of the report. A query `shownFrom=<Unix milliseconds>` lets retention advance up to that time.
     public static final String URL_PATH = "/archive";
 
@@ -22,7 +32,23 @@ public record ArchiveReport(boolean loaded, List<Window> windows, List<Entry> fl
     /// The URL path at which a restore reports its progress in percent.
     public static final String PROGRESS_PATH = "/restore";
 
+    /// Begins the error of a sharded set whose streams are archived, but whose cuts are refused.
+    public static final String NO_CUT = "no consistent cut: ";
+
     private static final JsonMapper JSON = new JsonMapper();
+
+    /// An archiver of 0.4.0 reports no losses.
+    public ArchiveReport {
+        losses = Objects.requireNonNullElse(losses, List.of());
+    }
+
+    /// The archiver's own measurements, which no wall clock affects.
+    ///
+    /// @param lagMillis the age of the latest restorable point; null if there is none
+    /// @param upMillis the time since the archiver started
+    /// @param reshardedMillis the time of the latest cut before which slots have moved; 0 if none is known
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Progress(@Nullable Long lagMillis, long upMillis, long reshardedMillis) {}
 
     /// One flush.
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -41,9 +67,15 @@ public record ArchiveReport(boolean loaded, List<Window> windows, List<Entry> fl
         }
     }
 
-    /// Builds a report with the latest windows and flushes, as many as a status holds.
+    /// Builds a report with the latest windows, flushes and losses, as many as a status holds.
     public static ArchiveReport of(
-            boolean isLoaded, Windows windows, List<Entry> flushes, String error, String warning) {
+            boolean isLoaded,
+            Windows windows,
+            List<Entry> flushes,
+            String error,
+            String warning,
+            Progress progress,
+            List<Loss> losses) {
         List<Entry> shown = flushes.stream()
                 .filter(flush -> windows.list().stream().anyMatch(window -> window.fromMillis() <= flush.millis()))
                 .toList();
@@ -52,11 +84,18 @@ public record ArchiveReport(boolean loaded, List<Window> windows, List<Entry> fl
                 latest(windows.list(), ArchiveStatus.MAX_WINDOWS),
                 latest(shown, ArchiveStatus.MAX_FLUSHES),
                 error,
-                warning);
+                warning,
+                progress,
+                latest(losses, ArchiveStatus.MAX_LOSSES));
     }
 
     private static <T> List<T> latest(List<T> all, int count) {
         return all.subList(Math.max(0, all.size() - count), all.size());
+    }
+
+    /// The error and the warning in one text; empty if there is neither.
+    public String trouble() {
+        return error.isEmpty() || warning.isEmpty() ? error + warning : error + "; " + warning;
     }
 
     public List<ArchiveStatus.WindowStatus> windowStatuses() {
@@ -65,6 +104,10 @@ public record ArchiveReport(boolean loaded, List<Window> windows, List<Entry> fl
 
     public List<ArchiveStatus.FlushStatus> flushStatuses() {
         return flushes.stream().map(Entry::status).toList();
+    }
+
+    public List<ArchiveStatus.LossStatus> lossStatuses() {
+        return losses.stream().map(Loss::status).toList();
     }
 
     public String json() {

@@ -3,7 +3,6 @@ package io.redisreplicaset.operator.archive;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
@@ -19,25 +18,53 @@ public final class CutTimeline {
     /// Consecutive cuts of the same shards.
     ///
     /// @param joinsPrevious whether the cut before its first one was of other shards, but in time
-    private record Stretch(Window times, long shards, boolean joinsPrevious) {}
+    private record Stretch(long fromMillis, Cut last, boolean joinsPrevious) {}
 
     private final List<Stretch> stretches = new ArrayList<>();
-    private Optional<Cut> last = Optional.empty();
 
-    /// Adds a cut. One that is not later than the last is ignored.
+    /// Adds a cut, unless earlier ones [#cover] its time. It need not be the latest: a clock may have been ahead.
     public void add(Cut cut) {
-        if (last.filter(known -> known.millis() >= cut.millis()).isPresent()) {
+        if (cover(cut.millis())) {
             return;
         }
-        boolean isInTime = last.filter(known -> standsFor(known, cut.millis())).isPresent();
-        if (isInTime && stretches.getLast().shards == cut.shards()) {
-            Stretch extended = stretches.removeLast();
-            stretches.add(new Stretch(
-                    new Window(extended.times.fromMillis(), cut.millis()), cut.shards(), extended.joinsPrevious));
+        int next = indexAfter(cut.millis());
+        boolean isInTime = next > 0 && standsFor(stretches.get(next - 1).last, cut.millis());
+        if (isInTime && stretches.get(next - 1).last.shards() == cut.shards()) {
+            Stretch extended = stretches.get(next - 1);
+            stretches.set(next - 1, new Stretch(extended.fromMillis, cut, extended.joinsPrevious));
         } else {
-            stretches.add(new Stretch(new Window(cut.millis(), cut.millis()), cut.shards(), isInTime));
+            stretches.add(next, new Stretch(cut.millis(), cut, isInTime));
         }
-        last = Optional.of(cut);
+    }
+
+    /// Whether the cuts already have this time, so that another cut there would change what it restores.
+    public boolean cover(long millis) {
+        int next = indexAfter(millis);
+        return next > 0 && times(next - 1).contains(millis);
+    }
+
+    private int indexAfter(long millis) {
+        int index = stretches.size();
+        while (index > 0 && stretches.get(index - 1).fromMillis > millis) {
+            index--;
+        }
+        return index;
+    }
+
+    private Window times(int index) {
+        Stretch stretch = stretches.get(index);
+        boolean isJoined = index + 1 < stretches.size() && stretches.get(index + 1).joinsPrevious;
+        return new Window(stretch.fromMillis, isJoined ? stretches.get(index + 1).fromMillis : stretch.last.millis());
+    }
+
+    /// The time of the last cut whose shards differ from those of the cut before it; 0 if there is none.
+    public long reshardedMillis() {
+        for (int i = stretches.size() - 1; i > 0; i--) {
+            if (stretches.get(i).last.shards() != stretches.get(i - 1).last.shards()) {
+                return stretches.get(i).fromMillis;
+            }
+        }
+        return 0;
     }
 
     /// Whether a restore to this time may use an earlier cut.
@@ -47,14 +74,18 @@ public final class CutTimeline {
         return millis >= cut.millis() && millis - cut.millis() <= maxMillis;
     }
 
-    public Optional<Cut> last() {
-        return last;
+    /// The cuts that may be the newest, given the label of the latest write: the last of the stretch that had begun by
+    /// then, and of each later one. There are several only if a clock was wrong.
+    public List<Cut> lastSince(long millis) {
+        return stretches.subList(Math.max(0, indexAfter(millis) - 1), stretches.size()).stream()
+                .map(Stretch::last)
+                .toList();
     }
 
     /// Every shard that any cut names.
     public Set<Integer> shards() {
         return stretches.stream()
-                .flatMap(stretch -> Cut.indexes(stretch.shards).stream())
+                .flatMap(stretch -> Cut.indexes(stretch.last.shards()).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -62,11 +93,8 @@ public final class CutTimeline {
     public Windows windows(IntFunction<Windows> ofShard) {
         List<Window> all = new ArrayList<>();
         for (int i = 0; i < stretches.size(); i++) {
-            Stretch stretch = stretches.get(i);
-            boolean isJoined = i + 1 < stretches.size() && stretches.get(i + 1).joinsPrevious;
-            long toMillis = isJoined ? stretches.get(i + 1).times.fromMillis() : stretch.times.toMillis();
-            Windows covered = Windows.of(List.of(new Window(stretch.times.fromMillis(), toMillis)));
-            for (int shard : Cut.indexes(stretch.shards)) {
+            Windows covered = Windows.of(List.of(times(i)));
+            for (int shard : Cut.indexes(stretches.get(i).last.shards())) {
                 covered = covered.intersect(ofShard.apply(shard));
             }
             all.addAll(covered.list());

@@ -27,7 +27,7 @@ public record Segment(
     public static final int CHECKSUM_CHARS = 16;
 
     /// Bounds the size of a directory on a volume, which must be sorted in memory.
-    private static final long PER_DIRECTORY = 10_000;
+    public static final long PER_DIRECTORY = 10_000;
 
     private static final String OPEN_END = "_open";
 
@@ -58,9 +58,8 @@ public record Segment(
         Window shown = times.orElse(new Window(0, 0));
         return String.format(
                 Locale.ROOT,
-                "%s%08d/%012d-%d-%d%s-%s-%d-%d%s-%s.gz",
-                DIRECTORY,
-                number / PER_DIRECTORY,
+                "%s%012d-%d-%d%s-%s-%d-%d%s-%s.gz",
+                directory(number),
                 number,
                 shown.fromMillis(),
                 shown.toMillis(),
@@ -70,6 +69,11 @@ public record Segment(
                 lastOffset,
                 parentId.equals(id) ? "" : "-" + parentId,
                 checksum);
+    }
+
+    /// The directory of the segment with this number, in the stream's directory.
+    public static String directory(long number) {
+        return String.format(Locale.ROOT, "%s%08d/", DIRECTORY, number / PER_DIRECTORY);
     }
 
     public Segment withChecksum(String sha256) {

@@ -22,49 +22,11 @@ import java.util.stream.Stream;
 /// ```
 ///
 /// A restore to a time gives the data that the set had then, also if a failover lost some of it later. So a window
-/// never shrinks, and lost writes can be recovered.
+/// never shrinks, and lost writes can be recovered. Offsets and segment numbers order the runs; times only label them.
 public final class Timeline {
-    /// Consecutive segments of one replication id, with no gap in their offsets or times. It ends with a segment whose
-    /// last writes have no mark, so that a replay to any later time has them.
-    private static final class Run {
-        final int index;
-        final String id;
-        final StreamPosition parent;
-        Optional<Window> times = Optional.empty();
-        long lastOffset;
-        boolean endsAtMark = true;
-
-        Run(int index, Segment first) {
-            this.index = index;
-            this.id = first.id();
-            this.parent = new StreamPosition(first.parentId(), first.firstOffset() - 1);
-        }
-
-        boolean isContinuedBy(Segment next) {
-            long stepMillis = times.flatMap(own -> next.times().map(its -> its.fromMillis() - own.toMillis()))
-                    .orElse(0L);
-            return endsAtMark
-                    && next.id().equals(id)
-                    && next.firstOffset() == lastOffset + 1
-                    && stepMillis >= 0
-                    && stepMillis <= Windows.PRECISION_MILLIS;
-        }
-
-        void add(Segment next) {
-            lastOffset = next.lastOffset();
-            endsAtMark = next.endsAtMark();
-            next.times()
-                    .ifPresent(its ->
-                            times = Optional.of(new Window(times.orElse(its).fromMillis(), its.toMillis())));
-        }
-
-        boolean contains(StreamPosition position) {
-            return position.id().equals(id) && position.offset() >= parent.offset() && position.offset() <= lastOffset;
-        }
-    }
-
     private final List<Run> runs = new ArrayList<>();
     private final List<Base> bases = new ArrayList<>();
+    private final LossFinder losses = new LossFinder();
     private Optional<Segment> last = Optional.empty();
 
     /// Adds the next segment, in the order of their numbers. Those of two archivers may overlap.
@@ -72,16 +34,30 @@ public final class Timeline {
         Run run = runs.reversed().stream()
                 .filter(each -> each.isContinuedBy(segment))
                 .findFirst()
-                .orElseGet(() -> new Run(runs.size(), segment));
+                .orElseGet(() -> new Run(
+                        runs.size(),
+                        segment,
+                        runs.reversed().stream()
+                                .filter(each -> each.precedes(segment))
+                                .findFirst()));
         if (run.index == runs.size()) {
             runs.add(run);
         }
         run.add(segment);
+        losses.add(segment);
         last = Optional.of(segment);
     }
 
     public void add(Base base) {
         bases.add(base);
+    }
+
+    public List<Base> bases() {
+        return List.copyOf(bases);
+    }
+
+    public LossFinder losses() {
+        return losses;
     }
 
     /// The segment that an archiver continues.
@@ -91,24 +67,36 @@ public final class Timeline {
 
     /// The last archived time, even if it cannot be restored.
     public Optional<Long> latestMillis() {
-        return latestRun().flatMap(run -> run.times).map(Window::toMillis);
+        return latestRun().flatMap(Run::times).map(Window::toMillis);
     }
 
-    /// Segment numbers do not order two archivers' files, and clocks may differ or be set back. So times decide only
-    /// between replication ids of which neither continues the other, and offsets within one id.
+    /// Segment numbers do not order two archivers' files. So they decide only between replication ids of which neither
+    /// continues the other, and offsets within one id.
     private Optional<Run> latestRun() {
-        List<Run> timed = runs.stream().filter(run -> run.times.isPresent()).toList();
+        List<Run> timed = runs.stream().filter(run -> run.times().isPresent()).toList();
         List<StreamPosition> forks = timed.stream()
                 .filter(run -> !run.parent.id().equals(run.id))
                 .map(run -> run.parent)
                 .toList();
         return timed.stream()
                 .filter(run -> forks.stream().noneMatch(run::contains))
-                .max(Comparator.comparingLong(run -> run.times.orElseThrow().toMillis()))
+                .max(Comparator.comparingLong(Run::lastNumber))
                 .flatMap(newest -> timed.stream()
                         .filter(run -> run.id.equals(newest.id))
-                        .max(Comparator.<Run>comparingLong(run -> run.lastOffset)
-                                .thenComparingInt(run -> run.index)));
+                        .max(Comparator.comparingLong(Run::lastOffset).thenComparingInt(run -> run.index)));
+    }
+
+    /// Whether the stream had one position before another. A replication id that has expired precedes all others.
+    public boolean isBefore(StreamPosition one, StreamPosition other) {
+        return one.id().equals(other.id()) ? one.offset() < other.offset() : firstRunOf(one) < firstRunOf(other);
+    }
+
+    private int firstRunOf(StreamPosition position) {
+        return runs.stream()
+                .filter(run -> run.id.equals(position.id()))
+                .mapToInt(run -> run.index)
+                .findFirst()
+                .orElse(-1);
     }
 
     public Windows windows() {
@@ -119,7 +107,7 @@ public final class Timeline {
         Optional<Long> restorableFrom = to(run.parent, run.index).isPresent()
                 ? Optional.of(0L)
                 : basesIn(run).map(Base::millis).min(Comparator.naturalOrder());
-        return run.times
+        return run.trueTimes()
                 .flatMap(times ->
                         restorableFrom.map(from -> new Window(Math.max(from, times.fromMillis()), times.toMillis())))
                 .filter(window -> window.fromMillis() <= window.toMillis());
@@ -127,41 +115,50 @@ public final class Timeline {
 
     /// Whether any segment has this time, whether or not it can be restored.
     public boolean hasSegmentAt(long millis) {
-        return Windows.of(runs.stream().flatMap(run -> run.times.stream()).toList())
+        return Windows.of(runs.stream().flatMap(run -> run.trueTimes().stream()).toList())
                 .contains(millis);
     }
 
     // ---- Planning a restore
 
-    /// Plans a restore to a time; empty if it is outside the windows. Of two runs that have the time, as after a
-    /// clock was set back, the later one counts.
+    /// Plans a restore to a time; empty if it is outside the windows. Of two runs that have the time, the earlier one
+    /// counts, so that no later segment changes what a time restores.
     public Optional<Replay> at(long millis) {
-        return inWindow(millis, 0)
-                .or(() -> inWindow(millis, Windows.PRECISION_MILLIS)
-                        .filter(_ -> windows().contains(millis)));
-    }
-
-    private Optional<Replay> inWindow(long millis, long slackMillis) {
-        return runs.reversed().stream()
-                .filter(run -> run.times
-                        .filter(times -> millis >= times.fromMillis() && millis <= times.toMillis() + slackMillis)
-                        .isPresent())
-                .flatMap(run -> at(run, millis).stream())
-                .findFirst();
+        // Windows that nearly touch are joined. The run before a joint has the times in it.
+        Optional<Run> beforeJoint = Optional.empty();
+        long jointMillis = millis - Windows.PRECISION_MILLIS;
+        for (Run run : runs) {
+            Window window = window(run).orElse(null);
+            if (window == null) {
+                continue;
+            }
+            if (window.contains(millis)) {
+                return at(run, millis);
+            }
+            if (window.toMillis() < millis && window.toMillis() >= jointMillis) {
+                beforeJoint = Optional.of(run);
+                jointMillis = window.toMillis();
+            } else if (beforeJoint.isPresent()
+                    && window.fromMillis() > millis
+                    && window.fromMillis() - jointMillis <= Windows.PRECISION_MILLIS) {
+                break;
+            }
+        }
+        return beforeJoint.filter(_ -> windows().contains(millis)).flatMap(run -> at(run, millis));
     }
 
     /// Plans a restore to [#latestMillis].
     public Optional<Replay> latest() {
-        return latestRun().flatMap(run -> run.times.flatMap(times -> at(run, times.toMillis())));
+        return latestRun().flatMap(run -> run.times().flatMap(times -> at(run, times.toMillis())));
     }
 
     private Optional<Replay> at(Run run, long millis) {
         Optional<Long> until = Optional.of(millis);
         return newest(basesIn(run).filter(base -> base.millis() <= millis))
-                .map(base -> new Replay(base, List.of(part(run, base.position().offset(), run.lastOffset)), until))
+                .map(base -> new Replay(base, List.of(part(run, base.position().offset(), run.lastOffset())), until))
                 .or(() -> to(run.parent, run.index).map(before -> {
                     List<Replay.Part> parts = new ArrayList<>(before.parts());
-                    parts.add(part(run, run.parent.offset(), run.lastOffset));
+                    parts.add(part(run, run.parent.offset(), run.lastOffset()));
                     return new Replay(before.base(), parts, until);
                 }));
     }
@@ -225,13 +222,35 @@ public final class Timeline {
 
     /// Decides which files a restore to `floorMillis` or any later time does not need.
     public Expiry expiry(long floorMillis) {
-        Set<Base> needed = runs.stream()
+        int first = firstRunSince(floorMillis);
+        List<Run> kept = runs.subList(first, runs.size());
+        Set<Base> needed = kept.stream()
                 .flatMap(run -> window(run)
                         .filter(window -> window.toMillis() >= floorMillis)
                         .flatMap(window -> at(run, Math.max(floorMillis, window.fromMillis())))
                         .stream())
                 .map(Replay::base)
                 .collect(Collectors.toSet());
-        return new Expiry(floorMillis, needed);
+        Set<Base> outlived = runs.subList(0, first).stream()
+                .flatMap(this::basesIn)
+                .filter(base -> kept.stream().noneMatch(run -> run.contains(base.position())))
+                .collect(Collectors.toSet());
+        return new Expiry(floorMillis, needed, first == 0 ? 0 : kept.getFirst().firstNumber, outlived);
+    }
+
+    /// The index of the newest [Run] that, with all after it, spans more than the retained time; 0 if there is none.
+    /// The runs before it have expired, even if a wrong clock has put their labels in the future.
+    private int firstRunSince(long floorMillis) {
+        long keptMillis = Math.max(0, latestMillis().orElse(floorMillis) - floorMillis);
+        List<Window> passed = List.of();
+        for (Run run : runs.reversed()) {
+            passed = Windows.of(
+                            Stream.concat(passed.stream(), run.spans().stream()).toList())
+                    .list();
+            if (passed.stream().mapToLong(Window::millis).sum() > keptMillis) {
+                return run.index;
+            }
+        }
+        return 0;
     }
 }

@@ -9,6 +9,11 @@ public record Window(long fromMillis, long toMillis) {
         return millis >= fromMillis && millis <= toMillis;
     }
 
+    /// Its length.
+    public long millis() {
+        return toMillis - fromMillis;
+    }
+
     public ArchiveStatus.WindowStatus status() {
         return new ArchiveStatus.WindowStatus(Instant.ofEpochMilli(fromMillis), Instant.ofEpochMilli(toMillis));
     }

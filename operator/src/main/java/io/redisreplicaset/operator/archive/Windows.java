@@ -53,6 +53,23 @@ public record Windows(List<Window> list) {
         return intersect(new Windows(List.of(new Window(millis, Long.MAX_VALUE))));
     }
 
+    public Windows until(long millis) {
+        return intersect(new Windows(List.of(new Window(Long.MIN_VALUE, millis))));
+    }
+
+    /// The first of its times that the other windows lack.
+    public Optional<Long> firstMissingIn(Windows other) {
+        return list.stream()
+                .flatMap(own -> other.list.stream()
+                        .filter(theirs -> theirs.contains(own.fromMillis()))
+                        .findFirst()
+                        .map(theirs -> theirs.toMillis() + 1)
+                        .or(() -> Optional.of(own.fromMillis()))
+                        .filter(own::contains)
+                        .stream())
+                .findFirst();
+    }
+
     /// A sentence with the restorable times next to one that is not.
     public String advice(long millis) {
         Optional<Instant> before = list.reversed().stream()

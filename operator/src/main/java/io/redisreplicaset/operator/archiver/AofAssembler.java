@@ -121,7 +121,9 @@ final class AofAssembler implements AutoCloseable {
 
     /// Cuts the file at the target, and ends it with a commit record. A member would otherwise take the commands for
     /// an unfinished write of the base's set, and drop them.
-    void finish() throws IOException {
+    ///
+    /// @return the position of the data
+    StreamPosition finish() throws IOException {
         out.flush();
         file.truncate(keptBytes).position(keptBytes);
         String record = "#RRS-HISTORY:" + kept.id() + "\r\n#RRS-AT:" + kept.offset() + " 0 0 ";
@@ -130,6 +132,7 @@ final class AofAssembler implements AutoCloseable {
         write(record + HexFormat.of().toHexDigits((int) sum.getValue()) + "\r\n");
         out.flush();
         file.force(true);
+        return kept;
     }
 
     @Override

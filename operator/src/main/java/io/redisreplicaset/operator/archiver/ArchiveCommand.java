@@ -5,8 +5,10 @@ import io.redisreplicaset.operator.api.TimeSyntax;
 import io.redisreplicaset.operator.archive.ArchiveReport;
 import io.redisreplicaset.operator.archive.ArchiveText;
 import io.redisreplicaset.operator.archive.Window;
+import io.redisreplicaset.operator.backup.RestoreRecord;
 import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.transfer.BackupLogin;
+import io.redisreplicaset.operator.transfer.RestoreRequestOptions;
 import io.redisreplicaset.operator.transfer.RestoreToDisk;
 import io.redisreplicaset.operator.transfer.StoreCommand;
 import java.io.IOException;
@@ -24,6 +26,7 @@ import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -99,6 +102,14 @@ public final class ArchiveCommand {
                 description = "Serves the report for the operator, whose polls then pace the retention.")
         private @Nullable String listen;
 
+        @Option(
+                names = "--restored-from",
+                paramLabel = "PATH",
+                description =
+                        "The archive that the set was restored from. If it is beside --path, a new archive"
+                                + " succeeds it: a restore of the latest point prefers the new one, and retention deletes the old.")
+        private @Nullable String restoredFrom;
+
         @Override
         protected String run() throws IOException, InterruptedException {
             // The addresses of a headless Service change with its pods.
@@ -114,7 +125,7 @@ public final class ArchiveCommand {
             try (ReportServer _ = listen == null
                     ? null
                     : new ReportServer(listen, ArchiveReport.URL_PATH, query -> report(archiver, query))) {
-                archiver.start();
+                archiver.start(Optional.ofNullable(restoredFrom));
                 new CountDownLatch(1).await();
             }
             return "";
@@ -165,22 +176,28 @@ public final class ArchiveCommand {
         }
     }
 
-    @Command(name = "list", description = "Prints the restorable windows and the flushes of the archives at a path.")
+    @Command(
+            name = "list",
+            description = "Prints the restorable windows, flushes and losses of the archives at a path.")
     static final class ListContents extends OnArchive {
         @Override
         protected String run() throws IOException {
             ArchiveDirectory path = openArchive();
             List<String> blocks = new ArrayList<>();
-            for (ArchiveDirectory directory : path.archives()) {
-                ArchiveContents archive = ArchiveContents.list(directory, Set.of());
+            for (ArchiveContents archive : ArchiveContents.listAll(path, Set.of())) {
                 List<String> lines = ArchiveText.lines(
                         archive.windows().list().stream().map(Window::status).toList(),
                         archive.flushes().stream()
                                 .map(flush -> ArchiveReport.Entry.of(
                                                 flush, archive.cuts().isPresent())
                                         .status())
-                                .toList());
-                blocks.add("Archive " + directory.path() + "\n\n" + String.join("\n", lines));
+                                .toList(),
+                        archive.losses());
+                String parent = archive.family()
+                        .parent()
+                        .map(its -> ", which continues " + its.name())
+                        .orElse("");
+                blocks.add("Archive " + archive.directory().path() + parent + "\n\n" + String.join("\n", lines));
             }
             if (blocks.isEmpty()) {
                 throw new IOException("the store has no archive at " + path.path());
@@ -212,11 +229,15 @@ public final class ArchiveCommand {
         @Option(names = "--once", description = "Succeeds if the directory has been restored before, to any point.")
         private boolean once;
 
+        @Mixin
+        private RestoreRequestOptions options = new RestoreRequestOptions();
+
         @Override
         protected String run() throws IOException {
             // Check before opening the store, whose Secret may have been deleted since the restore.
-            if (once && RestoreToDisk.isDone(into)) {
-                return Files.readString(into.resolve(RestoreToDisk.MARKER_FILE));
+            Optional<RestoreRecord> kept = RestoreToDisk.kept(into, options.request());
+            if (once && kept.isPresent()) {
+                return kept.get().text();
             }
             if (shard != null && shard < 0) {
                 throw new IOException("--shard: expected 0 or more, got " + shard);
@@ -225,11 +246,12 @@ public final class ArchiveCommand {
                 throw new IOException("--into: expected a directory, got the file " + into);
             }
             RestoreTarget target = new RestoreTarget(point(), Optional.ofNullable(shard));
-            ArchiveRestore restore = new ArchiveRestore(openArchive(), target, Files.createDirectories(into));
+            ArchiveRestore restore =
+                    new ArchiveRestore(openArchive(), target, options.request(), Files.createDirectories(into));
             try (ReportServer _ = listen == null
                     ? null
                     : new ReportServer(listen, ArchiveReport.PROGRESS_PATH, _ -> Integer.toString(restore.percent()))) {
-                return restore.run();
+                return restore.run().text();
             }
         }
 

@@ -1,10 +1,15 @@
 package io.redisreplicaset.operator.archiver;
 
+import io.redisreplicaset.operator.api.ArchiveStatus;
+import io.redisreplicaset.operator.archive.Cut;
 import io.redisreplicaset.operator.archive.CutTimeline;
 import io.redisreplicaset.operator.archive.Flush;
 import io.redisreplicaset.operator.archive.FlushGroup;
+import io.redisreplicaset.operator.archive.Loss;
+import io.redisreplicaset.operator.archive.StreamPosition;
 import io.redisreplicaset.operator.archive.Timeline;
 import io.redisreplicaset.operator.archive.Windows;
+import io.redisreplicaset.operator.transfer.DamagedFileException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,6 +24,19 @@ import java.util.TreeMap;
 /// @param timelines by shard; a replica set counts as shard 0
 /// @param cuts empty for a replica set
 record ArchiveContents(ArchiveDirectory directory, Map<Integer, Timeline> timelines, Optional<CutTimeline> cuts) {
+    /// Lists the archive at a path, or all that have files if the path is that of a set.
+    ///
+    /// @param damaged the full paths of files to leave out
+    static List<ArchiveContents> listAll(ArchiveDirectory path, Set<String> damaged) throws IOException {
+        List<ArchiveContents> all = new ArrayList<>();
+        for (ArchiveDirectory directory : path.archives()) {
+            if (!new ArchiveFamily(directory).isEmpty()) {
+                all.add(list(directory, damaged));
+            }
+        }
+        return all;
+    }
+
     /// @param damaged the full paths of files to leave out
     static ArchiveContents list(ArchiveDirectory directory, Set<String> damaged) throws IOException {
         List<Integer> shards = directory.shards();
@@ -45,6 +63,57 @@ record ArchiveContents(ArchiveDirectory directory, Map<Integer, Timeline> timeli
 
     Windows windows() {
         return cuts.map(all -> all.windows(shard -> timeline(shard).windows())).orElseGet(timeline(0)::windows);
+    }
+
+    /// The label of the latest write in any stream.
+    Optional<Long> latestMillis() {
+        return timelines.values().stream()
+                .flatMap(timeline -> timeline.latestMillis().stream())
+                .max(Comparator.naturalOrder());
+    }
+
+    /// The cut with the newest data. Offsets decide, because a wrong clock may have given an older cut a later time.
+    Optional<Cut> latestCut() throws IOException {
+        List<Cut> candidates =
+                cuts.map(all -> all.lastSince(latestMillis().orElse(0L))).orElse(List.of());
+        Optional<Cut> latest = Optional.empty();
+        for (Cut cut : candidates) {
+            if (latest.isEmpty() || !isBefore(cut, latest.get())) {
+                latest = Optional.of(cut);
+            }
+        }
+        return latest;
+    }
+
+    private boolean isBefore(Cut one, Cut other) throws IOException {
+        try {
+            Map<Integer, StreamPosition> others = directory.positions(other);
+            return directory.positions(one).entrySet().stream()
+                    .anyMatch(own -> Optional.ofNullable(others.get(own.getKey()))
+                            .filter(its -> timeline(own.getKey()).isBefore(own.getValue(), its))
+                            .isPresent());
+        } catch (DamagedFileException _) {
+            // Only the times are left to order them.
+            return one.millis() < other.millis();
+        }
+    }
+
+    ArchiveFamily family() {
+        return new ArchiveFamily(directory);
+    }
+
+    List<ArchiveStatus.LossStatus> losses() {
+        Map<Integer, List<Loss>> byShard = new TreeMap<>();
+        timelines.forEach(
+                (shard, timeline) -> byShard.put(shard, timeline.losses().all()));
+        return restorable(byShard);
+    }
+
+    /// Returns losses of single streams with the times to which the whole archive can be restored.
+    List<ArchiveStatus.LossStatus> restorable(Map<Integer, List<Loss>> byShard) {
+        return Loss.of(byShard, windows(), cuts.isPresent()).stream()
+                .map(Loss::status)
+                .toList();
     }
 
     /// Lists all flushes. Of a flush's files, only those count whose position is archived, if any is.

@@ -4,10 +4,13 @@ import io.redisreplicaset.operator.archive.Base;
 import io.redisreplicaset.operator.archive.Replay;
 import io.redisreplicaset.operator.archive.RestoredPoint;
 import io.redisreplicaset.operator.archive.Segment;
+import io.redisreplicaset.operator.archive.StreamPosition;
+import io.redisreplicaset.operator.backup.RestoreRecord;
 import io.redisreplicaset.operator.text.Digests;
 import io.redisreplicaset.operator.transfer.BackupFiles;
 import io.redisreplicaset.operator.transfer.DamagedFileException;
 import io.redisreplicaset.operator.transfer.DirectoryStore;
+import io.redisreplicaset.operator.transfer.RdbHeader;
 import io.redisreplicaset.operator.transfer.RestoreToDisk;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
@@ -50,14 +53,16 @@ final class ArchiveRestore {
 
     private final ArchiveDirectory archive;
     private final RestoreTarget target;
+    private final RestoreRecord.Request request;
     private final Path directory;
     private final Set<String> damaged = new HashSet<>();
     private final AtomicLong doneBytes = new AtomicLong();
     private volatile long totalBytes;
 
-    ArchiveRestore(ArchiveDirectory archive, RestoreTarget target, Path directory) {
+    ArchiveRestore(ArchiveDirectory archive, RestoreTarget target, RestoreRecord.Request request, Path directory) {
         this.archive = archive;
         this.target = target;
+        this.request = request;
         this.directory = directory;
     }
 
@@ -66,9 +71,9 @@ final class ArchiveRestore {
         return Math.clamp(doneBytes.get() * 100 / Math.max(1, totalBytes), 0, 99);
     }
 
-    /// Returns the result line. A damaged file is worked around if other files give the same data, as an earlier base
+    /// A damaged file is worked around if other files give the same data, as an earlier base
     /// does.
-    String run() throws IOException {
+    RestoreRecord run() throws IOException {
         Path lockFile = directory.resolve(LOCK_FILE);
         try (FileChannel lock = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             if (!tryLock(lock)) {
@@ -90,14 +95,21 @@ final class ArchiveRestore {
         }
     }
 
-    private String restoreTarget() throws IOException {
-        RestoreToDisk.requireUnused(directory);
+    private RestoreRecord restoreTarget() throws IOException {
+        // Listed before the plan, so that what is archived in between does not count as left out.
+        StaleCuts staleCuts = target.point() instanceof RestoreTarget.Point.Latest
+                        && target.shard().isPresent()
+                ? StaleCuts.in(archive)
+                : StaleCuts.NONE;
         RestoreTarget.Plan plan = target.plan(archive, damaged);
+        List<String> warnings = new ArrayList<>(plan.warnings());
+        staleCuts.warning(plan.stream()).ifPresent(warnings::add);
+        RestoreToDisk.vacate(directory, request);
         // `latest` must not move to before a damaged file.
         long millis = plan.millis();
         while (true) {
             try {
-                return restore(plan);
+                return restore(plan, String.join(" ", warnings));
             } catch (DamagedFileException damage) {
                 plan = planAround(damage, millis);
             } finally {
@@ -117,12 +129,9 @@ final class ArchiveRestore {
         }
     }
 
-    private String restore(RestoreTarget.Plan plan) throws IOException {
-        String result = RestoredPoint.line(
-                Instant.ofEpochMilli(plan.millis()), plan.stream().path());
+    private RestoreRecord restore(RestoreTarget.Plan plan, String warning) throws IOException {
         if (plan.replay().isEmpty()) {
-            RestoreToDisk.mark(directory, result);
-            return result;
+            return mark(plan, "", warning);
         }
         Replay replay = plan.replay().get();
         List<Segment> segments = segments(plan.stream(), replay);
@@ -138,16 +147,24 @@ final class ArchiveRestore {
 
         Path partial = Files.createDirectory(directory.resolve(PARTIAL));
         fetchBase(plan.stream(), replay.base(), partial.resolve(BASE_FILE));
-        writeLog(plan.stream(), replay, segments, partial);
+        StreamPosition end = writeLog(plan.stream(), replay, segments, partial);
         byte[] manifest = ("file " + BASE_FILE + " seq 1 type b\nfile " + LOG_FILE + " seq 1 type i\n")
                 .getBytes(StandardCharsets.US_ASCII);
         DirectoryStore.writeDurably(
                 partial.resolve(MANIFEST_FILE), new ByteArrayInputStream(manifest), manifest.length);
         DirectoryStore.fsyncDirectory(partial);
-        RestoreToDisk.mark(directory, result);
+        RestoreRecord record = mark(plan, end.id() + ":" + end.offset(), warning);
         Files.move(partial, directory.resolve(RestoreToDisk.AOF_DIRECTORY));
         DirectoryStore.fsyncDirectory(directory);
-        return result;
+        return record;
+    }
+
+    private RestoreRecord mark(RestoreTarget.Plan plan, String position, String warning) throws IOException {
+        String result = RestoredPoint.line(
+                Instant.ofEpochMilli(plan.millis()), plan.stream().path());
+        RestoreRecord record = new RestoreRecord(result, Optional.empty(), position, warning, request);
+        RestoreToDisk.mark(directory, record);
+        return record;
     }
 
     private static long bytes(Segment segment) {
@@ -187,9 +204,11 @@ final class ArchiveRestore {
         }
     }
 
-    private void writeLog(StreamDirectory stream, Replay replay, List<Segment> segments, Path partial)
+    private StreamPosition writeLog(StreamDirectory stream, Replay replay, List<Segment> segments, Path partial)
             throws IOException {
-        int database = RdbHeader.streamDatabase(partial.resolve(BASE_FILE));
+        int database = RdbHeader.read(partial.resolve(BASE_FILE))
+                .streamDatabase()
+                .orElseThrow(() -> new IOException("the base has no field repl-stream-db"));
         try (AofAssembler aof =
                 new AofAssembler(partial.resolve(LOG_FILE), replay.base().position(), database)) {
             for (int i = 0; i < replay.parts().size(); i++) {
@@ -205,7 +224,7 @@ final class ArchiveRestore {
                     requireNoGap(stream, aof.offset(), part.lastOffset());
                 }
             }
-            aof.finish();
+            return aof.finish();
         }
     }
 

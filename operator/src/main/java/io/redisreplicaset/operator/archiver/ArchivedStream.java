@@ -1,8 +1,10 @@
 package io.redisreplicaset.operator.archiver;
 
+import io.redisreplicaset.operator.archive.ArchiveClock;
 import io.redisreplicaset.operator.archive.Base;
 import io.redisreplicaset.operator.archive.Flush;
 import io.redisreplicaset.operator.archive.Segment;
+import io.redisreplicaset.operator.archive.SegmentSizes;
 import io.redisreplicaset.operator.archive.StreamPosition;
 import io.redisreplicaset.operator.archive.Timeline;
 import java.io.IOException;
@@ -11,9 +13,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// What the threads that archive one replication stream share: how far it has been read, and what the store has.
@@ -27,27 +31,40 @@ final class ArchivedStream implements SegmentWriter.Listener {
     private final SetNodes nodes;
     private final Spool spool;
     private final Duration interval;
+    private final Supplier<ArchiveClock.Now> clocks;
+    private final ArchiveClock clock = new ArchiveClock();
 
     private Timeline timeline = new Timeline();
+    private SegmentSizes sizes = new SegmentSizes();
+    private boolean isWriting;
     private final Deque<Flush> flushes = new ArrayDeque<>();
 
     /// The segments that were uploaded during a listing, which may have missed them; null at other times.
-    private @Nullable List<Segment> uploadedSinceListing;
+    private @Nullable List<Upload> uploadedSinceListing;
+
+    private record Upload(Segment segment, long bytes) {}
 
     private String id = "";
     private long markedOffset = -1;
     private long markedMillis;
     private long wantedOffset = Long.MAX_VALUE;
-    private long finishedNanos = System.nanoTime();
+    private long finishedSteadyMillis;
 
     /// @param subject begins its messages
     /// @param interval the longest time between two segments
-    ArchivedStream(String subject, StreamDirectory directory, SetNodes nodes, Spool spool, Duration interval) {
+    ArchivedStream(
+            String subject,
+            StreamDirectory directory,
+            SetNodes nodes,
+            Spool spool,
+            Duration interval,
+            Supplier<ArchiveClock.Now> clocks) {
         this.subject = subject;
         this.directory = directory;
         this.nodes = nodes;
         this.spool = spool;
         this.interval = interval;
+        this.clocks = clocks;
     }
 
     String subject() {
@@ -66,6 +83,14 @@ final class ArchivedStream implements SegmentWriter.Listener {
         return spool;
     }
 
+    ArchiveClock clock() {
+        return clock;
+    }
+
+    ArchiveClock.Now now() {
+        return clocks.get();
+    }
+
     // ---- What the store has
 
     synchronized <T> T read(Function<Timeline, T> query) {
@@ -82,17 +107,25 @@ final class ArchivedStream implements SegmentWriter.Listener {
     }
 
     /// Lists the store, and so notices files that retention or anyone else has deleted. No base may be saved meanwhile.
-    void reload() throws IOException {
-        List<Segment> late = new ArrayList<>();
+    void reload(StreamDirectory.SegmentVisitor visitor) throws IOException {
+        List<Upload> late = new ArrayList<>();
+        long lastNumber;
         synchronized (this) {
             uploadedSinceListing = late;
+            // A listing is no snapshot: of the uploads during it, it may have any.
+            lastNumber = isWriting ? sizes.lastNumber() : Long.MAX_VALUE;
         }
         try {
-            Timeline listed = directory.timeline(Set.of());
+            SegmentSizes listedSizes = new SegmentSizes();
+            Timeline listed = directory.timeline(Set.of(), lastNumber, (segment, bytes) -> {
+                listedSizes.add(segment.number(), bytes);
+                visitor.visit(segment, bytes);
+            });
             synchronized (this) {
-                long lastListed = listed.lastSegment().map(Segment::number).orElse(0L);
-                late.stream().filter(segment -> segment.number() > lastListed).forEach(listed::add);
                 timeline = listed;
+                sizes = listedSizes;
+                uploadedSinceListing = null;
+                late.forEach(upload -> add(upload.segment, upload.bytes));
             }
         } finally {
             synchronized (this) {
@@ -101,11 +134,32 @@ final class ArchivedStream implements SegmentWriter.Listener {
         }
     }
 
-    synchronized void add(Segment segment) {
+    /// Continues after the listed files. From now on, only this archiver's uploads extend the timeline.
+    synchronized void beginWriting() {
+        isWriting = true;
+        clock.continueAfter(timeline.latestMillis().orElse(0L));
+    }
+
+    /// @param bytes its stored size
+    synchronized void add(Segment segment, long bytes) {
         timeline.add(segment);
+        sizes.add(segment.number(), bytes);
         if (uploadedSinceListing != null) {
-            uploadedSinceListing.add(segment);
+            uploadedSinceListing.add(new Upload(segment, bytes));
         }
+    }
+
+    synchronized void deleted(Segment segment, long bytes) {
+        sizes.remove(segment.number(), bytes);
+    }
+
+    /// The number of the last stored segment; 0 if there is none.
+    synchronized long lastNumber() {
+        return sizes.lastNumber();
+    }
+
+    synchronized SegmentSizes sizesSince(long block) {
+        return sizes.since(block);
     }
 
     synchronized void add(Base base) {
@@ -135,18 +189,30 @@ final class ArchivedStream implements SegmentWriter.Listener {
     }
 
     @Override
+    public OptionalLong label(CommandScanner.Kind kind, long masterMillis) {
+        return kind == CommandScanner.Kind.TIME_NOTICE
+                ? clock.ofNotice(masterMillis, now())
+                : clock.ofRecord(masterMillis, now());
+    }
+
+    @Override
+    public long presentMillis() {
+        return clock.estimate(now());
+    }
+
+    @Override
     public synchronized boolean marked(StreamPosition position, long millis) {
         markedOffset = position.offset();
         markedMillis = millis;
         notifyAll();
         boolean isWanted = markedOffset >= wantedOffset;
         wantedOffset = isWanted ? Long.MAX_VALUE : wantedOffset;
-        return isWanted || System.nanoTime() - finishedNanos >= interval.toNanos();
+        return isWanted || now().steadyMillis() - finishedSteadyMillis >= interval.toMillis();
     }
 
     @Override
     public synchronized void finished(Spool.Entry entry) {
-        finishedNanos = System.nanoTime();
+        finishedSteadyMillis = now().steadyMillis();
         spool.add(entry);
     }
 

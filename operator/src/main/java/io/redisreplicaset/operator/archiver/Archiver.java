@@ -1,9 +1,11 @@
 package io.redisreplicaset.operator.archiver;
 
+import io.redisreplicaset.operator.archive.ArchiveClock;
 import io.redisreplicaset.operator.archive.ArchiveReport;
 import io.redisreplicaset.operator.archive.Expiry;
 import io.redisreplicaset.operator.archive.Flush;
 import io.redisreplicaset.operator.archive.FlushGroup;
+import io.redisreplicaset.operator.archive.Loss;
 import io.redisreplicaset.operator.archive.Timeline;
 import io.redisreplicaset.operator.archive.Windows;
 import io.redisreplicaset.operator.failure.PlainReason;
@@ -13,15 +15,23 @@ import io.redisreplicaset.operator.transfer.Parallel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Runs the threads that archive one replica set or all shards of a sharded set.
 final class Archiver {
@@ -35,31 +45,51 @@ final class Archiver {
 
     private static final Duration RETENTION_INTERVAL = Duration.ofHours(1);
     private static final Duration RETENTION_RETRY = Duration.ofMinutes(1);
+    private static final Duration CLAIM_POLL = Duration.ofMillis(200);
     private static final Duration DRAIN_POLL = Duration.ofMillis(20);
 
     /// The part of the pod's grace period that the last uploads may take.
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(20);
 
     /// @param shards the data nodes of each shard; a replica set counts as shard 0
-    /// @param awaitsStatus whether retention waits until the set's status no longer shows a time
+    /// @param isOperated whether the operator runs the archiver. It then chooses the path, and retention
+    ///     waits until the set's status no longer shows a time
     record Settings(
             Map<Integer, SetNodes> shards,
             boolean isSharded,
             Path spool,
             Duration interval,
             Duration retention,
-            boolean awaitsStatus) {}
+            boolean isOperated) {}
 
     private final Settings settings;
+    private final ArchiveFamily family;
     private final Problems problems = new Problems();
     private final Map<Integer, ArchivedStream> streams = new TreeMap<>();
+    private final Map<Integer, StreamAudit> audits = new TreeMap<>();
     private final Map<Integer, StreamCopier> copiers = new ConcurrentSkipListMap<>();
     private final Optional<CutPublisher> cuts;
+    private final ArchiveOwner owner;
+    private final Supplier<ArchiveClock.Now> clocks;
+    private final long startedSteadyMillis;
     private volatile Optional<Long> shownFromMillis = Optional.empty();
     private volatile boolean isLoaded;
 
     Archiver(ArchiveDirectory directory, Settings settings) throws IOException {
+        this(
+                directory,
+                settings,
+                () -> new ArchiveClock.Now(
+                        System.currentTimeMillis(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime())));
+    }
+
+    Archiver(ArchiveDirectory directory, Settings settings, Supplier<ArchiveClock.Now> clocks) throws IOException {
+        this.clocks = clocks;
+        this.startedSteadyMillis = clocks.get().steadyMillis();
+        // The operator's path has the sharded set's UID, and it re-creates deleted shards with new ids.
+        this.owner = new ArchiveOwner(directory, settings.isSharded && settings.isOperated);
         this.settings = settings;
+        this.family = new ArchiveFamily(directory);
         AtomicLong spooledBytes = new AtomicLong();
         for (var shard : settings.shards.entrySet()) {
             int index = shard.getKey();
@@ -73,37 +103,74 @@ final class Archiver {
                                     directory.shard(index),
                                     shard.getValue(),
                                     spool,
-                                    settings.interval.multipliedBy(2))
-                            : new ArchivedStream("", directory.root(), shard.getValue(), spool, settings.interval));
+                                    settings.interval.multipliedBy(2),
+                                    clocks)
+                            : new ArchivedStream(
+                                    "", directory.root(), shard.getValue(), spool, settings.interval, clocks));
+            audits.put(index, new StreamAudit(stream(index)));
         }
         cuts = Optional.of(new CutPublisher(directory, streams, settings.interval))
                 .filter(_ -> settings.isSharded);
     }
 
     /// Lists the store, waiting for it if need be, and starts the threads.
-    void start() throws InterruptedException {
-        List<ArchivedStream> all = List.copyOf(streams.values());
-        worker(Problems.Part.STORE, "", STORE_BACKOFF).retry(() -> {
-            Parallel.run(Thread::startVirtualThread, all.size(), i -> load(all.get(i)));
-            if (cuts.isPresent()) {
-                cuts.get().expire(Optional.empty());
-            }
-        });
-        isLoaded = true;
+    ///
+    /// @param restoredFrom the path of the archive that the set was restored from
+    void start(Optional<String> restoredFrom) throws InterruptedException {
+        worker(Problems.Part.STORE, "", STORE_BACKOFF).retry(this::load);
+        startFamily(restoredFrom);
         Semaphore heapKibibytes = new Semaphore(SegmentUploader.HEAP_KIBIBYTES, true);
         Semaphore baseUploads = new Semaphore(1, true);
         streams.forEach((index, stream) -> start(index, stream, heapKibibytes, baseUploads));
         cuts.ifPresent(this::startCuts);
     }
 
-    private static void load(ArchivedStream stream) throws IOException {
-        stream.reload();
-        stream.directory().forEachFlush(stream::add);
+    private void startFamily(Optional<String> restoredFrom) throws InterruptedException {
+        worker(Problems.Part.STORE, "", QUICK_BACKOFF).retry(() -> {
+            if (family.isEmpty()) {
+                family.begin(
+                        ArchivedSet.read(settings.shards),
+                        restoredFrom,
+                        clocks.get().wallMillis());
+            }
+        });
+        RetentionTimer retention = new RetentionTimer("earlier archives: ");
+        worker(Problems.Part.BASE, "earlier archives: ", BASE_BACKOFF).start(() -> {
+            Thread.sleep(RETENTION_RETRY);
+            retention.runIfDue(() -> family.expire(floorMillis()));
+        });
+    }
+
+    /// Lists the store.
+    void load() throws IOException, InterruptedException {
+        List<Integer> shards = List.copyOf(streams.keySet());
+        Parallel.run(Thread::startVirtualThread, shards.size(), i -> {
+            ArchivedStream stream = stream(shards.get(i));
+            audit(shards.get(i)).checkAll();
+            stream.directory().forEachFlush(stream::add);
+        });
+        if (cuts.isPresent()) {
+            cuts.get().expire(Optional.empty());
+        }
+        streams.values().forEach(ArchivedStream::beginWriting);
+        isLoaded = true;
+    }
+
+    ArchivedStream stream(int shard) {
+        return Objects.requireNonNull(streams.get(shard));
+    }
+
+    StreamAudit audit(int shard) {
+        return Objects.requireNonNull(audits.get(shard));
+    }
+
+    ArchiveOwner owner() {
+        return owner;
     }
 
     private void start(int index, ArchivedStream stream, Semaphore heapKibibytes, Semaphore baseUploads) {
         String subject = stream.subject();
-        StreamCopier copier = new StreamCopier(stream, problems);
+        StreamCopier copier = new StreamCopier(stream, setId -> owner.claim(index, setId), problems);
         copiers.put(index, copier);
         worker(Problems.Part.STREAM, subject, QUICK_BACKOFF).start(copier::copy);
         worker(Problems.Part.STORE, subject, STORE_BACKOFF)
@@ -115,9 +182,26 @@ final class Archiver {
         StreamUpkeep upkeep = new StreamUpkeep(stream, baseUploads);
         RetentionTimer retention = new RetentionTimer(subject);
         worker(Problems.Part.BASE, subject, BASE_BACKOFF).start(() -> {
-            retention.runIfDue(() -> upkeep.expire(floorMillis()));
-            upkeep.takeBaseIfDue();
+            checkFiles(index);
+            retention.runIfDue(() -> audit(index).expire(floorMillis()));
+            if (owner.isClaimed()) {
+                upkeep.takeBaseIfDue();
+            } else {
+                Thread.sleep(CLAIM_POLL);
+            }
         });
+    }
+
+    /// A failure holds up no base.
+    private void checkFiles(int shard) {
+        String subject = stream(shard).subject();
+        try {
+            if (audit(shard).checkIfDue()) {
+                problems.succeeded(Problems.Part.AUDIT, subject);
+            }
+        } catch (IOException failed) {
+            problems.failed(Problems.Part.AUDIT, subject, "cannot check the files: " + PlainReason.of(failed));
+        }
     }
 
     private void startCuts(CutPublisher publisher) {
@@ -127,9 +211,9 @@ final class Archiver {
         worker(Problems.Part.CUT, "", QUICK_BACKOFF).start(() -> {
             long beganNanos = System.nanoTime();
             try {
-                publisher.add(CutTaker.take(masters));
+                publisher.add(CutTaker.take(masters, this::confirmedMillis));
             } catch (IOException failed) {
-                throw new IOException("no consistent cut: " + PlainReason.of(failed), failed);
+                throw new IOException(ArchiveReport.NO_CUT + PlainReason.of(failed), failed);
             }
             problems.succeeded(Problems.Part.CUT, "");
             Thread.sleep(settings.interval.minusNanos(System.nanoTime() - beganNanos));
@@ -142,12 +226,18 @@ final class Archiver {
         });
     }
 
+    /// The label of the present, from the first shard whose clock is in no doubt.
+    private OptionalLong confirmedMillis() {
+        return streams.values().stream()
+                .flatMapToLong(stream -> stream.clock().confirmed(clocks.get()).stream())
+                .findFirst();
+    }
+
     private CutMaster connectToMaster(int shard) throws IOException {
         Address master = Objects.requireNonNull(copiers.get(shard))
                 .master()
                 .orElseThrow(() -> new IOException("shard " + shard + " is not being archived"));
-        return new CutMaster(
-                master, Objects.requireNonNull(streams.get(shard)).nodes().connect(master));
+        return new CutMaster(master, stream(shard).nodes().connect(master));
     }
 
     private Worker worker(Problems.Part part, String subject, Duration maxBackoff) {
@@ -182,18 +272,26 @@ final class Archiver {
     // ---- Reporting, and the retention that follows from it
 
     private Windows allWindows() {
-        return cuts.map(CutPublisher::windows)
-                .orElseGet(() -> Objects.requireNonNull(streams.get(0)).read(Timeline::windows));
+        return cuts.map(CutPublisher::windows).orElseGet(() -> stream(0).read(Timeline::windows));
+    }
+
+    /// Leaves out the times that were labelled before the clocks were set back, and have not come again.
+    private Windows upToLatestWrite(Windows windows) {
+        return windows.until(streams.values().stream()
+                .flatMap(stream -> stream.read(Timeline::latestMillis).stream())
+                .min(Comparator.naturalOrder())
+                .orElse(0L));
     }
 
     private long horizonMillis(Windows windows) {
-        return Expiry.horizonMillis(windows, settings.retention, System.currentTimeMillis());
+        return Expiry.horizonMillis(upToLatestWrite(windows), settings.retention);
     }
 
     /// The earliest time that must stay restorable; empty while nothing may be deleted.
-    private Optional<Long> floorMillis() {
+    Optional<Long> floorMillis() {
         long horizon = horizonMillis(allWindows());
-        return (settings.awaitsStatus ? shownFromMillis : Optional.of(horizon))
+        return (settings.isOperated ? shownFromMillis : Optional.of(horizon))
+                .filter(_ -> owner.isClaimed())
                 .map(shown -> Math.min(shown, horizon) - Expiry.GRACE.toMillis());
     }
 
@@ -207,6 +305,9 @@ final class Archiver {
         long horizon = horizonMillis(all);
         Map<Integer, List<Flush>> flushes = new HashMap<>();
         streams.forEach((index, stream) -> flushes.put(index, stream.flushes()));
+        Map<Integer, List<Loss>> losses = new TreeMap<>();
+        streams.forEach((index, stream) ->
+                losses.put(index, stream.read(known -> known.losses().all())));
         return ArchiveReport.of(
                 isLoaded,
                 all.since(horizon),
@@ -214,7 +315,49 @@ final class Archiver {
                         .map(group -> ArchiveReport.Entry.of(group, settings.isSharded))
                         .toList(),
                 problems.first(true),
-                problems.first(false));
+                warning(all),
+                progress(all),
+                Loss.of(losses, all.since(horizon), settings.isSharded));
+    }
+
+    private ArchiveReport.Progress progress(Windows windows) {
+        long presentMillis = presentMillis();
+        return new ArchiveReport.Progress(
+                upToLatestWrite(windows)
+                        .endMillis()
+                        .map(end -> Math.abs(presentMillis - end))
+                        .orElse(null),
+                clocks.get().steadyMillis() - startedSteadyMillis,
+                cuts.map(CutPublisher::reshardedMillis).orElse(0L));
+    }
+
+    private long presentMillis() {
+        return confirmedMillis().orElseGet(streams.values().iterator().next()::presentMillis);
+    }
+
+    /// The first warning of each kind, so that a lasting one hides no other.
+    private String warning(Windows windows) {
+        String setBack = windows.endMillis()
+                .filter(end -> end > presentMillis() + ArchiveClock.TOLERANCE_MILLIS)
+                .map(end -> "the archive has times up to " + Instant.ofEpochMilli(end)
+                        + " from before a clock was set back, and they keep their data")
+                .orElse("");
+        return Stream.of(
+                        problems.first(false),
+                        firstWarning(shard -> audit(shard).warning()),
+                        firstWarning(shard -> stream(shard).clock().warning(clocks.get())),
+                        setBack)
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining("; "));
+    }
+
+    private String firstWarning(IntFunction<String> ofShard) {
+        return streams.keySet().stream()
+                .flatMap(shard -> Stream.of(ofShard.apply(shard))
+                        .filter(text -> !text.isEmpty())
+                        .map(text -> stream(shard).subject() + text))
+                .findFirst()
+                .orElse("");
     }
 
     /// Uploads what has been read, for a graceful shutdown.

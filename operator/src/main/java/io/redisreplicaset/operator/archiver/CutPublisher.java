@@ -38,6 +38,9 @@ final class CutPublisher {
     /// The cuts that were written during a listing, which may have missed them; null at other times.
     private @Nullable List<Cut> writtenSinceListing;
 
+    private Optional<CutTaker.Positions> lastTaken = Optional.empty();
+    private long slotsMovedMillis;
+
     CutPublisher(ArchiveDirectory directory, Map<Integer, ArchivedStream> streams, Duration interval) {
         this.directory = directory;
         this.streams = streams;
@@ -45,6 +48,10 @@ final class CutPublisher {
     }
 
     synchronized void add(CutTaker.Positions cut) {
+        if (lastTaken.filter(last -> !last.slots().equals(cut.slots())).isPresent()) {
+            slotsMovedMillis = cut.millis();
+        }
+        lastTaken = Optional.of(cut);
         cut.byShard().forEach((shard, position) -> stream(shard).uploadThrough(position.offset()));
         pending.add(cut);
         if (pending.size() > MAX_PENDING) {
@@ -56,7 +63,8 @@ final class CutPublisher {
         return Objects.requireNonNull(streams.get(shard));
     }
 
-    /// Writes the oldest cut that can be restored. Any older one lies in a gap or before the first base.
+    /// Writes the oldest cut that can be restored. Any older one lies in a gap, before the first base, or at a time
+    /// that the archive has from before the clocks were set back.
     void publishNext() throws IOException, InterruptedException {
         Optional<CutTaker.Positions> next = firstRestorable();
         if (next.isEmpty()) {
@@ -65,19 +73,29 @@ final class CutPublisher {
         }
         Cut cut = Cut.of(next.get().millis(), next.get().byShard(), interval);
         byte[] content = Cut.content(next.get().byShard());
-        directory.root().write(cut.path(), new ByteArrayInputStream(content), content.length);
+        boolean isWritten = directory.root().write(cut.path(), new ByteArrayInputStream(content), content.length);
         synchronized (this) {
-            timeline.add(cut);
-            Optional.ofNullable(writtenSinceListing).ifPresent(late -> late.add(cut));
-            pending.removeIf(each -> each.millis() <= cut.millis());
+            if (isWritten) {
+                timeline.add(cut);
+                Optional.ofNullable(writtenSinceListing).ifPresent(late -> late.add(cut));
+            }
+            while (pending.contains(next.get())) {
+                pending.removeFirst();
+            }
         }
     }
 
     private synchronized Optional<CutTaker.Positions> firstRestorable() {
         return pending.stream()
+                .filter(cut -> !timeline.cover(cut.millis()))
                 .filter(cut -> cut.byShard().entrySet().stream()
                         .allMatch(shard -> stream(shard.getKey()).canRestore(shard.getValue())))
                 .findFirst();
+    }
+
+    /// The time of the latest cut before which shards or slots have changed; 0 if none is known.
+    synchronized long reshardedMillis() {
+        return Math.max(slotsMovedMillis, timeline.reshardedMillis());
     }
 
     synchronized Windows windows() {

@@ -1,6 +1,8 @@
 package io.redisreplicaset.operator.archiver;
 
 import io.redisreplicaset.operator.archive.StreamPosition;
+import io.redisreplicaset.operator.sharding.ShardRecord;
+import io.redisreplicaset.operator.sharding.SlotRanges;
 import io.redisreplicaset.operator.transfer.ConsistentCut;
 import io.redisreplicaset.operator.transfer.CutMaster;
 import io.redisreplicaset.operator.transfer.Parallel;
@@ -10,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,7 +26,7 @@ final class CutTaker {
     private static final Duration CONFIRM_POLL = Duration.ofMillis(50);
 
     /// One cut.
-    record Positions(long millis, Map<Integer, StreamPosition> byShard) {}
+    record Positions(long millis, Map<Integer, StreamPosition> byShard, Map<Integer, SlotRanges> slots) {}
 
     /// Connects to the master of one shard.
     interface Connector {
@@ -31,19 +35,22 @@ final class CutTaker {
 
     private CutTaker() {}
 
-    static Positions take(List<Connector> connectors) throws IOException, InterruptedException {
+    /// @param clock gives the label of the present; empty while it is in doubt
+    static Positions take(List<Connector> connectors, Supplier<OptionalLong> clock)
+            throws IOException, InterruptedException {
         List<CutMaster> masters = new ArrayList<>();
         try {
             for (Connector connector : connectors) {
                 masters.add(connector.open());
             }
-            return cut(masters);
+            return cut(masters, clock);
         } finally {
             masters.forEach(CutMaster::close);
         }
     }
 
-    private static Positions cut(List<CutMaster> masters) throws IOException, InterruptedException {
+    private static Positions cut(List<CutMaster> masters, Supplier<OptionalLong> clock)
+            throws IOException, InterruptedException {
         CutMaster.State[] states = new CutMaster.State[masters.size()];
         Duration[] roundTrips = new Duration[masters.size()];
         onAll(masters, i -> {
@@ -59,18 +66,22 @@ final class CutTaker {
                 states[master] = masters.get(master).hold(round.timeout());
             });
         }
-        long millis = System.currentTimeMillis();
+        OptionalLong millis = clock.get();
         onAll(masters, i -> masters.get(i).release());
 
         requireRestorable(states);
         onAll(masters, i -> confirm(masters.get(i)));
         return new Positions(
-                millis,
+                millis.orElseThrow(() -> new IOException("the time is in doubt, because a clock has jumped")),
                 Stream.of(states)
                         .collect(Collectors.toMap(
                                 state -> state.record().shard(),
                                 state -> new StreamPosition(
-                                        state.replicationId(), state.position().offset()))));
+                                        state.replicationId(), state.position().offset()))),
+                Stream.of(states)
+                        .map(CutMaster.State::record)
+                        .collect(Collectors.toMap(
+                                ShardRecord::shard, record -> record.layout().slotsOf(record.shard()))));
     }
 
     private static void onAll(List<CutMaster> masters, Parallel.Step step) throws IOException, InterruptedException {

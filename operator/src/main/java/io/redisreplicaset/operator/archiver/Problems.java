@@ -18,11 +18,12 @@ final class Problems {
         CUT,
         MASTER_CHECK,
         BASE,
-        RETENTION;
+        RETENTION,
+        AUDIT;
 
         /// Whether its failure stops the archive, rather than only making it larger.
         boolean isVital() {
-            return this != BASE && this != RETENTION;
+            return this != BASE && this != RETENTION && this != AUDIT;
         }
     }
 

@@ -4,6 +4,8 @@ import io.redisreplicaset.operator.archive.Cut;
 import io.redisreplicaset.operator.archive.CutTimeline;
 import io.redisreplicaset.operator.archive.Flush;
 import io.redisreplicaset.operator.archive.FlushGroup;
+import io.redisreplicaset.operator.archive.Loss;
+import io.redisreplicaset.operator.archive.LossAdvice;
 import io.redisreplicaset.operator.archive.Replay;
 import io.redisreplicaset.operator.archive.StreamPosition;
 import io.redisreplicaset.operator.archive.Timeline;
@@ -20,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Finds the archive and the files that restore one point. It never settles for another point: a target that cannot be
@@ -42,7 +44,8 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
 
     /// @param millis the time of the restored data
     /// @param replay empty for a shard that had no slots then
-    record Plan(StreamDirectory stream, long millis, Optional<Replay> replay) {}
+    /// @param warnings sentences for the user, if another point has more or newer data
+    record Plan(StreamDirectory stream, long millis, Optional<Replay> replay, List<String> warnings) {}
 
     /// The target cannot be restored from the files that are there.
     static final class Blocked extends IOException {
@@ -55,7 +58,8 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
 
     /// @param damaged the full paths of files that have proved unusable
     Plan plan(ArchiveDirectory path, Set<String> damaged) throws IOException {
-        ArchiveContents archive = choose(path, damaged);
+        ArchiveSelection selection = ArchiveSelection.of(path, point, damaged);
+        ArchiveContents archive = selection.archive();
         String name = archive.directory().path();
         if (archive.cuts().isPresent() && shard.isEmpty()) {
             throw new Blocked(name + " is the archive of a sharded set. Restore it into a RedisShardedSet");
@@ -64,50 +68,10 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
             throw new Blocked(name + " is not the archive of a sharded set. Restore it into a RedisReplicaSet, and"
                     + " name that in spec.adopt");
         }
-        return shard.isPresent() ? ofShard(archive, shard.get()) : ofSet(archive);
-    }
-
-    /// Sets of the same name share a path. Their latest points are not comparable: the later set may be an empty one.
-    private ArchiveContents choose(ArchiveDirectory path, Set<String> damaged) throws IOException {
-        List<ArchiveContents> all = new ArrayList<>();
-        for (ArchiveDirectory directory : path.archives()) {
-            all.add(ArchiveContents.list(directory, damaged));
-        }
-        if (all.isEmpty()) {
-            throw new Blocked("the store has no archive at " + path.path()
-                    + ". Its path is <prefix>/<namespace>/<set>, or status.archive.path of the set");
-        }
-        List<ArchiveContents> matching = new ArrayList<>();
-        for (ArchiveContents archive : all) {
-            if (all.size() == 1 || has(archive)) {
-                matching.add(archive);
-            }
-        }
-        if (matching.size() == 1) {
-            return matching.getFirst();
-        }
-        throw new Blocked(path.path() + " has the archives of several sets, and "
-                + (matching.isEmpty() ? "none" : "more than one") + " has the target. Name one as the path: "
-                + all.stream().map(RestoreTarget::summary).collect(Collectors.joining("; ")));
-    }
-
-    private boolean has(ArchiveContents archive) throws IOException {
-        return switch (point) {
-            case Point.At(Instant time) -> archive.windows().contains(time.toEpochMilli());
-            case Point.BeforeFlush(String id) -> archive.flushes().stream().anyMatch(flush -> flush.hasId(id));
-            case Point.Latest() -> true;
-        };
-    }
-
-    private static String summary(ArchiveContents archive) {
-        List<Window> windows = archive.windows().list();
-        return archive.directory().path() + " ("
-                + (windows.isEmpty()
-                        ? "no window"
-                        : new Window(
-                                windows.getFirst().fromMillis(),
-                                windows.getLast().toMillis()))
-                + ")";
+        Plan plan = shard.isPresent() ? ofShard(archive, shard.get()) : ofSet(archive);
+        List<String> warnings = Stream.concat(plan.warnings.stream(), selection.warnings().stream())
+                .toList();
+        return new Plan(plan.stream, plan.millis, plan.replay, warnings);
     }
 
     private Plan ofSet(ArchiveContents archive) throws IOException {
@@ -132,7 +96,7 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
         if (replay.isEmpty()) {
             throw outside(archive, millis, timeline.hasSegmentAt(millis));
         }
-        return new Plan(archive.stream(0), millis, replay);
+        return new Plan(archive.stream(0), millis, replay, lossWarnings(archive, Map.of(0, replay.get())));
     }
 
     /// Every shard comes to the same cut, and refuses it unless all can be restored.
@@ -140,7 +104,7 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
         Cut cut = switch (point) {
             case Point.At(Instant time) -> cutAt(archive, time.toEpochMilli());
             case Point.BeforeFlush(String id) -> cutBefore(archive, flush(archive, id));
-            case Point.Latest() -> archive.cuts().flatMap(CutTimeline::last).orElseThrow(() -> empty(archive));
+            case Point.Latest() -> archive.latestCut().orElseThrow(() -> empty(archive));
         };
         Map<Integer, StreamPosition> positions = positions(archive, cut);
         Map<Integer, Replay> replays = new HashMap<>();
@@ -151,7 +115,20 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
                             .to(each.getValue())
                             .orElseThrow(() -> outside(archive, cut.millis(), true)));
         }
-        return new Plan(archive.stream(index), cut.millis(), Optional.ofNullable(replays.get(index)));
+        return new Plan(
+                archive.stream(index),
+                cut.millis(),
+                Optional.ofNullable(replays.get(index)),
+                lossWarnings(archive, replays));
+    }
+
+    /// The streams that are replayed decide whether a point is after a loss, whatever the clocks said.
+    private static List<String> lossWarnings(ArchiveContents archive, Map<Integer, Replay> replays) {
+        Map<Integer, List<Loss>> suffered = new TreeMap<>();
+        replays.forEach((index, replay) -> suffered.put(
+                index,
+                archive.timeline(index).losses().before(replay.parts().getLast().id())));
+        return LossAdvice.warnings(archive.restorable(suffered));
     }
 
     private static Map<Integer, StreamPosition> positions(ArchiveContents archive, Cut cut) throws IOException {

@@ -28,13 +28,12 @@ record SegmentUploader(ArchivedStream stream, Semaphore heapKibibytes) {
         Spool.Entry entry = stream.spool().awaitFirst();
         // A flush comes first, so that no archived one is ever missing from the list.
         for (Flush flush : entry.flushes()) {
-            stream.directory().write(flush.path(), InputStream.nullInputStream(), 0);
+            stream.directory().writeEmpty(flush.path());
         }
         Path compressed = entry.file().resolveSibling(entry.file().getFileName() + ".gz");
         try {
             Segment segment = entry.segment().withChecksum(compress(entry.file(), compressed));
             upload(segment, compressed);
-            stream.add(segment);
         } finally {
             Files.deleteIfExists(compressed);
         }
@@ -47,7 +46,9 @@ record SegmentUploader(ArchivedStream stream, Semaphore heapKibibytes) {
         int kibibytes = (int) Math.min(MAX_PART_KIBIBYTES, bytes / 1024 + 1);
         heapKibibytes.acquire(kibibytes);
         try (InputStream content = Files.newInputStream(file)) {
-            stream.directory().write(segment.path(), content, bytes);
+            // If the store has a damaged copy, the next audit finds that its size differs.
+            boolean _ = stream.directory().write(segment.path(), content, bytes);
+            stream.add(segment, bytes);
         } finally {
             heapKibibytes.release(kibibytes);
         }

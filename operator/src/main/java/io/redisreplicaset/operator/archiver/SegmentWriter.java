@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /// Cuts one replication stream into segments, and puts time marks between its transactions. A mark `#<Unix
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Marks come from the master: from its notices while the archiver keeps up, and from its time records also when it
 /// catches up. A set that follows a source has no records of its own, so the time of what the archiver has missed
-/// there is unknown. Such writes are archived, but lie outside the windows. Confined to one thread.
+/// there is unknown. Such writes are archived, but lie outside the windows, as do those while a clock is in doubt.
+/// Confined to one thread.
 final class SegmentWriter {
     /// A segment ends at the first mark beyond this size.
     static final long MAX_BYTES = 16L << 20;
@@ -43,6 +45,12 @@ final class SegmentWriter {
 
     /// What the writer needs to know of the rest of the archiver.
     interface Listener {
+        /// The label for the time in a notice or a record; empty if that cannot be trusted.
+        OptionalLong label(CommandScanner.Kind kind, long masterMillis);
+
+        /// The label of the present.
+        long presentMillis();
+
         /// Reports a mark, and returns whether the segment should end there.
         boolean marked(StreamPosition position, long millis);
 
@@ -139,16 +147,19 @@ final class SegmentWriter {
             case END -> throw new EOFException();
             case MARK -> throw new ProtocolException("expected a command, got a comment");
             case TIME_NOTICE -> {
-                mark(millis(scanner.value()));
+                OptionalLong label = listener.label(kind, millis(scanner.value()));
+                if (label.isPresent()) {
+                    mark(label.getAsLong());
+                } else {
+                    endWindow();
+                }
                 long _ = scanner.skip();
                 return;
             }
             case TIME_RECORD -> {
                 if (scanner.value().endsWith(" " + setId)) {
-                    long millis =
-                            millis(scanner.value().substring(0, scanner.value().indexOf(' ')));
-                    mark(millis);
-                    slotEndMillis = (millis / SLOT_MILLIS + 1) * SLOT_MILLIS;
+                    takeRecord(
+                            millis(scanner.value().substring(0, scanner.value().indexOf(' '))));
                 }
             }
             // The next master, or the next stage of an import, may write no time records.
@@ -167,6 +178,24 @@ final class SegmentWriter {
         }
     }
 
+    private void takeRecord(long masterMillis) throws IOException {
+        OptionalLong label = listener.label(CommandScanner.Kind.TIME_RECORD, masterMillis);
+        if (label.isPresent()) {
+            mark(label.getAsLong());
+            slotEndMillis = label.getAsLong() + SLOT_MILLIS - masterMillis % SLOT_MILLIS;
+        } else if (!isInTransaction) {
+            endSlot(Long.MAX_VALUE);
+        }
+    }
+
+    /// Keeps the time until the next mark out of the windows, even if nothing is written in it.
+    private void endWindow() throws IOException {
+        if (lastMillis != NO_TIME && !isInTransaction) {
+            endSlot(Long.MAX_VALUE);
+            finishUnmarked();
+        }
+    }
+
     private static long millis(String text) throws ProtocolException {
         if (!text.matches("[1-9][0-9]{0,14}")) {
             throw new ProtocolException("expected a time in Unix milliseconds, got '" + text + "'");
@@ -177,7 +206,7 @@ final class SegmentWriter {
     private void noteFlush(String command) {
         hasUnmarkedWrites = true;
         if (flushes.size() < MAX_FLUSHES) {
-            long millis = lastMillis == NO_TIME ? System.currentTimeMillis() : lastMillis;
+            long millis = lastMillis == NO_TIME ? listener.presentMillis() : lastMillis;
             flushes.add(new Flush(millis, new StreamPosition(id, transactionOffset), command));
         }
     }

@@ -29,7 +29,13 @@ final class StreamCopier {
     private static final Duration ACK_INTERVAL = Duration.ofMillis(500);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
+    /// Fails unless a set may write the stream.
+    interface Claim {
+        void require(String setId) throws IOException;
+    }
+
     private final ArchivedStream stream;
+    private final Claim claim;
     private final SegmentWriter writer;
     private final Problems problems;
     private OptionalLong gapSinceNanos = OptionalLong.empty();
@@ -38,8 +44,9 @@ final class StreamCopier {
     private volatile boolean isCopying;
     private volatile boolean isStopped;
 
-    StreamCopier(ArchivedStream stream, Problems problems) {
+    StreamCopier(ArchivedStream stream, Claim claim, Problems problems) {
         this.stream = stream;
+        this.claim = claim;
         this.problems = problems;
         this.writer = new SegmentWriter(stream.spool(), stream.read(Timeline::lastSegment), stream);
     }
@@ -56,6 +63,7 @@ final class StreamCopier {
             Thread.sleep(POLL_INTERVAL);
         }
         SetNodes.Roles roles = stream.nodes().find();
+        claim.require(roles.setId());
         StreamStart start;
         try (NodeConnection open = connect(roles.master())) {
             start = request(open, roles.master(), StreamStart.Mode.FOLLOW);
@@ -108,6 +116,7 @@ final class StreamCopier {
     }
 
     private StreamStart request(NodeConnection open, Address address, StreamStart.Mode mode) throws IOException {
+        stream.clock().connecting(stream.now());
         try {
             return StreamStart.request(open, mode, writer.position(), SILENCE);
         } catch (IOException refused) {

@@ -44,10 +44,15 @@ record StreamStart(StreamPosition position, Optional<Gap> gap) {
             throw new ProtocolException(
                     why.contains("Unrecognized") ? "its release has no archiving. Upgrade the data nodes" : why);
         }
-        RespReply reply = open.call(
-                timeout,
-                wanted.map(end -> List.of("PSYNC", end.id(), Long.toString(end.offset() + 1)))
-                        .orElse(List.of("PSYNC", "?", "-1")));
+        return parse(open.call(timeout, psync(wanted)));
+    }
+
+    static List<String> psync(Optional<StreamPosition> wanted) {
+        return wanted.map(end -> List.of("PSYNC", end.id(), Long.toString(end.offset() + 1)))
+                .orElse(List.of("PSYNC", "?", "-1"));
+    }
+
+    static StreamStart parse(RespReply reply) throws ProtocolException {
         Matcher words = CONTINUE.matcher(reply instanceof RespReply.Text(String text) ? text : "");
         if (!words.matches()) {
             throw new ProtocolException(reply instanceof RespReply.Failure(String why) ? why : reply.toString());

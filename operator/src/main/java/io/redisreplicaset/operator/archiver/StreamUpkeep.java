@@ -10,14 +10,12 @@ import io.redisreplicaset.operator.transfer.BackupSource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Takes the bases of one stream, and applies the retention to it. One thread does both, so that retention cannot
-/// delete the segments of a base that is still being saved.
+/// Takes the bases of one stream.
 final class StreamUpkeep {
     private static final Logger LOG = LoggerFactory.getLogger(StreamUpkeep.class);
 
@@ -46,22 +44,30 @@ final class StreamUpkeep {
         baseUploads.acquire();
         Base base;
         try {
-            base = save();
+            base = save(source()::saveTo);
         } catch (IOException failed) {
             failures++;
             throw new IOException("cannot take a base: " + PlainReason.of(failed), failed);
         } finally {
             baseUploads.release();
         }
-        stream.add(base);
         LOG.info("{}saved {}, {} bytes", stream.subject(), base.path(), base.bytes());
         awaitSegment(base.position());
     }
 
-    private Base save() throws IOException, InterruptedException {
+    private BackupSource source() throws IOException, InterruptedException {
         SetNodes.Roles roles = stream.nodes().find();
-        BackupSource source = new BackupSource(
+        return new BackupSource(
                 roles.forSnapshot(failures), roles.master(), stream.nodes().login(), Thread::sleep);
+    }
+
+    /// Provides an RDB.
+    interface Snapshot {
+        TransferResult saveTo(BackupFiles files, BackupSource.Naming naming) throws IOException, InterruptedException;
+    }
+
+    /// Saves a base, and adds it to the timeline.
+    Base save(Snapshot source) throws IOException, InterruptedException {
         AtomicReference<Base> named = new AtomicReference<>();
         TransferResult saved = source.saveTo(new BackupFiles(stream.directory().store()), (id, offset) -> {
             StreamPosition position = new StreamPosition(id, offset);
@@ -71,7 +77,10 @@ final class StreamUpkeep {
             return stream.directory().path() + base.path();
         });
         Base base = Objects.requireNonNull(named.get());
-        return new Base(base.millis(), base.position(), saved.bytes());
+        Base complete = new Base(base.millis(), base.position(), saved.bytes());
+        stream.directory().recordSize(complete);
+        stream.add(complete);
+        return complete;
     }
 
     /// A base counts only once the segment with its offset is uploaded, and another would be due until then.
@@ -80,15 +89,6 @@ final class StreamUpkeep {
         while (!stream.canRestore(position)
                 && (System.nanoTime() - deadline < 0 || !stream.spool().isEmpty())) {
             Thread.sleep(POLL_INTERVAL);
-        }
-    }
-
-    /// Lists the store anew, and deletes what no time since the floor needs. The timeline keeps those files until
-    /// the next time, but no window shows them.
-    void expire(Optional<Long> floorMillis) throws IOException {
-        stream.reload();
-        if (floorMillis.isPresent()) {
-            stream.directory().delete(stream.read(timeline -> timeline.expiry(floorMillis.get())));
         }
     }
 }

@@ -15,9 +15,10 @@ import java.util.Set;
 
 /// The `BackedUp` condition and alerting timestamps of a set with `spec.backup`.
 ///
+/// @param condition empty while no backup is scheduled and none has ended, as in a set that only keeps an archive
 /// @param lastGood when the newest completed backup started
 /// @param overdueAt when the next successful backup becomes overdue; empty without a schedule
-public record BackupHealth(SetCondition condition, Optional<Instant> lastGood, Optional<Instant> overdueAt) {
+public record BackupHealth(Optional<SetCondition> condition, Optional<Instant> lastGood, Optional<Instant> overdueAt) {
     /// Evaluates whether a set's backups succeed on time.
     ///
     /// @param schedule the parsed `spec.backup.schedule`; empty if it is missing or invalid
@@ -43,6 +44,9 @@ public record BackupHealth(SetCondition condition, Optional<Instant> lastGood, O
                         .map(due -> due.plus(BackupPolicy.timeout(policy)));
         Optional<RedisReplicaSetBackup> failed = newest(own, Set.of(BackupPhase.COMPLETED, BackupPhase.FAILED))
                 .filter(backup -> backup.getStatus().phase() == BackupPhase.FAILED);
+        if (policy.schedule() == null && good.isEmpty() && failed.isEmpty()) {
+            return new BackupHealth(Optional.empty(), lastGood, overdueAt);
+        }
         String last = good.map(backup ->
                         "The last successful backup is " + backup.getMetadata().getName() + ", started at " + since)
                 .orElse("There is no successful backup");
@@ -50,8 +54,7 @@ public record BackupHealth(SetCondition condition, Optional<Instant> lastGood, O
         if (isUnreadable) {
             verdict = new Verdict(
                     "InvalidSchedule",
-                    "spec.backup.schedule: expected a cron expression (minute, hour, day, month, " + "weekday), got '"
-                            + policy.schedule() + "'. " + last);
+                    "spec.backup.schedule: " + Schedule.refusal(String.valueOf(policy.schedule())) + ". " + last);
         } else if (failed.isPresent()) {
             verdict = new Verdict(
                     Reason.BACKUP_FAILED.word(),
@@ -64,7 +67,7 @@ public record BackupHealth(SetCondition condition, Optional<Instant> lastGood, O
                     overdueAt.filter(now::isAfter).isPresent() ? "BackupOverdue" : Reason.BACKUP_COMPLETED.word(),
                     last);
         }
-        return new BackupHealth(verdict.condition(set, now), lastGood, overdueAt);
+        return new BackupHealth(Optional.of(verdict.condition(set, now)), lastGood, overdueAt);
     }
 
     private static Optional<RedisReplicaSetBackup> newest(List<RedisReplicaSetBackup> sorted, Set<BackupPhase> phases) {

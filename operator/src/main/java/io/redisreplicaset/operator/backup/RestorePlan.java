@@ -1,23 +1,22 @@
 package io.redisreplicaset.operator.backup;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.redisreplicaset.operator.api.BackupChoice;
 import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupStatus;
 import io.redisreplicaset.operator.api.BackupStore;
 import io.redisreplicaset.operator.api.BootstrapSpec;
 import io.redisreplicaset.operator.api.ConditionType;
-import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
-import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.api.ShardSpec;
 import io.redisreplicaset.operator.desired.BackupNames;
+import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.RestoreContainer;
 import io.redisreplicaset.operator.desired.SetIdentity;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -35,6 +34,37 @@ public sealed interface RestorePlan {
     record Waiting(String why) implements RestorePlan {}
 
     record From(RestoreContainer.Source source) implements RestorePlan {}
+
+    /// Whether the first pod of a set that has not started must be replaced, because it restores something else. It
+    /// stays if only its backup object is gone.
+    default boolean replaces(RedisReplicaSet set, Pod pod) {
+        if (RestoreContainer.hasFinished(pod) && mayHaveServed(set, pod)) {
+            return false;
+        }
+        return RestoreContainer.hasOtherRequest(pod, request(set))
+                || switch (this) {
+                    case Nothing() -> RestoreContainer.isOutdated(pod, Optional.empty());
+                    case Waiting _ -> false;
+                    case From(RestoreContainer.Source source) -> RestoreContainer.isOutdated(pod, Optional.of(source));
+                };
+    }
+
+    /// A set also seems not to have started if its status was lost, or if it was re-created over running pods. So a
+    /// pod counts as unused only if the status shows the restore, and the pod still has its initial role.
+    private static boolean mayHaveServed(RedisReplicaSet set, Pod pod) {
+        String role = pod.getMetadata().getLabels().get(Labels.ROLE);
+        boolean isAdopted = Instant.parse(pod.getMetadata().getCreationTimestamp())
+                .isBefore(Instant.parse(set.getMetadata().getCreationTimestamp()));
+        return isAdopted
+                || set.getStatus().condition(ConditionType.RESTORED).isEmpty()
+                || !NodeRole.JOINING.word().equals(role);
+    }
+
+    /// `spec.bootstrap` in words, or empty.
+    static String request(RedisReplicaSet set) {
+        BootstrapSpec bootstrap = set.getSpec().bootstrap();
+        return bootstrap == null ? "" : bootstrap.request();
+    }
 
     /// Whether the replica set gets its initial data from the backup in `spec.bootstrap`. This stays true after the
     /// restore. It is false if the replica set reuses an earlier one's PVCs, whose data takes precedence.
@@ -94,11 +124,6 @@ public sealed interface RestorePlan {
         return Optional.ofNullable(set.getSpec().shard()).map(ShardSpec::index);
     }
 
-    /// Names what a set was restored from, with the time that the restore of an archive chose.
-    static String origin(BootstrapSpec bootstrap, @Nullable Instant restoredTo) {
-        return bootstrap.origin() + (restoredTo == null ? "" : " as of " + restoredTo);
-    }
-
     private static RestorePlan from(
             RedisReplicaSet set, @Nullable BackupStore store, @Nullable String path, @Nullable String sha256) {
         if (store == null || path == null) {
@@ -113,16 +138,5 @@ public sealed interface RestorePlan {
                     + " RedisReplicaSet, and name that in spec.adopt");
         }
         return new From(new RestoreContainer.Source(store, path, Optional.ofNullable(sha256), shard));
-    }
-
-    /// Returns the `Restored` condition of either kind of set.
-    static SetCondition condition(HasMetadata set, Reason reason, String message, Instant now) {
-        return SetCondition.of(
-                ConditionType.RESTORED,
-                reason == Reason.RESTORE_COMPLETED,
-                reason.word(),
-                message,
-                now.truncatedTo(ChronoUnit.SECONDS),
-                set.getMetadata().getGeneration());
     }
 }

@@ -47,6 +47,12 @@ public final class Schedule {
         }
     }
 
+    /// Explains why [#of] has refused an expression.
+    public static String refusal(String cron) {
+        return "expected a cron expression that fires, such as '0 4 * * *', with a minute (0-59), hour (0-23), day"
+                + " (1-31), month (1-12) and weekday (0-7), got '" + cron + "'";
+    }
+
     public Optional<Instant> after(Instant moment) {
         return times.nextExecution(utc(moment)).map(ZonedDateTime::toInstant);
     }

@@ -3,14 +3,18 @@ package io.redisreplicaset.operator.backup;
 import io.redisreplicaset.operator.api.ArchiveChoice;
 import io.redisreplicaset.operator.api.BootstrapSpec;
 import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.OriginStatus;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.SetCondition;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The progress of a sharded set's restore, which lasts until its first round.
@@ -58,6 +62,7 @@ public record ShardedRestore(RedisShardedSet set, List<RedisReplicaSet> shards, 
                 .flatMap(shard -> whyNotRestored(shard).stream())
                 .findFirst()
                 .or(this::differentCuts)
+                .or(this::differentOrigins)
                 .map(why -> why + ". Restore into a sharded set with another name than "
                         + set.getMetadata().getName());
     }
@@ -72,6 +77,22 @@ public record ShardedRestore(RedisShardedSet set, List<RedisReplicaSet> shards, 
                 .filter(_ -> times.size() > 1);
     }
 
+    /// Release 0.4.0 recorded no request, and named each shard's own file.
+    private Optional<String> differentOrigins() {
+        List<String> paths = origins()
+                .filter(origin -> !origin.request().isEmpty())
+                .map(OriginStatus::from)
+                .distinct()
+                .sorted()
+                .toList();
+        return Optional.of("The shards were restored from different data, " + paths)
+                .filter(_ -> paths.size() > 1);
+    }
+
+    private Stream<OriginStatus> origins() {
+        return shards.stream().flatMap(shard -> RestoreReport.origin(shard.getStatus()).stream());
+    }
+
     private static Optional<String> whyNotRestored(RedisReplicaSet shard) {
         String name = shard.getMetadata().getName();
         if (!RestorePlan.isWanted(shard)) {
@@ -83,25 +104,85 @@ public record ShardedRestore(RedisShardedSet set, List<RedisReplicaSet> shards, 
                 .map(_ -> name + " lost data before all shards were restored");
     }
 
-    /// Returns the `Restored` condition, or empty if the stored one, or its absence, is final.
+    /// Returns what the shards have restored together, at the moment when the restore completes.
     ///
-    /// @param beginsFirstRound whether every shard that may own slots has loaded its data
-    public Optional<SetCondition> condition(boolean beginsFirstRound, Instant now) {
-        return choice().map(choice -> {
-            String backup = RestorePlan.origin(choice, restoredTo().orElse(null));
-            if (beginsFirstRound) {
-                return started.stream().anyMatch(RestorePlan::isWanted)
-                        ? RestorePlan.condition(
-                                set, Reason.RESTORE_COMPLETED, "The set was restored from " + backup, now)
-                        : RestorePlan.condition(
-                                set, Reason.RESTORE_SKIPPED, backup + " is not restored: the shards had data", now);
-            }
-            return conflict()
+    /// @param hasFirstRound whether every shard that may own slots has loaded its data
+    public Optional<OriginStatus> origin(boolean hasFirstRound) {
+        if (!hasFirstRound || !isUnfinished() || isChecking()) {
+            return Optional.empty();
+        }
+        return firstShard()
+                .flatMap(shard -> RestoreReport.origin(shard.getStatus()))
+                .map(this::ofAllShards);
+    }
+
+    /// The shards have no common position.
+    private OriginStatus ofAllShards(OriginStatus first) {
+        Long keys = origins().allMatch(origin -> origin.keys() != null)
+                ? Long.valueOf(origins()
+                        .mapToLong(origin -> Objects.requireNonNull(origin.keys()))
+                        .sum())
+                : null;
+        Map<String, String> shardsByWarning = new LinkedHashMap<>();
+        for (RedisReplicaSet shard : shards) {
+            RestoreReport.origin(shard.getStatus())
+                    .map(OriginStatus::warning)
+                    .filter(warning -> !warning.isEmpty())
+                    .ifPresent(warning ->
+                            shardsByWarning.merge(warning, shard.getMetadata().getName(), "%s, %s"::formatted));
+        }
+        String warnings = shardsByWarning.entrySet().stream()
+                .map(each -> each.getValue() + ": " + each.getKey())
+                .collect(Collectors.joining(" "));
+        return new OriginStatus(first.kind(), first.from(), "", first.time(), keys, warnings, first.request());
+    }
+
+    private boolean isUnfinished() {
+        return choice().isPresent()
+                || set.getStatus()
+                        .condition(ConditionType.RESTORED)
+                        .filter(ShardedRestore::isUnderWay)
+                        .isPresent();
+    }
+
+    /// Whether a shard has yet to report its keys, which may be after the first round.
+    private boolean isChecking() {
+        return shards.stream()
+                .flatMap(shard -> shard.getStatus().condition(ConditionType.RESTORED).stream())
+                .anyMatch(ShardedRestore::isUnderWay);
+    }
+
+    private static boolean isUnderWay(SetCondition restored) {
+        return !restored.holds() && !restored.reason().equals(Reason.RESTORE_SKIPPED.word());
+    }
+
+    /// Returns the `Restored` condition, or empty if the stored one, or its absence, stays.
+    ///
+    /// @param hasFirstRound whether every shard that may own slots has loaded its data
+    public Optional<SetCondition> condition(boolean hasFirstRound, Instant now) {
+        BootstrapSpec wanted = set.getSpec().bootstrap();
+        if (!isUnfinished()) {
+            return RestoreReport.revised(set, set.getStatus(), wanted, now);
+        }
+        if (!hasFirstRound) {
+            return choice().map(choice -> conflict()
                     .or(this::blockedShard)
-                    .map(why -> RestorePlan.condition(set, Reason.RESTORE_BLOCKED, why, now))
-                    .orElseGet(() -> RestorePlan.condition(
-                            set, Reason.RESTORE_STARTED, "The shards are loading " + backup + progress(), now));
-        });
+                    .map(why -> RestoreReport.condition(set, Reason.RESTORE_BLOCKED, why, now))
+                    .orElseGet(() -> RestoreReport.condition(
+                            set,
+                            Reason.RESTORE_STARTED,
+                            "The shards are loading " + choice.origin() + progress(),
+                            now)));
+        }
+        if (choice().isPresent() && started.stream().noneMatch(RestorePlan::isWanted)) {
+            String why = choice().get().origin() + " is not restored: the shards had data";
+            return Optional.of(RestoreReport.condition(set, Reason.RESTORE_SKIPPED, why, now));
+        }
+        return Optional.of(
+                isChecking()
+                        ? RestoreReport.condition(
+                                set, Reason.RESTORE_STARTED, "The shards are counting their keys", now)
+                        : RestoreReport.completed(set, origin(true), wanted, now));
     }
 
     private String progress() {

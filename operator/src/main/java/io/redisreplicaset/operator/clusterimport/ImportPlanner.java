@@ -1,11 +1,14 @@
 package io.redisreplicaset.operator.clusterimport;
 
 import io.redisreplicaset.operator.api.ClusterSourceStatus;
+import io.redisreplicaset.operator.api.OriginStatus;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.clusterimport.SourceSurvey.Kind;
 import io.redisreplicaset.operator.source.DesiredSource;
+import io.redisreplicaset.operator.source.SourceOrigin;
 import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.SourceOutlook;
 import io.redisreplicaset.operator.topology.model.SourceReport;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +48,7 @@ public final class ImportPlanner {
                 ? view.slots() != ImportView.Slots.UNASSIGNED
                 : view.slots() == ImportView.Slots.SERVED;
         if (isOver) {
-            return over();
+            return FinishedImport.plan(view);
         }
         boolean haveAllCutOver = !stored.cutover().isEmpty() && view.allFollowers(this::hasFinished);
         if (haveAllCutOver || view.slots() == ImportView.Slots.ASSIGNED) {
@@ -68,8 +71,10 @@ public final class ImportPlanner {
     }
 
     private ImportPlan following() {
-        ImportProgress progress = obstacle.orElseGet(() -> new ImportProgress(
-                SourceState.FOLLOWING, "The shards follow all masters of the source, and serve after the cut-over"));
+        ImportProgress progress = obstacle.or(() -> ImportProgress.closedSource(view))
+                .orElseGet(() -> new ImportProgress(
+                        SourceState.FOLLOWING,
+                        "The shards follow all masters of the source, and serve after the cut-over"));
         return report(progress, "")
                 .ordering(orders(shard -> shard.report().cutover() != SourceReport.Cutover.NONE, _ -> CANCEL));
     }
@@ -119,7 +124,27 @@ public final class ImportPlanner {
         if (view.followers().values().stream().anyMatch(ImportShard::awaitsSave)) {
             return cuttingOver("", "The cut-over waits for the shards to save the imported data");
         }
-        return how.equals(DesiredSource.SAFE) ? check() : begin(how);
+        return refusal()
+                .map(why -> refuse(following(), why))
+                .orElseGet(() -> how.equals(DesiredSource.SAFE) ? check() : begin(how));
+    }
+
+    /// Why a shard could not finish its cut-over, which must be known before the source is closed.
+    private Optional<String> refusal() {
+        return view.followers().entrySet().stream()
+                .flatMap(shard ->
+                        refusal(shard.getKey(), shard.getValue().report().outlook()).stream())
+                .findFirst();
+    }
+
+    private Optional<String> refusal(int index, SourceOutlook outlook) {
+        if (outlook.closure() == SourceOutlook.Closure.OTHER
+                && !outlook.closedBy().isEmpty()) {
+            return Optional.of("the source has already yielded to " + outlook.closedBy());
+        }
+        return Optional.of(outlook.commitObstacle())
+                .filter(why -> !why.isEmpty())
+                .map(why -> view.shardNames().apply(index) + " could not commit it: " + why);
     }
 
     private ImportPlan check() {
@@ -193,36 +218,6 @@ public final class ImportPlanner {
                 .ordering(orders(ImportShard::isImporting, report -> List.of("FORCE", report.dataName())));
     }
 
-    private ImportPlan over() {
-        boolean hasImported = !stored.cutover().isEmpty();
-        SourceState state = hasImported ? SourceState.CUT_OVER : SourceState.HOLDS_DATA;
-        String message = hasImported
-                ? "The set was cut over: " + outcome()
-                : "The set already has its slots, and only a new sharded set can import";
-        var status = new ClusterSourceStatus(state, null, null, List.of(), stored.cutover(), stored.unsavedNodes());
-        var plan = new ImportPlan(
-                status, message + ". Remove spec.source", Optional.empty(), Map.of(), Optional.empty(), true);
-        if (view.desired().cutover().isEmpty()) {
-            return plan;
-        }
-        return hasImported
-                ? plan.withdrawing(DesiredSource.CUTOVER, Optional.empty())
-                : refuse(plan, "the set follows no source");
-    }
-
-    private String outcome() {
-        if (stored.cutover().equals(DesiredSource.SAFE)) {
-            return "no write was lost, and all nodes of the source refuse writes"
-                    + (stored.unsavedNodes() == 0
-                            ? ""
-                            : ". CONFIG REWRITE failed on " + stored.unsavedNodes()
-                                    + " of them, which will accept writes again after a restart");
-        }
-        return stored.cutover().equals(DesiredSource.UNFENCED)
-                ? "all of the source's data was replicated, and it may still accept writes"
-                : "writes not yet received from the source are missing, and it may still accept writes";
-    }
-
     // ---- Building the plan
 
     private Optional<SourceSurvey> survey(Kind kind) {
@@ -254,6 +249,12 @@ public final class ImportPlanner {
                         .filter(closed -> closed.failures().isEmpty())
                         .map(SourceSurvey::unsavedNodes)
                         .orElse(stored.unsavedNodes()));
-        return new ImportPlan(status, progress.message(), Optional.of(Kind.READ), Map.of(), Optional.empty(), false);
+        Optional<OriginStatus> origin = view.desired()
+                .source()
+                .filter(_ -> hasLag
+                        && view.survey().filter(SourceSurvey::isNamedNodeUp).isPresent())
+                .map(named -> SourceOrigin.imported(named.address()));
+        return new ImportPlan(
+                status, origin, progress.message(), Optional.of(Kind.READ), Map.of(), Optional.empty(), false);
     }
 }

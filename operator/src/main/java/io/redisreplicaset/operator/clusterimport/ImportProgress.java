@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.clusterimport;
 import io.redisreplicaset.operator.api.ClusterSourceStatus.Master;
 import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.sharding.SlotRanges;
+import io.redisreplicaset.operator.source.DataAdvice;
 import io.redisreplicaset.operator.source.DesiredSource;
 import io.redisreplicaset.operator.source.TlsAdvice;
 import io.redisreplicaset.operator.topology.model.Address;
@@ -49,6 +50,16 @@ record ImportProgress(SourceState state, String message) {
         return all.stream().min(Comparator.comparingInt(each -> MOST_URGENT_FIRST.indexOf(each.state)));
     }
 
+    /// Returns the state of an import whose source accepts no more writes, for the time before its own cut-over.
+    static Optional<ImportProgress> closedSource(ImportView view) {
+        return view.followers().values().stream()
+                .map(ImportShard::report)
+                .filter(SourceReport::isSourceClosed)
+                .findFirst()
+                .map(report -> new ImportProgress(
+                        SourceState.SOURCE_CLOSED, DataAdvice.forClosedSource("the source", report.outlook())));
+    }
+
     private static Optional<ImportProgress> ofShard(ImportView view, String name, ImportShard shard, Master master) {
         SourceReport report = shard.report();
         Address address = new Address(master.host(), master.port());
@@ -69,7 +80,14 @@ record ImportProgress(SourceState state, String message) {
         }
         return switch (report.link()) {
             case NONE, DOWN -> connecting;
-            case DIVERGED -> diverged(view, name + " keeps its data: " + report.error());
+            case DIVERGED ->
+                Optional.of(new ImportProgress(
+                        SourceState.DIVERGED,
+                        name + " keeps its data: " + report.error()
+                                + view.dataName()
+                                        .map(dataName -> ". " + new DataAdvice(report.outlook(), dataName).forDiverged()
+                                                + ". Both annotations go on the sharded set")
+                                        .orElse("")));
             case SYNC ->
                 Optional.of(new ImportProgress(SourceState.COPYING, name + " is doing a full sync from " + address));
             // The first round refuses such keys, and by then the source would be closed.
@@ -84,7 +102,7 @@ record ImportProgress(SourceState state, String message) {
     private static Optional<ImportProgress> diverged(ImportView view, String why) {
         return Optional.of(new ImportProgress(
                 SourceState.DIVERGED,
-                why + approval(view, "replace its data with the source's", DesiredSource.REPLACE_DATA, "")));
+                why + approval(view, "erase its data and copy the source instead", DesiredSource.REPLACE_DATA, "")));
     }
 
     private static String approval(ImportView view, String purpose, String annotation, String prefix) {

@@ -1,8 +1,10 @@
 package io.redisreplicaset.operator.clusterimport;
 
 import io.redisreplicaset.operator.api.ClusterSourceStatus;
+import io.redisreplicaset.operator.api.OriginStatus;
 import io.redisreplicaset.operator.source.DesiredSource;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,7 @@ import java.util.stream.Collectors;
 /// The input of one decision about an import.
 ///
 /// @param stored the current `status.source`
+/// @param origin the current `status.origin`
 /// @param survey the latest survey made with the current `spec.source`
 /// @param shards the shards whose masters have reported, by index
 /// @param silent the shards that should run and have not reported
@@ -25,12 +28,14 @@ import java.util.stream.Collectors;
 public record ImportView(
         DesiredSource desired,
         ClusterSourceStatus stored,
+        Optional<OriginStatus> origin,
         Optional<SourceSurvey> survey,
         Map<Integer, ImportShard> shards,
         List<Integer> silent,
         Slots slots,
         Function<ClusterSourceStatus.Master, String> tokens,
-        IntFunction<String> shardNames) {
+        IntFunction<String> shardNames,
+        Instant now) {
     private static final int DATA_NAME_CHARS = 8;
 
     /// How far the sharded set's first round has come.

@@ -8,7 +8,9 @@ import java.util.Optional;
 /// @param nodes each reachable node as it describes itself, since what it knows of the others may be outdated
 /// @param failures one message for each node that is unreachable, or on which `kind` failed
 /// @param unsavedNodes how many nodes were closed but refused `CONFIG REWRITE`
-public record SourceSurvey(Kind kind, List<SourceNode> nodes, List<String> failures, int unsavedNodes) {
+/// @param isNamedNodeUp whether the node in `spec.source` listed these nodes, which proves that it is one of them
+public record SourceSurvey(
+        Kind kind, List<SourceNode> nodes, List<String> failures, int unsavedNodes, boolean isNamedNodeUp) {
     /// What a survey does on each node.
     public enum Kind {
         /// Reads its role and slots.
@@ -28,7 +30,7 @@ public record SourceSurvey(Kind kind, List<SourceNode> nodes, List<String> failu
 
     /// The result of a survey that reached no node.
     public static SourceSurvey failed(Kind kind, String why) {
-        return new SourceSurvey(kind, List.of(), List.of(why), 0);
+        return new SourceSurvey(kind, List.of(), List.of(why), 0, false);
     }
 
     Optional<String> failure() {

@@ -2,7 +2,10 @@ package io.redisreplicaset.operator.clusterimport;
 
 import io.redisreplicaset.operator.api.ClusterSourceStatus;
 import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.api.SourceStatus;
+import io.redisreplicaset.operator.source.DataAdvice;
 import io.redisreplicaset.operator.source.DesiredSource;
+import io.redisreplicaset.operator.topology.model.SourceOutlook;
 import io.redisreplicaset.operator.topology.model.SourceReport;
 import java.util.List;
 import java.util.Map;
@@ -14,51 +17,78 @@ import org.jspecify.annotations.Nullable;
 final class YieldedShards {
     private YieldedShards() {}
 
-    /// Returns empty unless a shard has yielded, or the last one has just been reopened.
+    /// Returns empty unless the set has yielded, or its last shard has just been reopened.
     static Optional<ImportPlan> plan(ImportView view) {
+        // During an import, a shard in that stage has only been closed after a data loss.
+        boolean hasYielded = view.stored().masters().isEmpty()
+                && view.shards().values().stream()
+                        .map(ImportShard::report)
+                        .anyMatch(report -> report.stage() == SourceReport.Stage.YIELDED && report.isSettled());
+        if (!hasYielded && view.stored().state() != SourceState.YIELDED) {
+            return Optional.empty();
+        }
         Map<Integer, List<String>> reopening = new TreeMap<>();
         view.shards().forEach((index, shard) -> {
-            if (shard.report().stage() == SourceReport.Stage.YIELDED) {
+            if (shard.report().stage().isReadOnly()) {
                 reopening.put(index, List.of("FORCE", shard.report().dataName()));
             }
         });
-        if (reopening.isEmpty() && view.stored().state() != SourceState.YIELDED) {
-            return Optional.empty();
-        }
-        if (reopening.isEmpty() && view.silent().isEmpty()) {
-            ImportPlan open = report(view, SourceState.CUT_OVER, null, "All shards accept writes again");
-            return Optional.of(
-                    view.desired().cutover().isEmpty()
-                            ? open
-                            : open.withdrawing(DesiredSource.CUTOVER, Optional.empty()));
-        }
         return Optional.of(yielded(view, reopening));
     }
 
     private static ImportPlan yielded(ImportView view, Map<Integer, List<String>> reopening) {
-        String message = "Another sharded set takes over the writes, and the shards that have yielded are read-only";
+        String successor = successor(view);
+        String message =
+                "The set has yielded its writes to " + successor + ", and the shards that have yielded are read-only";
+        // Shards that were deleted and created again know nothing of the yield, and must not get their slots back.
+        boolean mayAssign = !reopening.isEmpty();
         if (!view.silent().isEmpty()) {
-            return report(view, SourceState.YIELDED, view.stored().dataName(), message);
+            return report(view, view.stored().dataName(), successor, message, mayAssign);
         }
         String name = ImportView.dataName(new TreeMap<>(view.shards()).values());
         String force = DesiredSource.FORCE + name;
         ImportPlan plan = report(
-                view,
-                SourceState.YIELDED,
-                name,
-                message + ". To accept writes with the current data, set the annotation " + DesiredSource.CUTOVER + "="
-                        + force);
-        return view.desired()
-                .cutover()
-                .map(how -> how.equals(force)
-                        ? plan.ordering(reopening)
-                        : ImportPlanner.refuse(plan, "expected " + force + ", got '" + how + "'"))
-                .orElse(plan);
+                view, name, successor, message + ". " + new DataAdvice(SourceOutlook.NONE, name).toReopen(), mayAssign);
+        Optional<String> how = view.desired().cutover();
+        if (how.isEmpty()) {
+            return plan;
+        }
+        if (!how.get().equals(force)) {
+            return ImportPlanner.refuse(plan, "expected " + force + ", got '" + how.get() + "'");
+        }
+        return reopening.isEmpty() ? reopened(view) : plan.ordering(reopening);
     }
 
-    private static ImportPlan report(ImportView view, SourceState state, @Nullable String dataName, String message) {
+    private static String successor(ImportView view) {
+        return view.shards().values().stream()
+                .map(shard -> shard.report().record().successor())
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .or(() -> Optional.ofNullable(view.stored().successor()))
+                .orElse(SourceStatus.UNKNOWN_SUCCESSOR);
+    }
+
+    private static ImportPlan reopened(ImportView view) {
         ClusterSourceStatus stored = view.stored();
-        var status = new ClusterSourceStatus(state, null, dataName, List.of(), stored.cutover(), stored.unsavedNodes());
-        return new ImportPlan(status, message, Optional.empty(), Map.of(), Optional.empty(), true);
+        var status = new ClusterSourceStatus(
+                SourceState.CUT_OVER, null, null, List.of(), stored.cutover(), stored.unsavedNodes());
+        return new ImportPlan(
+                        status,
+                        Optional.empty(),
+                        "All shards accept writes again",
+                        Optional.empty(),
+                        Map.of(),
+                        Optional.empty(),
+                        true)
+                .withdrawing(DesiredSource.CUTOVER, Optional.empty());
+    }
+
+    private static ImportPlan report(
+            ImportView view, @Nullable String dataName, String successor, String message, boolean mayAssign) {
+        ClusterSourceStatus stored = view.stored();
+        var status = new ClusterSourceStatus(
+                SourceState.YIELDED, null, dataName, List.of(), stored.cutover(), stored.unsavedNodes(), successor);
+        return new ImportPlan(
+                status, Optional.empty(), message, Optional.empty(), Map.of(), Optional.empty(), mayAssign);
     }
 }

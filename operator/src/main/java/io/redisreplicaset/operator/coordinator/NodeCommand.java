@@ -29,6 +29,9 @@ record NodeCommand(String name, long epoch, List<String> words) {
         List<String> arguments = new ArrayList<>(
                 List.of(setId, String.valueOf(promote.epoch()), coordinator, String.valueOf(promote.writeQuorum())));
         arguments.addAll(promote.voters());
+        if (promote.isClosed()) {
+            arguments.add("YIELDED");
+        }
         if (promote.isUnproven()) {
             arguments.add("UNPROVEN");
         }

@@ -9,11 +9,13 @@ import io.redisreplicaset.operator.topology.model.Activity;
 import io.redisreplicaset.operator.topology.model.DiskSpace;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.PeerReport;
+import io.redisreplicaset.operator.topology.model.RestoredKeys;
 import io.redisreplicaset.operator.topology.model.RuntimeChanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /// Parses a data node's `REPLICASET STATUS` reply.
 ///
@@ -101,7 +103,11 @@ final class NodeStatusReader {
                         map.has("tlsAuthorities") ? map.texts("tlsAuthorities") : List.of()),
                 SourceReportReader.read(map),
                 timing(map),
-                new NodeStatus.Memory(map.integer("usedMemory", 0), map.integer("maxMemory", 0), memoryBudget(map)),
+                new NodeStatus.Memory(
+                        map.integer("usedMemory", 0),
+                        map.integer("maxMemory", 0),
+                        memoryBudget(map),
+                        restoredKeys(map)),
                 activity(map),
                 Durability.ofDirective(map.text("durability", "")),
                 new RuntimeChanges(
@@ -129,6 +135,16 @@ final class NodeStatusReader {
                 map.integer("memoryLimit", 0),
                 map.text("maxMemoryPolicy", ""),
                 map.flag("memoryFull", false)));
+    }
+
+    private static Optional<RestoredKeys> restoredKeys(StatusMap map) throws StatusMap.MissingField {
+        if (!map.has("restoredKeys")) {
+            return Optional.empty();
+        }
+        return Optional.of(new RestoredKeys(
+                map.integer("restoredKeys"),
+                map.integer("restoredBytes", 0),
+                map.has("restoredEvicted") ? OptionalLong.of(map.integer("restoredEvicted")) : OptionalLong.empty()));
     }
 
     /// Whether the status reply has the `busyMs` field, which older releases lack.

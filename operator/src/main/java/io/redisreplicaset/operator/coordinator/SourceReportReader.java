@@ -2,9 +2,12 @@ package io.redisreplicaset.operator.coordinator;
 
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.node.StatusMap;
+import io.redisreplicaset.operator.topology.model.SourceOutlook;
+import io.redisreplicaset.operator.topology.model.SourceRecord;
 import io.redisreplicaset.operator.topology.model.SourceReport;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 
 /// Parses the status fields about importing from an external Redis server, for [NodeStatusReader]. Older nodes omit
 /// these fields, and count as importing nothing.
@@ -17,21 +20,50 @@ final class SourceReportReader {
 
     static SourceReport read(StatusMap map) throws StatusMap.MissingField {
         if (!map.text("role").equals(NodeRole.MASTER.word())) {
-            return SourceReport.NONE;
+            return SourceReport.withoutStage(record(map));
         }
         String replicationId = map.text("replid", "");
+        SourceReport.Stage stage = word(map, "sourceStage", SourceReport.Stage.class);
+        SourceReport.Link link = word(map, "sourceLink", SourceReport.Link.class);
         return new SourceReport(
-                word(map, "sourceStage", SourceReport.Stage.class),
+                stage,
                 map.flag("sourceSettled", false),
                 map.text("sourceToken", ""),
-                word(map, "sourceLink", SourceReport.Link.class),
+                link,
                 map.text("sourceError", ""),
                 roundDown(map.integer("sourceLagMs", 0) / 1000),
                 word(map, "cutover", SourceReport.Cutover.class),
                 map.text("cutoverKind", ""),
                 map.text("cutoverNote", ""),
                 replicationId.substring(0, Math.min(replicationId.length(), DATA_NAME_CHARS)),
-                map.flag("sourceMayFailBack", false));
+                map.flag("sourceMayFailBack", false),
+                record(map),
+                outlook(map, stage == SourceReport.Stage.YIELDED || link == SourceReport.Link.DIVERGED));
+    }
+
+    private static SourceRecord record(StatusMap map) throws StatusMap.MissingField {
+        return new SourceRecord(
+                map.flag("canPromoteYielded", false),
+                map.text("importedFrom", ""),
+                map.text("cutoverDone", ""),
+                map.has("cutoverReplid") ? map.text("cutoverReplid") + ":" + map.integer("cutoverOffset", 0) : "",
+                map.text("successorName", ""));
+    }
+
+    /// @param countsKeys false while the counts change with every replicated write
+    private static SourceOutlook outlook(StatusMap map, boolean countsKeys) throws StatusMap.MissingField {
+        return new SourceOutlook(
+                word(map, "sourceClosed", SourceOutlook.Closure.class),
+                map.text("sourceClosedBy", ""),
+                countsKeys && map.has("heldKeys") ? OptionalLong.of(map.integer("heldKeys")) : OptionalLong.empty(),
+                countsKeys && map.has("sourceKeys")
+                        ? OptionalLong.of(leadingDigits(map.integer("sourceKeys")))
+                        : OptionalLong.empty(),
+                map.text("commitObstacle", ""));
+    }
+
+    private static long leadingDigits(long keys) {
+        return keys < SourceOutlook.EXACT_KEYS ? keys : leadingDigits(keys / 10) * 10;
     }
 
     /// Rounds the replication lag down to coarse steps, such as 2, 5 or 10 s. Less than 2 s counts as 0, because

@@ -3,12 +3,12 @@ package io.redisreplicaset.operator.coordinator;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SourceState;
-import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.RespReply;
 import io.redisreplicaset.operator.source.DesiredSource;
 import io.redisreplicaset.operator.source.SavedCutover;
 import io.redisreplicaset.operator.source.SourceAccess;
+import io.redisreplicaset.operator.source.SourceMemory;
 import io.redisreplicaset.operator.source.SourcePlan;
 import io.redisreplicaset.operator.source.SourcePlanner;
 import io.redisreplicaset.operator.source.SourceStatusReport;
@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /// Controls the master's replication from an external Redis server, as [SourcePlanner] decides.
 ///
@@ -69,44 +68,59 @@ public final class SourceSync {
 
     /// Takes the next step of importing from the external Redis server.
     ///
-    /// @param before the value of `status.source` before this reconcile
-    public Result reconcile(ClusterView view, DesiredSource desired, @Nullable SourceStatus before, long generation) {
+    /// @param stored the status before this reconcile
+    public Result reconcile(ClusterView view, DesiredSource desired, RedisReplicaSetStatus stored, long generation) {
         refused = refused.filter(last -> last.retryAt().isAfter(clock.instant()));
+        SourceMemory before = SourceMemory.of(stored);
         Optional<NodeStatus> master =
                 view.servingMaster().filter(_ -> view.record().attempt().isEmpty());
         if (master.isEmpty()) {
             return SourceStatusReport.withoutMaster(desired, before)
                     .map(statusReport -> new Result(
-                            status -> statusReport.describe(status, view.now(), generation), Optional.empty()))
+                            status -> statusReport.describe(status, before, view.now(), generation), Optional.empty()))
                     .orElse(Result.NOTHING);
         }
         SourceReport report = SavedCutover.report(view, master.get(), before);
-        boolean holdsData = !master.get().history().empty() || SourceStatusReport.wasInUse(before);
+        SourceMemory memory = before.after(desired, report, view.now());
         boolean isShard = master.get().shard().isPresent();
-        SourcePlanner planner = new SourcePlanner(desired, report, holdsData);
+        SourcePlanner planner = new SourcePlanner(
+                desired, report, memory, master.get().history().empty());
         // Send nothing to a master that is busy with a long client command, because it would reject the request.
         // Another reconcile follows when it is free again.
         Optional<String> usedUp = view.busyNodes().masterIsOccupied()
                 ? Optional.empty()
                 : execute(isShard ? planner.nextForShard() : planner.next(), view);
         Optional<SourceStatusReport> statusReport = SourceStatusReport.of(
-                        desired, report, holdsData, refused.map(Refused::why).orElse(""))
-                .map(ofSet -> isShard ? ofSet.ofShard() : ofSet);
+                        planner, refused.map(Refused::why).orElse(""))
+                .map(ofSet -> isShard ? ofSet.ofShard(memory) : ofSet);
         statusReport.ifPresent(present -> emitIfChanged(present, before));
-        return new Result(
-                status -> statusReport
-                        .map(present -> present.describe(status, view.now(), generation))
-                        .orElseGet(() -> status.toBuilder()
-                                .source(null)
-                                .withoutCondition(ConditionType.SOURCE_LINKED)
-                                .build()),
-                usedUp);
+        return new Result(describe(statusReport, before, memory, view.now(), generation), usedUp);
+    }
+
+    /// Leaves an unchanged origin alone, because a restore may have set it in the same reconcile.
+    static UnaryOperator<RedisReplicaSetStatus> describe(
+            Optional<SourceStatusReport> report,
+            SourceMemory before,
+            SourceMemory after,
+            Instant now,
+            long generation) {
+        return stored -> {
+            RedisReplicaSetStatus status = after.origin().equals(before.origin())
+                    ? stored
+                    : stored.toBuilder().origin(after.origin().orElse(null)).build();
+            return report.map(present -> present.describe(status, after, now, generation))
+                    .orElseGet(() -> status.toBuilder()
+                            .source(null)
+                            .withoutCondition(ConditionType.SOURCE_LINKED)
+                            .build());
+        };
     }
 
     /// Emits an Event if replication from the external server has changed state, or is failing with a new error.
-    private void emitIfChanged(SourceStatusReport statusReport, @Nullable SourceStatus before) {
-        boolean isNew = before == null || before.state() != statusReport.state();
-        Optional<Action.Emit> event = statusReport.event();
+    private void emitIfChanged(SourceStatusReport statusReport, SourceMemory before) {
+        boolean isNew = !before.state().equals(Optional.of(statusReport.state()));
+        Optional<Action.Emit> event =
+                SourceStatusReport.event(before.state().orElse(null), statusReport.state(), statusReport.message());
         if (isNew || (statusReport.state() == SourceState.FAILING && !event.equals(lastEmitted))) {
             event.ifPresent(runtime::emit);
             lastEmitted = event;

@@ -68,7 +68,7 @@ public final class StatusDiff {
     private static NodeStatus.Memory reportedMemory(NodeStatus status) {
         NodeStatus.Memory memory = status.memory();
         return status.role() == NodeRole.MASTER
-                ? new NodeStatus.Memory(0, memory.maxBytes(), memory.budget())
+                ? new NodeStatus.Memory(0, memory.maxBytes(), memory.budget(), memory.restored())
                 : NodeStatus.Memory.UNKNOWN;
     }
 

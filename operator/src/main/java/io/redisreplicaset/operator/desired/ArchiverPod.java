@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
@@ -20,12 +21,14 @@ import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.MetadataSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.ShardSpec;
+import io.redisreplicaset.operator.api.SpoolVolumeSpec;
 import io.redisreplicaset.operator.archive.ArchiveReport;
 import io.redisreplicaset.operator.text.Digests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,7 @@ public final class ArchiverPod {
     private static final String COMPONENT = "archiver";
     private static final String SPOOL_VOLUME = "spool";
     private static final String SPOOL_DIRECTORY = "/spool";
+    private static final Quantity DEFAULT_SPOOL_SIZE = new Quantity("1Gi");
     private static final int REVISION_CHARS = 10;
 
     /// A second archiver does no harm, so one on a lost Kubernetes node is replaced soon.
@@ -67,14 +71,10 @@ public final class ArchiverPod {
                         "--listen=:" + NodePorts.ADMIN)
                 .addToVolumeMounts(NodeContainer.mount(SPOOL_VOLUME, SPOOL_DIRECTORY, false))
                 .withLivenessProbe(probe());
-        List<Volume> volumes = new ArrayList<>(List.of(new VolumeBuilder()
-                .withName(SPOOL_VOLUME)
-                .withNewEmptyDir()
-                .endEmptyDir()
-                .build()));
+        List<Volume> volumes = new ArrayList<>(List.of(spool(archive.spoolVolume())));
         sets.forEach(set -> volumes.add(addSource(container, set)));
         TransferPod.addTls(container, sets).ifPresent(volumes::add);
-        PodSpecBuilder spec = TransferPod.spec(owner.nodeSpec(), container, policy.store())
+        PodSpecBuilder spec = TransferPod.spec(owner.nodeSpec(), container, policy.store(), policy.resources())
                 .addAllToVolumes(volumes)
                 .addAllToTolerations(lostNodeTolerations());
 
@@ -96,6 +96,26 @@ public final class ArchiverPod {
                         .withImage(image)
                         .endContainer()
                         .build())
+                .build();
+    }
+
+    /// Either kind of volume is deleted with the pod. The next archiver gets the spooled writes from the backlog.
+    private static Volume spool(@Nullable SpoolVolumeSpec pvc) {
+        VolumeBuilder volume = new VolumeBuilder().withName(SPOOL_VOLUME);
+        if (pvc == null) {
+            return volume.withNewEmptyDir().endEmptyDir().build();
+        }
+        return volume.withNewEphemeral()
+                .withNewVolumeClaimTemplate()
+                .withNewSpec()
+                .withAccessModes("ReadWriteOnce")
+                .withStorageClassName(pvc.storageClassName())
+                .withNewResources()
+                .addToRequests("storage", Objects.requireNonNullElse(pvc.size(), DEFAULT_SPOOL_SIZE))
+                .endResources()
+                .endSpec()
+                .endVolumeClaimTemplate()
+                .endEphemeral()
                 .build();
     }
 
@@ -130,6 +150,18 @@ public final class ArchiverPod {
         String text =
                 JSON.valueToTree(List.of(spec, added)) + " " + first.getStatus().image();
         return Digests.sha256(text).substring(0, REVISION_CHARS);
+    }
+
+    /// Returns the pod with the archive that its set was restored from. That matters only to a new archive, so the
+    /// revision stays the same.
+    public static Pod restoredFrom(Pod pod, Optional<String> path) {
+        return pod.edit()
+                .editSpec()
+                .editFirstContainer()
+                .addAllToArgs(path.map(its -> "--restored-from=" + its).stream().toList())
+                .endContainer()
+                .endSpec()
+                .build();
     }
 
     /// Whether a pod is the archiver of a set of this name, which may be an earlier set or one that was copied.

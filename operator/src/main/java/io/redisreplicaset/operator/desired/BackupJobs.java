@@ -12,6 +12,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.TransferResources;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// Builds the Jobs of a backup. Each runs once, because the operator does the retries and may choose another data node.
-///
 public final class BackupJobs {
     /// The label that names a backup pod's replica set. It differs from the label on data pods, so that Services
     /// and the PDB do not select backup pods.
@@ -110,6 +110,9 @@ public final class BackupJobs {
             List<Volume> volumes) {
         RedisReplicaSetSpec spec = set.map(BackupSubject::nodeSpec).orElseGet(RedisReplicaSetSpec::defaults);
         BackupPolicy policy = set.map(BackupSubject::backupPolicy).orElse(null);
+        TransferResources resources = Optional.ofNullable(backup.getSpec().resources())
+                .or(() -> Optional.ofNullable(policy).map(BackupPolicy::resources))
+                .orElse(null);
         String name = BackupNames.job(backup);
         Map<String, String> labels = TransferPod.labels(backup.getSpec().setName(), "backup");
         labels.put(JOB_LABEL, name);
@@ -135,7 +138,7 @@ public final class BackupJobs {
                 .withLabels(labels)
                 .withAnnotations(added.annotations())
                 .endMetadata()
-                .withSpec(TransferPod.spec(spec, container, store(backup))
+                .withSpec(TransferPod.spec(spec, container, store(backup), resources)
                         .withRestartPolicy("Never")
                         .addAllToVolumes(volumes)
                         .build())

@@ -39,12 +39,21 @@ public final class DefaultResources {
     ///
     /// @param admitted the pod as returned by admission control. If a LimitRange has filled in a resource, it gets
     ///     no request here, because a request above that limit would make the pod invalid
-    public static ResourcesSpec choose(RedisReplicaSetSpec spec, Pod admitted) {
+    /// @param startsEmpty if false, there is no memory request and so no `maxmemory`, because the data may not fit.
+    ///     The CPU request remains: without any request, other pods can starve a data node of its heartbeats
+    public static ResourcesSpec choose(RedisReplicaSetSpec spec, Pod admitted, boolean startsEmpty) {
         long dataMib = Math.max(MAXMEMORY_MIB, GracePeriod.maxMemory(spec).orElse(0L) >> 20);
         Map<String, Quantity> requests =
                 new TreeMap<>(Map.of(CPU, CPU_REQUEST, MEMORY, new Quantity(dataMib * 4 / 3 + OVERHEAD_MIB + "Mi")));
         requests.keySet().retainAll(notRequestedBy(admitted));
+        if (!startsEmpty) {
+            requests.remove(MEMORY);
+        }
         return new ResourcesSpec(requests, Map.of());
+    }
+
+    public static boolean includeMemory(ResourcesSpec defaults) {
+        return defaults.requests().containsKey(MEMORY);
     }
 
     /// Returns the pod with the CPU and memory of `status.defaultResources`, if any. See also [DefaultStorageRequest].
@@ -54,8 +63,7 @@ public final class DefaultResources {
             return pod;
         }
         // Pass the default maxmemory as an argument. A value in spec.config is applied later and overrides it.
-        List<String> arguments =
-                defaults.requests().containsKey(MEMORY) ? List.of("--maxmemory", MAXMEMORY_MIB + "mb") : List.of();
+        List<String> arguments = includeMemory(defaults) ? List.of("--maxmemory", MAXMEMORY_MIB + "mb") : List.of();
         return pod.edit()
                 .editSpec()
                 .editFirstContainer()

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.redisreplicaset.operator.api.ArchiveChoice;
 import io.redisreplicaset.operator.api.BackupStore;
+import io.redisreplicaset.operator.text.Digests;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -26,6 +27,10 @@ public final class RestoreContainer {
     /// The annotation that tells EKS which containers must not get AWS credentials. The operator lists every
     /// container except the one that downloads the backup.
     private static final String SKIP_CONTAINERS = "eks.amazonaws.com/skip-containers";
+
+    private static final String REQUEST_OPTION = "--request=";
+    private static final String ID_OPTION = "--id=";
+    private static final int ID_CHARS = 16;
 
     /// The backup or archive to restore.
     ///
@@ -65,20 +70,22 @@ public final class RestoreContainer {
     ///
     /// @param pod a pod built by [NodePods]. It keeps its revision label, so the extra container triggers no
     ///     rolling update
+    /// @param request `spec.bootstrap` in words, for the record that the restore keeps with the data
     /// @param image the operator's image
-    public static Pod addTo(Pod pod, Source source, String image) {
+    public static Pod addTo(Pod pod, Source source, String request, String image) {
         ContainerBuilder container = TransferContainer.of(List.of(source.command(), NAME), source.store(), true, image)
                 .addToArgs("--path=" + source.path(), "--into=" + NodeArguments.DATA_DIRECTORY)
                 .addAllToArgs(source.options())
                 .addAllToArgs(
                         source.shard().map(index -> "--shard=" + index).stream().toList())
+                .addToArgs(REQUEST_OPTION + request, ID_OPTION + id(source, request))
                 // Give the init container the same resources as the main container. They never run at the same time, so
                 // the pod's total requests and QoS class do not change.
                 .withResources(pod.getSpec().getContainers().getFirst().getResources())
                 .addToVolumeMounts(NodeContainer.mount(NodeContainer.DATA_VOLUME, NodeArguments.DATA_DIRECTORY, false));
         PodBuilder restoring = pod.edit()
                 .editSpec()
-                .addToInitContainers(container.build())
+                .addToInitContainers(TransferContainer.build(container))
                 .addAllToVolumes(
                         TransferContainer.volume(source.store()).stream().toList())
                 .endSpec();
@@ -93,6 +100,12 @@ public final class RestoreContainer {
         return restoring.build();
     }
 
+    /// Leaves out the credentials, so that correcting them does not repeat a download.
+    private static String id(Source source, String request) {
+        return Digests.sha256(source.store().locate(source.path()) + source.options() + source.shard() + request)
+                .substring(0, ID_CHARS);
+    }
+
     private static String containerNames(Pod pod) {
         return Stream.concat(pod.getSpec().getInitContainers().stream(), pod.getSpec().getContainers().stream())
                 .map(Container::getName)
@@ -105,7 +118,7 @@ public final class RestoreContainer {
         return TransferContainer.NAME.equals(container.getName());
     }
 
-    /// The result line of the pod's restore, once that has succeeded.
+    /// The record of the pod's restore, once that has succeeded.
     public static Optional<String> result(Pod pod) {
         return Optional.ofNullable(pod.getStatus()).stream()
                 .flatMap(status -> status.getInitContainerStatuses().stream())
@@ -117,22 +130,44 @@ public final class RestoreContainer {
                 .findFirst();
     }
 
-    /// Whether the pod is still trying to restore a backup with settings, such as the file path, that the spec no
-    /// longer asks for.
+    public static boolean hasFinished(Pod pod) {
+        return PodFields.hasFinishedInit(pod, TransferContainer.NAME);
+    }
+
+    /// Whether the pod restores, or has restored, with settings that the spec no longer asks for.
     public static boolean isOutdated(Pod pod, Optional<Source> wanted) {
-        Optional<Container> present = pod.getSpec().getInitContainers().stream()
+        return container(pod)
+                .filter(present ->
+                        wanted.filter(source -> restores(pod, present, source)).isEmpty())
+                .isPresent();
+    }
+
+    /// Whether the pod was created for another request. False for a pod of release 0.4.0, which names none.
+    public static boolean hasOtherRequest(Pod pod, String request) {
+        return container(pod).stream()
+                .flatMap(container -> container.getArgs().stream())
+                .anyMatch(
+                        argument -> argument.startsWith(REQUEST_OPTION) && !argument.equals(REQUEST_OPTION + request));
+    }
+
+    private static Optional<Container> container(Pod pod) {
+        return pod.getSpec().getInitContainers().stream()
                 .filter(container -> container.getName().equals(TransferContainer.NAME))
                 .findFirst();
-        if (present.isEmpty() || PodFields.hasFinishedInit(pod, TransferContainer.NAME)) {
-            return false;
-        }
-        return wanted.filter(source -> restores(pod, present.get(), source)).isEmpty();
+    }
+
+    /// The arguments that release 0.4.0 has too, so that an upgrade of the operator replaces no pod.
+    private static List<String> sourceArguments(Container container) {
+        return container.getArgs().stream()
+                .filter(argument -> !argument.startsWith(REQUEST_OPTION) && !argument.startsWith(ID_OPTION))
+                .toList();
     }
 
     private static boolean restores(Pod pod, Container container, Source source) {
         PodSpec actual = pod.getSpec();
-        Container wanted = addTo(pod, source, "").getSpec().getInitContainers().getLast();
-        return wanted.getArgs().equals(container.getArgs())
+        Container wanted =
+                addTo(pod, source, "", "").getSpec().getInitContainers().getLast();
+        return sourceArguments(wanted).equals(sourceArguments(container))
                 && TransferContainer.serviceAccount(source.store()).stream()
                         .allMatch(account -> account.equals(actual.getServiceAccountName()))
                 && TransferContainer.volume(source.store()).stream()

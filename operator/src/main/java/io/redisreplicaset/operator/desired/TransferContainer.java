@@ -1,7 +1,9 @@
 package io.redisreplicaset.operator.desired;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.redisreplicaset.operator.api.BackupStore;
@@ -22,7 +24,9 @@ final class TransferContainer {
     private static final String REPORT = "/dev/termination-log";
 
     /// Enough heap for one 8 MiB S3 upload part and the HTTP client's copies of it, regardless of the backup's size.
-    private static final String HEAP = "-Xmx96m";
+    private static final long DEFAULT_HEAP_MIB = 96;
+
+    private static final long MIN_HEAP_MIB = 48;
 
     private TransferContainer() {}
 
@@ -34,13 +38,24 @@ final class TransferContainer {
                 .withArgs(command)
                 .addToArgs("--report=" + REPORT)
                 .addAllToArgs(arguments(store))
-                .withEnv(new EnvVar(NodeContainer.JAVA_OPTIONS_VARIABLE, HEAP, null))
                 .withSecurityContext(NodeContainer.security())
                 .withVolumeMounts(volume(store)
                         .map(_ -> NodeContainer.mount(STORE_VOLUME, STORE_DIRECTORY, onlyReads || store.s3() != null))
                         .stream()
                         .toList())
                 .withTerminationMessagePath(REPORT);
+    }
+
+    /// Finishes a container that has its resources. The heap gets 3/8 of the memory limit.
+    static Container build(ContainerBuilder container) {
+        long heapMib = Optional.ofNullable(container.buildResources())
+                .map(resources -> resources.getLimits().get("memory"))
+                .map(limit -> Quantity.getAmountInBytes(limit).longValue() >> 20)
+                .map(limitMib -> Math.max(MIN_HEAP_MIB, limitMib * 3 / 8))
+                .orElse(DEFAULT_HEAP_MIB);
+        return container
+                .addToEnv(new EnvVar(NodeContainer.JAVA_OPTIONS_VARIABLE, "-Xmx" + heapMib + "m", null))
+                .build();
     }
 
     private static List<String> arguments(BackupStore store) {

@@ -3,6 +3,8 @@ package io.redisreplicaset.operator.desired;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.BackupStore;
@@ -11,10 +13,13 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.TlsMode;
 import io.redisreplicaset.operator.api.TlsStatus;
+import io.redisreplicaset.operator.api.TransferResources;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +27,10 @@ import org.jspecify.annotations.Nullable;
 /// and mount no API server token.
 final class TransferPod {
     private static final Quantity MEMORY = new Quantity("256Mi");
+
+    /// A change of these would make an upgrade of the operator replace every archiver.
+    private static final TransferResources DEFAULTS = new TransferResources(
+            Map.of("cpu", new Quantity("100m"), "memory", MEMORY), Map.of("cpu", new Quantity("1"), "memory", MEMORY));
 
     private TransferPod() {}
 
@@ -86,7 +95,29 @@ final class TransferPod {
         return new MetadataSpec(labels, annotations);
     }
 
-    static PodSpecBuilder spec(RedisReplicaSetSpec spec, ContainerBuilder container, BackupStore store) {
+    /// A resource for which the user gives a request or a limit gets neither default, since the two could conflict.
+    private static ResourceRequirements resources(TransferResources given) {
+        return new ResourceRequirementsBuilder()
+                .withRequests(withDefaults(given, TransferResources::requests))
+                .withLimits(withDefaults(given, TransferResources::limits))
+                .build();
+    }
+
+    private static Map<String, Quantity> withDefaults(
+            TransferResources given, Function<TransferResources, Map<String, Quantity>> amounts) {
+        Map<String, Quantity> merged = new TreeMap<>(amounts.apply(DEFAULTS));
+        merged.keySet().removeIf(given::has);
+        merged.putAll(amounts.apply(given));
+        return merged;
+    }
+
+    /// @param resources null for the defaults
+    static PodSpecBuilder spec(
+            RedisReplicaSetSpec spec,
+            ContainerBuilder container,
+            BackupStore store,
+            @Nullable TransferResources resources) {
+        container.withResources(resources(Objects.requireNonNullElse(resources, DEFAULTS)));
         PodSpecBuilder pod = new PodSpecBuilder()
                 .withServiceAccountName(TransferContainer.serviceAccount(store).orElse(null))
                 .withVolumes(TransferContainer.volume(store).stream().toList())
@@ -95,14 +126,7 @@ final class TransferPod {
                 .withSecurityContext(NodePods.security())
                 .withNodeSelector(spec.nodeSelector())
                 .withTolerations(spec.tolerations())
-                .withContainers(container
-                        .withNewResources()
-                        .addToRequests("cpu", new Quantity("100m"))
-                        .addToRequests("memory", MEMORY)
-                        .addToLimits("cpu", new Quantity("1"))
-                        .addToLimits("memory", MEMORY)
-                        .endResources()
-                        .build());
+                .withContainers(TransferContainer.build(container));
         if (spec.podTemplate() != null) {
             spec.podTemplate().imagePullSecrets().forEach(pod::addNewImagePullSecret);
         }

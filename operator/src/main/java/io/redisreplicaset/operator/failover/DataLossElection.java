@@ -52,7 +52,7 @@ record DataLossElection(ClusterView view, long rootEpoch, Optional<Voter> prefer
                         winner.voter(),
                         view.intent()
                                 .groupOf(candidates.stream()
-                                        .filter(candidate -> !candidate.isBusy() && canSync(candidate, winner))
+                                        .filter(candidate -> mayVote(candidate, winner))
                                         .map(Candidate::voter)
                                         .toList()),
                         winner.rootEpoch(view.record()),
@@ -62,6 +62,18 @@ record DataLossElection(ClusterView view, long rootEpoch, Optional<Voter> prefer
                         Optional.of(loss),
                         List.of()))
                 .orElseGet(() -> new ElectionResult.Lacking("no reachable node can be promoted", false));
+    }
+
+    private boolean mayVote(Candidate replica, Candidate master) {
+        return !replica.isBusy() && canSync(replica, master) && !mayPredateLoss(replica, master);
+    }
+
+    /// Whether an earlier loss may have dismissed the replica, which could have the only copy of the lost writes. Its
+    /// full sync keeps them aside only if it is no voter then, so it gets its vote afterwards.
+    private boolean mayPredateLoss(Candidate replica, Candidate master) {
+        return replica.status().hasHistory()
+                && replica.status().historyEpoch() < master.status().historyEpoch()
+                && !view.record().isVoter(replica.voter().nodeId());
     }
 
     /// A master never overwrites a data set that began before its own. As a voter, such a replica could keep every

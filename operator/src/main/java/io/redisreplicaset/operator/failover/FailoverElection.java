@@ -50,7 +50,7 @@ record FailoverElection(
         VoteCount all = VoteCount.of(view(), unrecorded, promisers);
         Optional<String> tooFew = all.reasonToWait();
         if (tooFew.isPresent()) {
-            return withAcceptedLoss(promisers, tooFew.get())
+            return withAcceptedLoss(promisers, all.rootEpoch(), tooFew.get())
                     .orElseGet(() -> new ElectionResult.Lacking(
                             tooFew.get(), electorate.noVoterIsPending() || allDesiredCanPromise()));
         }
@@ -58,7 +58,7 @@ record FailoverElection(
         return result instanceof ElectionResult.Lacking(String why, boolean isRisk)
                         && isRisk
                         && all.voters().values().stream().anyMatch(Candidate::isBusy)
-                ? withAcceptedLoss(promisers, why).orElse(result)
+                ? withAcceptedLoss(promisers, all.rootEpoch(), why).orElse(result)
                 : result;
     }
 
@@ -67,11 +67,10 @@ record FailoverElection(
                 view().durability().waitsForQuorum() ? eligible.mostUpToDate() : eligible.ofLineage(), eligible, all);
     }
 
-    private Optional<ElectionResult> withAcceptedLoss(Map<String, Candidate> promisers, String risk) {
+    private Optional<ElectionResult> withAcceptedLoss(Map<String, Candidate> promisers, long rootEpoch, String risk) {
         boolean isAccepted = DataLossElection.isApproved(view())
                 || dueLoss.filter(countdown -> countdown.approves(new LossPolicy(view(), promisers)))
                         .isPresent();
-        long rootEpoch = VoteCount.of(view(), unrecorded, promisers).rootEpoch();
         return isAccepted
                 ? Optional.of(
                         new DataLossElection(view(), rootEpoch, choice.preferred(), Electorate.byOrdinal(promisers))

@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The voters that may have been master last: the recorded master, or the target of a later promotion with an unknown
 /// outcome. If that target is unknown too, it may be any voter.
@@ -74,17 +75,32 @@ record LastWriters(ClusterView view, Map<String, Candidate> promisers) {
                                 + master.node().name() + ", its writes are lost"));
     }
 
+    /// Whether a [#lossWithSuccessor] is unlikely because enough of the lost voters seemed to stop as the master's
+    /// followers, and `winner` has all of that master's writes.
+    boolean seemsToLoseNothing(Candidate winner, Set<Voter> stoppedFollowers) {
+        return witnesses() + stoppedFollowers.stream().filter(view::isGone).count()
+                        >= view.record().config().electionQuorum()
+                && view.record()
+                        .master()
+                        .flatMap(master -> promiseOf(master.node()))
+                        .filter(status -> status.intact() && status.position().compareTo(winner.position()) <= 0)
+                        .isPresent();
+    }
+
     /// A self-elected master acknowledges nothing before a majority has acknowledged its marker, and that majority
     /// would include one of these witnesses.
     private Optional<Voter> masterOfUnusedPermit() {
-        long witnesses = promisers.values().stream()
-                .filter(candidate -> acknowledgedNoSuccessor(candidate.status()))
-                .count();
         return view.record()
                 .master()
                 .filter(_ -> view.permitSeemsUnused()
-                        && witnesses >= view.record().config().electionQuorum())
+                        && witnesses() >= view.record().config().electionQuorum())
                 .map(MasterRecord::node);
+    }
+
+    private long witnesses() {
+        return promisers.values().stream()
+                .filter(candidate -> acknowledgedNoSuccessor(candidate.status()))
+                .count();
     }
 
     /// An intact voter would still have a successor's marker. Any other would have stored the successor's epoch first,

@@ -42,6 +42,9 @@ import java.util.Set;
 /// that no data node hears the master. The set is then blocked, and the user can approve an election. A suspected
 /// master also counts as dead if it is a [StrandedMaster].
 ///
+/// A failed readiness probe does not count if the master answers and either lacks a majority or was elected within the
+/// timeout.
+///
 /// So readiness never removes a master that its replicas still reach. The doubled timeout restarts when a master is
 /// re-elected, which prevents back-to-back elections.
 ///
@@ -203,9 +206,12 @@ final class MasterHealth {
 
     /// A master without a majority fails its readiness probe, which only repeats what its peers report. Counting both
     /// would start an election before it counts as partitioned, and it would win one after another.
+    /// Nor does the probe count during a master's first timeout: after a restart, the kubelet has yet to see it.
     private boolean isIndependent(ReadinessFault fault) {
         return fault != ReadinessFault.NOT_READY
-                || view.servingMaster().filter(NodeStatus::lacksMajority).isEmpty();
+                || view.servingMaster()
+                        .filter(status -> status.lacksMajority() || ageMillis < timeoutMillis)
+                        .isEmpty();
     }
 
     private Optional<String> deniesMastership(NodeStatus status) {

@@ -17,6 +17,7 @@ import io.redisreplicaset.operator.topology.model.RejectedCommand;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
+import io.redisreplicaset.operator.topology.model.WriteFence;
 import io.redisreplicaset.operator.topology.plan.TopologyPlanner;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -223,9 +224,12 @@ final class OpenAttempt {
     }
 
     /// Whether the last master missed a request although it is running. Its vote is worth waiting for in `Async`,
-    /// because nothing else can rule out a loss.
+    /// because nothing else can rule out a loss. Under a permit the wait ends before the voters start their own
+    /// election, or the two elections would supersede each other for ever.
     private boolean isOnlySlow(Voter writer) {
-        return view.fresh(writer).isEmpty() && new Reachability(view).isHeardByAll(writer);
+        boolean mayWait = !record.hasOpenPermit()
+                || attempt.startedAt().plus(view.intent().detectionTimeout()).isAfter(view.now());
+        return mayWait && view.fresh(writer).isEmpty() && new Reachability(view).isHeardByAll(writer);
     }
 
     /// Whether an election command may be sent to the node now. False for a short time after a request to it timed
@@ -272,16 +276,18 @@ final class OpenAttempt {
         // Point the Service to the winner before promoting it, because kube-proxy takes time to apply the change. The
         // winner holds any early clients until it is master.
         List<Action> actions = new ArrayList<>(TopologyPlanner.routeTo(view, target.name()));
-        // Without the winner's status, a shard cannot tell whether the promotion is unproven.
+        // Only the winner's status shows whether a shard's promotion is unproven, and whether a fence applies.
+        WriteFence fence = view.intent().writeFence();
         if (node.filter(seen -> mayBeAsked(seen) && !view.wasRefusedLately(seen, "PROMOTE"))
-                .filter(_ -> status.isPresent() || !view.intent().isShard())
+                .filter(_ -> status.isPresent() || (!view.intent().isShard() && fence == WriteFence.NONE))
                 .isPresent()) {
             actions.add(new Action.Promote(
                     target.name(),
                     attempt.epoch(),
                     voters.writeQuorum(),
                     voters.voters().stream().map(Voter::nodeId).toList(),
-                    status.filter(this::isUnproven).isPresent()));
+                    status.filter(this::isUnproven).isPresent(),
+                    status.filter(fence::closes).isPresent()));
         }
         return waiting(actions, "promoting " + target.name() + " in epoch " + attempt.epoch());
     }

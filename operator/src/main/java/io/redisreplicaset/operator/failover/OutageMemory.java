@@ -28,9 +28,17 @@ public record OutageMemory(
         Optional<Instant> masterlessSince,
         Optional<Instant> halfAnswerSince,
         long noSuccessorEpoch,
-        Optional<LossCountdown> lossCountdown) {
+        Optional<LossCountdown> lossCountdown,
+        StoppedFollowers followers) {
     static final OutageMemory NONE = new OutageMemory(
-            Optional.empty(), 0, Optional.empty(), Optional.empty(), Optional.empty(), 0, Optional.empty());
+            Optional.empty(),
+            0,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            0,
+            Optional.empty(),
+            StoppedFollowers.NONE);
 
     static OutageMemory hibernated(SetRecord record) {
         return new OutageMemory(
@@ -40,12 +48,20 @@ public record OutageMemory(
                 Optional.empty(),
                 Optional.empty(),
                 0,
-                Optional.empty());
+                Optional.empty(),
+                StoppedFollowers.NONE);
     }
 
     OutageMemory with(Optional<MasterSign> sign) {
         return new OutageMemory(
-                sign, hibernatedEpoch, promoting, masterlessSince, halfAnswerSince, noSuccessorEpoch, lossCountdown);
+                sign,
+                hibernatedEpoch,
+                promoting,
+                masterlessSince,
+                halfAnswerSince,
+                noSuccessorEpoch,
+                lossCountdown,
+                followers);
     }
 
     OutageMemory with(LossCountdown countdown) {
@@ -56,7 +72,8 @@ public record OutageMemory(
                 masterlessSince,
                 halfAnswerSince,
                 noSuccessorEpoch,
-                Optional.of(countdown));
+                Optional.of(countdown),
+                followers);
     }
 
     /// Returns the countdown if `acceptDataLossAfterSeconds` has passed.
@@ -73,7 +90,8 @@ public record OutageMemory(
                 masterlessSince,
                 halfAnswerSince,
                 noSuccessorEpoch,
-                lossCountdown);
+                lossCountdown,
+                followers);
     }
 
     OutageMemory observingMaster(ClusterView view) {
@@ -90,7 +108,8 @@ public record OutageMemory(
                     Optional.empty(),
                     Optional.empty(),
                     isStranded ? master.get().epoch() : 0,
-                    countdown);
+                    countdown,
+                    followers.observing(view));
         }
         long answering = view.observed().nodes().stream()
                 .filter(node -> view.fresh(node).isPresent())
@@ -107,7 +126,8 @@ public record OutageMemory(
                                         view.record().config().size()))
                         .filter(_ -> answering > 0),
                 noSuccessorEpoch,
-                countdown);
+                countdown,
+                followers.observing(view));
     }
 
     /// Returns the winner of the last election that had one, if this process saw it.

@@ -8,7 +8,8 @@ import java.util.List;
 
 /// Why an election's winner may lack acknowledged writes. Every such election is reported.
 ///
-/// @param isReplicated whether writes that a majority had may be missing, and not only a master's unreplicated ones
+/// @param isReplicated whether there is reason to think that writes which a majority had are missing, and not only a
+///     master's unreplicated ones
 record PossibleLoss(String how, boolean isReplicated) {
     static PossibleLoss ofReplicatedData(String how) {
         return new PossibleLoss(how, true);
@@ -17,6 +18,11 @@ record PossibleLoss(String how, boolean isReplicated) {
     static PossibleLoss ofLastWrites(String winner) {
         return new PossibleLoss(
                 winner + " may lack the last writes of the previous master, which replicated asynchronously", false);
+    }
+
+    /// The same report without the critical alert. See [StoppedFollowers].
+    PossibleLoss asUnlikely() {
+        return new PossibleLoss(how + ". That is unlikely: they followed it until their pods were deleted", false);
     }
 
     SetRecord recordedIn(SetRecord record, long epoch, Instant now) {

@@ -3,10 +3,12 @@ package io.redisreplicaset.operator.failover;
 import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.LastFailover;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.model.Voter;
 import java.time.Duration;
@@ -61,18 +63,32 @@ final class SelfElectedMaster {
                 .anyMatch(status -> hearsWinner(view, status));
     }
 
-    /// Whether a majority follows the winner, including the recorded master, which proxies the Service's clients.
+    /// Whether a majority has the winner's stream, including the recorded master, to which the Service sends clients.
+    /// That data node proxies them, or is the winner itself.
     private static boolean servesClients(ClusterView view) {
         SetRecord record = view.record();
-        List<String> followers = record.config().voters().stream()
-                .filter(voter -> view.fresh(voter)
-                        .filter(status ->
-                                hearsWinner(view, status) && status.link().status() == LinkStatus.UP)
-                        .isPresent())
+        List<String> members = record.config().voters().stream()
                 .map(Voter::name)
+                .filter(name -> hasStreamOfWinner(view, name))
                 .toList();
-        return followers.size() >= record.config().majority()
-                && followers.stream().anyMatch(record::isMaster);
+        return members.size() >= record.config().majority() && members.stream().anyMatch(record::isMaster);
+    }
+
+    /// A data node that does not answer the operator has that stream if another one receives it from there.
+    private static boolean hasStreamOfWinner(ClusterView view, String name) {
+        Optional<String> address =
+                view.observed().node(name).flatMap(ObservedNode::address).map(Address::toString);
+        return view.fresh(name)
+                .map(status -> followsWinner(view, status))
+                .orElseGet(() -> view.observed().nodes().stream()
+                        .flatMap(node -> view.fresh(node).stream())
+                        .anyMatch(status -> followsWinner(view, status)
+                                && view.record().mayBeSelfElected(status.historyEpoch())
+                                && status.link().upstream().equals(address)));
+    }
+
+    private static boolean followsWinner(ClusterView view, NodeStatus status) {
+        return hearsWinner(view, status) && status.link().status() == LinkStatus.UP;
     }
 
     private static boolean hearsWinner(ClusterView view, NodeStatus status) {

@@ -16,9 +16,14 @@ import java.util.Set;
 /// @param preferred the node that wins a tie
 /// @param lastTarget the winner of the last election that had one, if this operator saw it
 /// @param mayBeAsync see [ClusterView#mayHaveAsyncWrites]
-record WinnerChoice(Optional<Voter> preferred, Optional<Voter> lastTarget, boolean mayBeAsync) {
+/// @param stopped see [StoppedFollowers]
+record WinnerChoice(Optional<Voter> preferred, Optional<Voter> lastTarget, boolean mayBeAsync, Set<Voter> stopped) {
     WinnerChoice(ClusterView view, OutageMemory outage, Optional<Voter> preferred) {
-        this(preferred, outage.lastTarget(view.record()), view.mayHaveAsyncWrites());
+        this(
+                preferred,
+                outage.lastTarget(view.record()),
+                view.mayHaveAsyncWrites(),
+                outage.followers().stopped());
     }
 
     /// Returns the winner, or the first reason for which there is none yet.
@@ -67,7 +72,9 @@ record WinnerChoice(Optional<Voter> preferred, Optional<Voter> lastTarget, boole
                 all.unrecorded().isPresent() ? VotersBefore.ARE_UNKNOWN : VotersBefore.ARE_ASKED,
                 "is the best of " + eligible.voters().size() + " that voted, with "
                         + winner.position().inWords(),
-                writers.lossWithSuccessor().or(() -> mayLackWrites ? possibleLoss(winner, all) : Optional.empty()),
+                writers.lossWithSuccessor()
+                        .map(loss -> writers.seemsToLoseNothing(winner, stopped) ? loss.asUnlikely() : loss)
+                        .or(() -> mayLackWrites ? possibleLoss(winner, all) : Optional.empty()),
                 uncovered.stream()
                         .filter(voter -> !all.voters().containsKey(voter.nodeId()) && !view.isGone(voter))
                         .toList());

@@ -36,7 +36,8 @@
 ///   [WinnerChoice], [ServingCandidates], [CandidateOrder]: selection of the winner. [ElectionResult]: the outcome.
 /// - [LastWriters]: what the last master's promise proves. [PossibleLoss]: the report if a loss cannot be ruled out.
 ///   [StoppedMaster]: the wait that may avoid one. [BlockedElection]: the advice if no election can be held.
-///   [AbsentDataHolder]: the wait that keeps a bootstrap from forgetting data.
+///   [AbsentDataHolder]: the wait that keeps a bootstrap from forgetting data. [StoppedFollowers]: the deleted voters
+///   that are unlikely to have elected a successor.
 /// - [LossPolicy], [LossCountdown]: whether and when a loss is accepted without the annotation.
 ///   [DataLossElection]: the election after a loss was accepted.
 /// - [LatestMarker]: recovers the voters if the record was lost.

@@ -30,7 +30,8 @@ public record Obstacle(Cause cause, String failure) {
                 "LimitRangeViolated",
                 true,
                 "(usage|ratio) per (Container|Pod|PersistentVolumeClaim)",
-                "Fit spec.resources, or spec.persistence.size for a PVC, to the namespace's LimitRange"),
+                "Fit spec.resources, or spec.persistence.size for a PVC, to the namespace's LimitRange. A sharded set"
+                        + " has them in spec.template"),
         /// The API server's message does not say whether the limit is a LimitRange's default, nor which container
         /// has the index: a webhook may put a sidecar first.
         REQUEST_ABOVE_LIMIT(
@@ -155,6 +156,22 @@ public record Obstacle(Cause cause, String failure) {
 
     /// The failure and its remedy.
     public String message() {
-        return failure + (failure.endsWith(".") ? " " : ". ") + cause.remedy;
+        return followedBy(cause.remedy);
+    }
+
+    /// Like [#message], for a pod that `spec.resources` does not size.
+    ///
+    /// @param resize how to change that pod's resources, such as `change spec.backup.resources`
+    public String messageForPod(String resize) {
+        if (cause == Cause.QUOTA_EXCEEDED) {
+            return followedBy("Raise the ResourceQuota, or " + resize);
+        }
+        return cause == Cause.LIMIT_RANGE || cause == Cause.REQUEST_ABOVE_LIMIT
+                ? followedBy("To fit the pod to its limits and the namespace's LimitRange, " + resize)
+                : message();
+    }
+
+    private String followedBy(String remedy) {
+        return failure + (failure.endsWith(".") ? " " : ". ") + remedy;
     }
 }

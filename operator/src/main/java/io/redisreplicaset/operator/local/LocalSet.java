@@ -263,8 +263,7 @@ final class LocalSet implements SetRuntime {
     public void advanceChanges(ClusterView view) {
         advancedGeneration = set.getMetadata().getGeneration();
         SetCondition configured = profiles.reconcile(view, advancedGeneration);
-        SourceSync.Result sourced =
-                source.reconcile(set, view, state.state().status().source(), wakeup);
+        SourceSync.Result sourced = source.reconcile(set, view, state.state().status(), wakeup);
         describeChanges = status -> sourced.describe()
                 .apply(status.toBuilder().condition(configured).build());
     }

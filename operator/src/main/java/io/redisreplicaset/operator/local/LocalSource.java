@@ -2,8 +2,8 @@ package io.redisreplicaset.operator.local;
 
 import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SourceSpec;
-import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.coordinator.SourceSync;
 import io.redisreplicaset.operator.desired.Annotations;
@@ -50,9 +50,9 @@ final class LocalSource {
 
     /// Runs one reconcile of the replication from the external server in `spec.source`.
     ///
-    /// @param before the current `status.source`
+    /// @param stored the current status
     /// @param wakeup called to request another reconcile immediately
-    SourceSync.Result reconcile(RedisReplicaSet set, ClusterView view, @Nullable SourceStatus before, Runnable wakeup) {
+    SourceSync.Result reconcile(RedisReplicaSet set, ClusterView view, RedisReplicaSetStatus stored, Runnable wakeup) {
         Map<String, String> annotations = new HashMap<>(Annotations.of(set));
         if (generation != set.getMetadata().getGeneration() || !annotations.equals(lastAnnotations)) {
             generation = set.getMetadata().getGeneration();
@@ -61,7 +61,7 @@ final class LocalSource {
         }
         annotations.keySet().removeAll(usedUp);
         DesiredSource desired = DesiredSource.of(set.getSpec().source(), annotations, LocalSource::access);
-        SourceSync.Result result = sourceSync.reconcile(view, desired, before, generation);
+        SourceSync.Result result = sourceSync.reconcile(view, desired, stored, generation);
         result.usedUp().ifPresent(annotation -> {
             usedUp.add(annotation);
             wakeup.run();

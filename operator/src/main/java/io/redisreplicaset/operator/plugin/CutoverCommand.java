@@ -1,12 +1,12 @@
 package io.redisreplicaset.operator.plugin;
 
-import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
-import io.redisreplicaset.operator.api.SourceState;
-import io.redisreplicaset.operator.api.SourceStatus;
+import io.redisreplicaset.operator.source.CutoverMode;
 import io.redisreplicaset.operator.source.DesiredSource;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -14,6 +14,10 @@ import picocli.CommandLine.Option;
 @Command(name = "cutover", description = "Moves writes from spec.source to the set without losing any.")
 final class CutoverCommand extends PluginCommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    /// How long the set may take to get a master and a link to its source, as after a failover.
+    private static final Duration LINK_TIMEOUT = Duration.ofSeconds(30);
+
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /// How long to wait for the Event that explains a failed cut-over. The operator writes Events asynchronously,
@@ -39,57 +43,63 @@ final class CutoverCommand extends PluginCommand {
 
     @Override
     int run(TargetSet target) throws PluginException, InterruptedException {
-        ImportingSet set = ImportingSet.of(target);
-        if (!set.isCutOver()) {
-            target.annotate(Map.of(DesiredSource.CUTOVER, annotationValue(target.named(), set)));
-            set = await(target);
+        CutoverRequest request = new CutoverRequest(awaitLink(target), mode());
+        Optional<String> earlier = request.doneEarlier();
+        if (earlier.isPresent()) {
+            print(earlier.get());
+            return 0;
         }
-        print(set.sourceMessage());
+        target.annotate(Map.of(DesiredSource.CUTOVER, request.annotation()));
+        ImportingSet after = awaitResult(target);
+        Optional<String> outcome = request.outcome(after);
+        if (outcome.isEmpty()) {
+            Thread.sleep(EVENT_DELAY);
+            throw new PluginException(target.name() + " was not cut over: "
+                    + target.named().lastFailure(after.resource(), Reason.CUTOVER_FAILED));
+        }
+        print(outcome.get());
         return 0;
     }
 
-    /// Returns the annotation value that asks the operator to move writes from the external server to this replica
-    /// set. Fails if that cannot run now, because the request would stay pending and run unexpectedly later.
-    private String annotationValue(NamedSet named, ImportingSet set) throws PluginException {
-        Phase phase = set.phase();
-        if (phase == Phase.PAUSED || phase == Phase.INVALID) {
-            throw new PluginException(named.name() + " cannot be cut over now: " + set.phaseReason());
-        }
-        SourceStatus source = set.source();
-        if (source == null || source.dataName() == null) {
-            throw new PluginException(set.sourceMessage());
-        }
+    private CutoverMode mode() {
         if (isForced) {
-            return DesiredSource.FORCE + source.dataName();
+            return CutoverMode.FORCED;
         }
-        if (source.state() != SourceState.FOLLOWING && source.state() != SourceState.CUTTING_OVER) {
-            throw new PluginException("the set is not replicating from its source. " + set.sourceMessage());
+        return isUnfenced ? CutoverMode.UNFENCED : CutoverMode.SAFE;
+    }
+
+    private ImportingSet awaitLink(TargetSet target) throws PluginException, InterruptedException {
+        Predicate<ImportingSet> isConnecting = set -> new CutoverRequest(set, mode()).awaitsLink();
+        ImportingSet set = ImportingSet.of(target);
+        if (!isConnecting.test(set)) {
+            return set;
         }
-        return isUnfenced ? DesiredSource.UNFENCED : DesiredSource.SAFE;
+        warn(set.sourceMessage() + ". Waiting for up to " + LINK_TIMEOUT.toSeconds() + " s");
+        return pollWhile(isConnecting, target, LINK_TIMEOUT);
     }
 
     /// Waits for the operator to remove the request annotation. It does so when writes have permanently moved to
     /// this replica set, or when the move has failed.
-    private ImportingSet await(TargetSet target) throws PluginException, InterruptedException {
+    private static ImportingSet awaitResult(TargetSet target) throws PluginException, InterruptedException {
+        ImportingSet set = pollWhile(ImportingSet::hasCutoverRequest, target, TIMEOUT);
+        if (set.hasCutoverRequest()) {
+            throw new PluginException("the cut-over is not finished after " + TIMEOUT.toSeconds() + " s. "
+                    + set.sourceMessage()
+                    + ". The request is still pending. Once the set takes writes it cannot be undone;"
+                    + " before that, to cancel it: " + target.kubectl("annotate") + " " + DesiredSource.CUTOVER
+                    + "-");
+        }
+        return set;
+    }
+
+    /// Returns the set as it was last read, also after the timeout.
+    private static ImportingSet pollWhile(Predicate<ImportingSet> isPending, TargetSet target, Duration timeout)
+            throws PluginException, InterruptedException {
         long began = System.nanoTime();
         ImportingSet set = ImportingSet.of(target.reread());
-        while (set.resource().getMetadata().getAnnotations().containsKey(DesiredSource.CUTOVER)) {
-            if (System.nanoTime() - began > TIMEOUT.toNanos()) {
-                throw new PluginException("the cut-over is not finished after " + TIMEOUT.toSeconds() + " s. "
-                        + set.sourceMessage()
-                        + ". The request is still pending. Once the set takes writes it cannot be undone;"
-                        + " before that, to cancel it: " + target.kubectl("annotate") + " " + DesiredSource.CUTOVER
-                        + "-");
-            }
+        while (isPending.test(set) && System.nanoTime() - began <= timeout.toNanos()) {
             Thread.sleep(POLL_INTERVAL);
             set = ImportingSet.of(target.reread());
-        }
-        // A null status.source also counts as success. If the user has removed spec.source, the operator clears
-        // status.source as soon as the migration completes.
-        if (!set.isCutOver() && set.source() != null) {
-            Thread.sleep(EVENT_DELAY);
-            throw new PluginException(target.name() + " was not cut over: "
-                    + target.named().lastFailure(set.resource(), Reason.CUTOVER_FAILED));
         }
         return set;
     }

@@ -31,7 +31,7 @@ final class RestartCommand extends PluginCommand {
     @Option(names = "--no-wait", description = "Returns as soon as the restart is requested.")
     private boolean returnsAtOnce;
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", description = "How long to wait. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--timeout", paramLabel = "SECONDS", description = "Seconds to wait. Default: ${DEFAULT-VALUE}")
     private int timeoutSeconds = 1_800;
 
     private String lastProgress = "";

@@ -32,6 +32,7 @@ final class ShardedStatusText {
         List<String> lines = new ArrayList<>();
         lines.add(name + " is " + status.phase().word() + ": " + status.phaseReason());
         lines.addAll(StatusText.conditions(status));
+        lines.addAll(StatusText.origin(status));
         LastDataLossStatus loss = status.lastDataLoss();
         if (loss != null) {
             lines.add(StatusText.lastLoss(loss));

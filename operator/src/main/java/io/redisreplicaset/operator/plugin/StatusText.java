@@ -1,10 +1,12 @@
 package io.redisreplicaset.operator.plugin;
 
+import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.DataNodeStatus;
 import io.redisreplicaset.operator.api.LastDataLossStatus;
 import io.redisreplicaset.operator.api.LastFailoverStatus;
 import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.OriginStatus;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
@@ -51,12 +53,27 @@ final class StatusText {
         lines.add("");
         lines.addAll(new StatusText(status, offsets).tree());
         List<String> notes = new ArrayList<>(conditions(status));
+        notes.addAll(origin(status));
         Optional.ofNullable(status.lastFailover()).map(StatusText::lastChange).ifPresent(notes::add);
         Optional.ofNullable(status.lastDataLoss()).map(StatusText::lastLoss).ifPresent(notes::add);
         notes.addAll(ReplicationText.lines(status));
         if (!notes.isEmpty()) {
             lines.add("");
             lines.addAll(notes);
+        }
+        return lines;
+    }
+
+    /// Leaves out a download that the set has yet to load.
+    static List<String> origin(SetStatus status) {
+        OriginStatus origin = status.origin();
+        if (origin == null || (origin.isRestore() && !status.holds(ConditionType.RESTORED))) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>();
+        lines.add(origin.sentence() + (origin.position().isEmpty() ? "" : " (position " + origin.position() + ")"));
+        if (!origin.warning().isEmpty()) {
+            lines.add("Warning: " + origin.warning());
         }
         return lines;
     }

@@ -28,7 +28,7 @@ final class VerifyCommand extends PluginCommand {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", description = "How long to wait. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--timeout", paramLabel = "SECONDS", description = "Seconds to wait. Default: ${DEFAULT-VALUE}")
     private int timeoutSeconds = 600;
 
     @Override

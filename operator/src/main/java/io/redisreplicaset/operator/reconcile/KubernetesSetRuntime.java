@@ -124,9 +124,10 @@ final class KubernetesSetRuntime implements SetRuntime {
     public SetIntent intent() {
         RedisReplicaSet set = wanted;
         SetIntent intent = IntentReader.intent(set, parts.newPods.revision(set)).restored(RestorePlan.isWanted(set));
-        intent = intent.with(intent.maintenance()
-                .withMismatchedNodes(
-                        MismatchReport.mismatchedNodes(parts.status.stored().getStatus())));
+        RedisReplicaSet stored = parts.status.stored();
+        intent = intent.with(
+                        intent.maintenance().withMismatchedNodes(MismatchReport.mismatchedNodes(stored.getStatus())))
+                .with(IntentReader.writeFence(stored));
         // Delay the rolling update until the operator has tried to resize the pods in place. Otherwise it would replace
         // pods that only need different CPU or memory.
         return parts.podWrites.hasTried(set)
@@ -275,7 +276,7 @@ final class KubernetesSetRuntime implements SetRuntime {
             return;
         }
 
-        env.events().emit(reference, event.reason(), event.message(), event.node());
+        env.emit(parts.status.stored(), event.reason(), event.message(), event.node());
         parts.commands.onEvent(event.reason());
         journal.add(event, env.wallClock().instant());
     }

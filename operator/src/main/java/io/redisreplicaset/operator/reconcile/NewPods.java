@@ -84,7 +84,7 @@ record NewPods(ReconcileContext cluster, SetStatusWriter status, TlsReconciler t
             }
             Pod pod = NodePods.pod(set, 0, NodeRole.JOINING, image(set), tls.setup(set));
             return stored.toBuilder()
-                    .defaultResources(requests.choose(set, pod))
+                    .defaultResources(requests.choose(set, stored, pod))
                     .build();
         });
     }

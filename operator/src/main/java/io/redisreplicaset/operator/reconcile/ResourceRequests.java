@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Gives a new set its [DefaultResources], and warns of pods that request no CPU or memory.
 final class ResourceRequests {
@@ -42,28 +43,30 @@ final class ResourceRequests {
                 && (status.defaultResources() == null
                         || status.observedGeneration() < set.getMetadata().getGeneration())
                 && setPods.of(set).isEmpty()
-                && (getsCpuAndMemory(set) || !set.getSpec().persistence().enabled());
+                && (DefaultResources.applyTo(set.getSpec())
+                        || !set.getSpec().persistence().enabled());
     }
 
-    /// A replica set that starts with existing data (from volumes, a backup, a snapshot or `spec.source`) gets no
-    /// default CPU and memory, because the data may not fit.
-    private boolean getsCpuAndMemory(RedisReplicaSet set) {
+    /// Whether the set starts without data from volumes, a backup, a snapshot or `spec.source`.
+    ///
+    /// @param earlier the requests chosen for an earlier spec. The PVCs that were created since then are empty
+    private boolean startsEmpty(RedisReplicaSet set, @Nullable ResourcesSpec earlier) {
         RedisReplicaSetSpec spec = set.getSpec();
-        return DefaultResources.applyTo(spec)
-                && spec.bootstrap() == null
-                && spec.source() == null
-                && SetIdentity.on(set).isEmpty()
-                && pvcs.of(set).pvcs().isEmpty();
+        boolean hasNewVolumes = (earlier != null && DefaultResources.includeMemory(earlier))
+                || (SetIdentity.on(set).isEmpty() && pvcs.of(set).pvcs().isEmpty());
+        return spec.bootstrap() == null && spec.source() == null && hasNewVolumes;
     }
 
     /// Chooses the default requests.
     ///
     /// @param pod the pod as it would be created without them
-    ResourcesSpec choose(RedisReplicaSet set, Pod pod) {
+    ResourcesSpec choose(RedisReplicaSet set, RedisReplicaSetStatus status, Pod pod) {
         Pod admitted = PodDryRun.admitted(env.client(), pod);
         Map<String, Quantity> requests = new TreeMap<>();
-        if (getsCpuAndMemory(set)) {
-            requests.putAll(DefaultResources.choose(set.getSpec(), admitted).requests());
+        if (DefaultResources.applyTo(set.getSpec())) {
+            requests.putAll(
+                    DefaultResources.choose(set.getSpec(), admitted, startsEmpty(set, status.defaultResources()))
+                            .requests());
         }
         DefaultStorageRequest.choose(set.getSpec(), pod, admitted)
                 .ifPresent(size -> requests.put(EphemeralStorage.RESOURCE, size));

@@ -139,7 +139,7 @@ public final class ConditionReport {
                 unavailable("WritesClosed", subject + " but rejects writes: it cannot reach a majority of the set");
             case TOO_FEW_REPLICAS -> unavailable("TooFewReplicas", fault.describe(subject + " but"));
             // These have their own conditions, and must not raise the alert for a missing master.
-            case UNLINKED, MEMORY_FULL -> available(master, subject);
+            case UNLINKED, SOURCE_CLOSED, MEMORY_FULL -> available(master, subject);
         };
     }
 

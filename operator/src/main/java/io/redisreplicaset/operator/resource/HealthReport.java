@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.api.StatusBuilder;
 import io.redisreplicaset.operator.desired.SteadyState;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.resource.Health.Finding;
+import io.redisreplicaset.operator.topology.model.Observation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -94,6 +95,9 @@ public final class HealthReport {
                 .or(() -> failing(status, ConditionType.READY, Reason.UPGRADE_REQUIRED))
                 .or(() -> status.problem(ConditionType.DATA_LOSS_RISK))
                 .or(() -> failing(status, ConditionType.CONFIG_APPLIED, Reason.CONFIG_REJECTED))
+                // The other causes of a blocked restore, such as a running backup or a store's outage, may pass.
+                .or(() -> failing(status, ConditionType.RESTORED, Reason.RESTORE_BLOCKED)
+                        .filter(blocked -> blocked.message().contains(Observation.Unknown.LACKS_MEMORY)))
                 .filter(_ -> status.phase() != Phase.PAUSED)
                 .map(Finding::of);
     }

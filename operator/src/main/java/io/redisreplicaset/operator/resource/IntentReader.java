@@ -8,8 +8,10 @@ import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.desired.Annotations;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.source.DesiredSource;
+import io.redisreplicaset.operator.source.SourceMemory;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.StorageKind;
+import io.redisreplicaset.operator.topology.model.WriteFence;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,14 +62,25 @@ public final class IntentReader {
                 false,
                 spec.shard() != null,
                 followsSource(set),
+                writeFence(set),
                 Optional.ofNullable(set.getMetadata().getNamespace()));
+    }
+
+    /// A shard's cut-over is requested on its sharded set, so one may always be running.
+    public static WriteFence writeFence(RedisReplicaSet set) {
+        return SourceMemory.of(set.getStatus())
+                .writeFence(set.getSpec().shard() != null
+                        || annotation(set, DesiredSource.CUTOVER).isPresent());
     }
 
     /// A requested cut-over ends this at once, because the master takes writes before the status shows it.
     private static boolean followsSource(RedisReplicaSet set) {
         SourceStatus source = set.getStatus().source();
         SourceState state = source == null ? null : source.state();
-        return (state == SourceState.CONNECTING || state == SourceState.COPYING || state == SourceState.FOLLOWING)
+        return (state == SourceState.CONNECTING
+                        || state == SourceState.COPYING
+                        || state == SourceState.FOLLOWING
+                        || state == SourceState.SOURCE_CLOSED)
                 && annotation(set, DesiredSource.CUTOVER).isEmpty();
     }
 

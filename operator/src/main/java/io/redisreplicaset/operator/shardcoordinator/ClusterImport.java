@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.shardcoordinator;
 
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.redisreplicaset.operator.api.ClusterSourceStatus;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.SourceSpec;
@@ -30,11 +31,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /// Carries out what [ImportPlanner] decides for one sharded set. Like its coordinator, it never waits for a node.
 final class ClusterImport implements AutoCloseable {
     /// How long an order may take to show in a master's status before it is sent again.
     private static final Duration RESEND_AFTER = Duration.ofSeconds(1);
+
+    private static final Set<SourceState> NEED_USER =
+            Set.of(SourceState.DIVERGED, SourceState.DETACHED, SourceState.SOURCE_CLOSED, SourceState.YIELDED);
 
     private record Sent(List<String> words, Instant at) {}
 
@@ -43,6 +48,9 @@ final class ClusterImport implements AutoCloseable {
     private final SourceSurveys surveys;
     private final SourceSecrets secrets;
     private final Map<Integer, Sent> lastSent = new HashMap<>();
+
+    /// Whether the shards recognise a closure that names this set, as of the last reconcile in which one reported.
+    private boolean namesClosure;
 
     ClusterImport(ShardedSetRuntime runtime, Runnable wake) {
         this.runtime = runtime;
@@ -75,12 +83,17 @@ final class ClusterImport implements AutoCloseable {
         }
         secrets.expire(stored.state() == SourceState.FOLLOWING, set.view().now());
         Map<String, String> annotations = Annotations.of(set.resource());
-        DesiredSource desired = DesiredSource.of(spec, annotations, secrets::access);
         Map<Integer, ImportShard> shards = new HashMap<>();
         set.shards().forEach(shard -> observe(set, shard).ifPresent(seen -> shards.put(shard.index(), seen)));
+        if (!shards.isEmpty()) {
+            namesClosure = shards.values().stream()
+                    .allMatch(shard -> shard.report().record().isKept());
+        }
+        DesiredSource desired = DesiredSource.of(spec, annotations, source -> access(set, source));
         return Optional.of(ImportPlanner.plan(new ImportView(
                 desired,
                 stored,
+                Optional.ofNullable(set.resource().getStatus().origin()),
                 desired.source().flatMap(source -> surveys.latest(source.access())),
                 shards,
                 set.view().shardsToRun().stream()
@@ -90,23 +103,38 @@ final class ClusterImport implements AutoCloseable {
                 master -> spec != null && secrets.access(spec.at(master)) instanceof SourceAccess.Known known
                         ? known.token()
                         : "",
-                set.view().names())));
+                set.view().names(),
+                set.view().now())));
+    }
+
+    /// Under `rrs local` a sharded set has no UID for its shards to share, so its closure is nameless.
+    private SourceAccess access(ShardedSetSnapshot set, SourceSpec source) {
+        ObjectMeta metadata = set.resource().getMetadata();
+        Optional<String> id =
+                Optional.ofNullable(metadata.getUid()).filter(_ -> namesClosure && !runtime.isManifestFile());
+        return secrets.access(source).onBehalfOf(metadata.getNamespace(), metadata.getName(), id);
     }
 
     private static boolean hasYielded(ShardedSetSnapshot set) {
         return set.shards().stream()
                 .flatMap(shard -> shard.master().stream())
-                .anyMatch(master -> master.status().source().stage() == SourceReport.Stage.YIELDED);
+                .map(master -> master.status().source())
+                .anyMatch(report -> report.stage() == SourceReport.Stage.YIELDED && report.isSettled());
     }
 
     private static Optional<ImportShard> observe(ShardedSetSnapshot set, RuntimeShard shard) {
         SourceStatus status = shard.resource().getStatus().source();
-        boolean holdsData = status != null && status.state() == SourceState.HOLDS_DATA;
+        SourceState state = status == null ? null : status.state();
         return shard.master()
                 .flatMap(master -> set.report(shard)
                         .map(report -> new ImportShard(
                                 master.status().source(),
-                                holdsData,
+                                state == SourceState.HOLDS_DATA
+                                        || (state == SourceState.DIVERGED
+                                                && !master.status()
+                                                        .source()
+                                                        .stage()
+                                                        .hasCopy()),
                                 report.populated(),
                                 master.status().awaitsSave())));
     }
@@ -126,8 +154,7 @@ final class ClusterImport implements AutoCloseable {
 
     /// Returns the step that replaces the sharding machine's while the shards must not get their slots.
     static Optional<ShardingStep> hold(ImportPlan plan) {
-        boolean needsUser = plan.state() == SourceState.DIVERGED || plan.state() == SourceState.DETACHED;
-        var activity = needsUser ? ShardingStep.Activity.BLOCKED : ShardingStep.Activity.WAITING;
+        var activity = NEED_USER.contains(plan.state()) ? ShardingStep.Activity.BLOCKED : ShardingStep.Activity.WAITING;
         return plan.mayAssign() ? Optional.empty() : Optional.of(new ShardingStep(List.of(), activity, plan.message()));
     }
 
@@ -135,7 +162,7 @@ final class ClusterImport implements AutoCloseable {
     void execute(ShardedSetSnapshot set, ImportPlan plan) {
         Instant now = set.view().now();
         SourceSpec spec = set.resource().getSpec().source();
-        if (spec != null && secrets.access(spec) instanceof SourceAccess.Known access) {
+        if (spec != null && access(set, spec) instanceof SourceAccess.Known access) {
             plan.survey()
                     .ifPresent(
                             kind -> surveys.refresh(kind, access, plan.status().masters(), now));
@@ -144,7 +171,8 @@ final class ClusterImport implements AutoCloseable {
             Optional.ofNullable(plan.orders().get(shard.index())).ifPresent(words -> send(shard, words, now));
         }
         if (plan.state() != stored(set.resource()).state()) {
-            SourceStatusReport.event(plan.state(), plan.message()).ifPresent(runtime::emit);
+            SourceStatusReport.event(stored(set.resource()).state(), plan.state(), plan.message())
+                    .ifPresent(runtime::emit);
         }
         if (!plan.status().equals(stored(set.resource()))) {
             wake.run();

@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.api.ClusterSourceStatus;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.desired.Annotations;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.ShardSets;
@@ -99,7 +100,8 @@ record RequestRules(ShardedSetSnapshot set, boolean isFile) {
         }
         if (OF_IMPORT.contains(key)) {
             ClusterSourceStatus source = set.resource().getStatus().source();
-            boolean isImporting = source != null && !source.masters().isEmpty();
+            boolean isImporting =
+                    source != null && (!source.masters().isEmpty() || source.state() == SourceState.YIELDED);
             // The import itself removes a `cutover` that has completed.
             boolean isRead = set.resource().getSpec().source() != null
                     && (key.equals(DesiredSource.CUTOVER) || !set.layout().isAssigned());

@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.backup.RestoreReport;
 import io.redisreplicaset.operator.clusterimport.ImportPlan;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.sharding.ShardLoss;
@@ -223,6 +224,7 @@ public final class ShardedSetCoordinator implements AutoCloseable {
             return false;
         }
         statusCurrentAt = set.view().now();
+        RestoreReport.events(set.resource().getStatus(), status).forEach(runtime::emit);
         save.ifPresent(saved -> {
             saved.losses().forEach(this::report);
             saved.events().forEach(this::emit);

@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.api.ArchiveStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.LastDataLossStatus;
 import io.redisreplicaset.operator.api.MigrationStatus;
+import io.redisreplicaset.operator.api.OriginStatus;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
@@ -62,7 +63,14 @@ record ShardedStatusReport(
                 set.resource().getStatus().external(),
                 set.requests().next(set.restart().indexes()),
                 archive.orElse(null),
-                set.restore().restoredTo().orElse(null));
+                set.restore().restoredTo().orElse(null),
+                importing.flatMap(ImportPlan::origin).orElse(origin(state)));
+    }
+
+    private @Nullable OriginStatus origin(ShardingState state) {
+        return set.restore()
+                .origin(state.term() > 0)
+                .orElse(set.resource().getStatus().origin());
     }
 
     private @Nullable LastDataLossStatus lastDataLoss(List<ShardLoss> losses) {

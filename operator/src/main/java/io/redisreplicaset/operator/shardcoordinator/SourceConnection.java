@@ -17,22 +17,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 
 /// A blocking connection to one node of the Redis Cluster being imported.
 final class SourceConnection implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
-
-    private static final String FENCE_SETTING = "min-replicas-to-write";
-
-    /// The value by which a shard's own cut-over recognises a closed source.
-    private static final String FENCE_VALUE = "1000000";
-
-    private static final Pattern BEFORE_REDIS_7 = Pattern.compile("(?m)^redis_version:[1-6]\\.");
-    private static final Pattern SET_ROLE = Pattern.compile("(?m)^set_role:(\\w+)");
 
     private final NodeConnection connection;
     private final SourceRoute route;
@@ -94,49 +84,7 @@ final class SourceConnection implements AutoCloseable {
         return SourceNode.parseAll(call("CLUSTER", "NODES"));
     }
 
-    /// Fails unless [#fence] would stop all writes.
-    void prepareFence() throws IOException {
-        if (roleInSet().isPresent()) {
-            // The extra argument makes this an error that changes nothing, and permissions are checked first.
-            if (exchange(List.of("REPLICASET", "YIELD", "check")) instanceof RespReply.Failure(String error)
-                    && error.startsWith("NOPERM")) {
-                throw new ProtocolException("REPLICASET YIELD failed with %.200s".formatted(error));
-            }
-            return;
-        }
-        if (BEFORE_REDIS_7.matcher(call("INFO", "server")).find()
-                && call("INFO", "memory").lines().noneMatch("number_of_cached_scripts:0"::equals)) {
-            throw new ProtocolException("it has scripts, whose writes cannot be blocked before Redis 7.0; stop their"
-                    + " callers and run SCRIPT FLUSH");
-        }
-        // A lag of 0 would disable the fence. Setting the default also proves that CONFIG SET is allowed.
-        call("CONFIG", "SET", "min-replicas-max-lag", "10");
-    }
-
-    /// Makes the node refuse writes. A replica keeps replicating, and refuses them once it is promoted.
-    ///
-    /// @return whether that will survive a restart
-    boolean fence() throws IOException {
-        Optional<String> role = roleInSet();
-        if (role.isPresent()) {
-            // A shard replicates its yield, and the shard that follows it waits until that is committed.
-            if (role.get().equals("master")) {
-                call("REPLICASET", "YIELD");
-            }
-            return true;
-        }
-        call("CONFIG", "SET", FENCE_SETTING, FENCE_VALUE);
-        return !(connection.call(TIMEOUT, List.of("CONFIG", "REWRITE")) instanceof RespReply.Failure);
-    }
-
-    /// The role of a data node of one of our sharded sets; empty for any other server.
-    private Optional<String> roleInSet() throws IOException {
-        return Optional.of(SET_ROLE.matcher(call("INFO", "replicaset")))
-                .filter(Matcher::find)
-                .map(found -> found.group(1));
-    }
-
-    private String call(String... words) throws IOException {
+    String call(String... words) throws IOException {
         RespReply reply = exchange(List.of(words));
         if (reply instanceof RespReply.Failure(String error)) {
             // The error for an unknown command repeats its arguments, which may include the password.
@@ -147,7 +95,7 @@ final class SourceConnection implements AutoCloseable {
     }
 
     /// A TLS port resets a plaintext connection, and a reset can also overtake the alert about a client certificate.
-    private RespReply exchange(List<String> words) throws IOException {
+    RespReply exchange(List<String> words) throws IOException {
         try {
             RespReply reply = connection.call(TIMEOUT, words);
             hasReplied = true;

@@ -35,11 +35,15 @@ final class SourceSurveyor {
     private final SourceAccess.Known access;
     private final Optional<SSLContext> tls;
     private final List<SourceRoute> lastRoutes;
+    private final Set<String> closedIds;
     private final Map<String, String> failuresById = new ConcurrentSkipListMap<>();
     private final Map<String, Address> mentionedById = new ConcurrentHashMap<>();
     private final AtomicInteger unsavedNodes = new AtomicInteger();
+    private boolean isNamedNodeUp;
 
-    private SourceSurveyor(SourceAccess.Known access, List<SourceNode> lastReached) throws InvalidTlsSecretException {
+    private SourceSurveyor(SourceAccess.Known access, List<SourceNode> lastReached, Set<String> closedIds)
+            throws InvalidTlsSecretException {
+        this.closedIds = closedIds;
         this.access = access;
         this.lastRoutes = lastReached.stream().map(SourceNode::route).toList();
         this.tls = access.field("tls-name").isEmpty()
@@ -52,10 +56,16 @@ final class SourceSurveyor {
     ///
     /// @param masters the masters that the shards follow. A cluster that knows none of them is left untouched
     /// @param lastReached the nodes of the previous survey
+    /// @param closedIds the nodes that this set has closed, until one is found open. The survey updates it from
+    ///     several threads
     static SourceSurvey survey(
-            Kind kind, SourceAccess.Known access, List<Master> masters, List<SourceNode> lastReached) {
+            Kind kind,
+            SourceAccess.Known access,
+            List<Master> masters,
+            List<SourceNode> lastReached,
+            Set<String> closedIds) {
         try {
-            SourceSurveyor surveyor = new SourceSurveyor(access, lastReached);
+            SourceSurveyor surveyor = new SourceSurveyor(access, lastReached, closedIds);
             return surveyor.visitCluster(kind, surveyor.findNodes(masters));
         } catch (IOException | InvalidTlsSecretException | RuntimeException failed) {
             return SourceSurvey.failed(kind, PlainReason.of(failed));
@@ -67,6 +77,7 @@ final class SourceSurveyor {
         List<SourceNode> nodes;
         try {
             nodes = listedBy(new SourceRoute(named, Optional.empty()));
+            isNamedNodeUp = true;
         } catch (IOException unreachable) {
             Stream<SourceRoute> others =
                     Stream.concat(lastRoutes.stream(), masters.stream().map(SourceRoute::to));
@@ -113,7 +124,7 @@ final class SourceSurveyor {
         }
         listed.forEach(node -> mentionedById.remove(node.id()));
         mentionedById.forEach((id, address) -> fail(id, address, "only some nodes of the source list it"));
-        return new SourceSurvey(kind, reached, List.copyOf(failuresById.values()), unsavedNodes.get());
+        return new SourceSurvey(kind, reached, List.copyOf(failuresById.values()), unsavedNodes.get(), isNamedNodeUp);
     }
 
     private List<SourceNode> visitAll(Kind kind, List<SourceNode> nodes) {
@@ -136,16 +147,27 @@ final class SourceSurveyor {
                 .toList();
         try (SourceConnection connection = SourceConnection.open(routes, access, tls)) {
             own = Optional.of(identify(listed, connection.nodes()).at(connection.route()));
-            if (kind == Kind.CHECK || kind == Kind.CLOSE) {
-                connection.prepareFence();
-            }
-            if (kind == Kind.CLOSE && !connection.fence()) {
-                unsavedNodes.incrementAndGet();
-            }
+            applyFence(kind, listed.id(), new SourceFence(connection, access));
         } catch (IOException | IllegalArgumentException failed) {
             fail(listed.id(), listed.address(), PlainReason.of(failed));
         }
         return own;
+    }
+
+    private void applyFence(Kind kind, String id, SourceFence fence) throws IOException {
+        if (closedIds.contains(id) && fence.isOpen()) {
+            // The source may have been reopened, which the replicas of a set do not show.
+            closedIds.clear();
+        }
+        if (kind == Kind.CHECK) {
+            fence.check(closedIds.contains(id));
+        }
+        if (kind == Kind.CLOSE) {
+            if (!fence.close()) {
+                unsavedNodes.incrementAndGet();
+            }
+            closedIds.add(id);
+        }
     }
 
     /// The address of a dead node may now belong to an unrelated server, which must not be closed.

@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// Repeats the survey of the Redis Cluster being imported in the background, one at a time.
@@ -22,6 +24,10 @@ final class SourceSurveys {
     private record Result(Request request, SourceSurvey survey) {}
 
     private final Runnable wake;
+
+    /// Lets a cancelled cut-over be repeated although its closure has no name.
+    private final Set<String> closedIds = ConcurrentHashMap.newKeySet();
+
     private volatile @Nullable Thread running;
     private volatile @Nullable Result last;
     private Instant startedAt = Instant.MIN;
@@ -57,7 +63,7 @@ final class SourceSurveys {
         }
         List<SourceNode> lastReached = latest(access).map(SourceSurvey::nodes).orElse(List.of());
         Thread thread = Thread.ofVirtual().name("source-survey").unstarted(() -> {
-            last = new Result(request, SourceSurveyor.survey(kind, access, masters, lastReached));
+            last = new Result(request, SourceSurveyor.survey(kind, access, masters, lastReached, closedIds));
             running = null;
             wake.run();
         });

@@ -33,6 +33,18 @@ public record DesiredSource(Optional<Source> source, Optional<String> cutover, O
 
     public record Source(String address, SourceAccess access) {}
 
+    /// Whether a master with this token has the current address and credentials of `spec.source`.
+    boolean hasToken(String token) {
+        return source.filter(known -> known.access() instanceof SourceAccess.Known access
+                        && access.token().equals(token))
+                .isPresent();
+    }
+
+    /// Whether the user has forced a cut-over with the data of that name.
+    boolean forces(String dataName) {
+        return cutover.equals(Optional.of(FORCE + dataName));
+    }
+
     /// Reads the import settings from `spec.source` and the annotations.
     ///
     /// @param access reads the external Redis server's credentials from its Secrets

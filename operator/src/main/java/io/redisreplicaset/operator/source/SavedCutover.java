@@ -1,12 +1,9 @@
 package io.redisreplicaset.operator.source;
 
-import io.redisreplicaset.operator.api.SourceState;
-import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.SourceReport;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
-import org.jspecify.annotations.Nullable;
 
 /// Decides when a cut-over is final. The user may then shut the source down, so it must survive a kill of all data
 /// nodes as well as a failover. Pure.
@@ -15,14 +12,13 @@ public final class SavedCutover {
 
     /// Returns the master's report, in which a cut-over is settled only once it is saved.
     ///
-    /// @param before the stored `status.source`. A reported cut-over stays settled while voters are down
-    public static SourceReport report(ClusterView view, NodeStatus master, @Nullable SourceStatus before) {
+    /// @param before the stored status. A reported cut-over stays settled while voters are down
+    public static SourceReport report(ClusterView view, NodeStatus master, SourceMemory before) {
         SourceReport report = master.source();
         if (report.stage() != SourceReport.Stage.CUT_OVER) {
             return report;
         }
-        boolean wasReported = before != null && before.state() == SourceState.CUT_OVER;
-        return report.withSettled(wasReported || (report.isSettled() && isSaved(view, master)));
+        return report.withSettled(before.wasInUse() || (report.isSettled() && isSaved(view, master)));
     }
 
     /// Whether a write quorum that includes the master has the cut-over on disk.

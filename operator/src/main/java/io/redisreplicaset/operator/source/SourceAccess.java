@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// The address and credentials of the external Redis server to import from, or the reason why they could not be read
 /// from the Secrets.
@@ -93,10 +94,24 @@ public sealed interface SourceAccess {
         return new Known(
                 token,
                 fields.entrySet().stream()
-                        .map(field -> field.getKey() + " "
-                                + Base64.getEncoder()
-                                        .encodeToString(field.getValue().getBytes(StandardCharsets.UTF_8)))
+                        .map(field -> line(field.getKey(), field.getValue()))
                         .collect(Collectors.joining("\n")));
+    }
+
+    /// Adds the name under which the importing set closes the source. The token stays the same.
+    ///
+    /// @param id the ID that all shards of a sharded set share; empty if the data node chooses one
+    default SourceAccess onBehalfOf(@Nullable String namespace, String name, Optional<String> id) {
+        if (!(this instanceof Known(String token, String text))) {
+            return this;
+        }
+        String named = text + "\n" + line("self-name", namespace == null ? name : namespace + "/" + name);
+        return new Known(
+                token, id.map(shared -> named + "\n" + line("self-id", shared)).orElse(named));
+    }
+
+    private static String line(String name, String value) {
+        return name + " " + Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8));
     }
 
     private static Map<String, AuthSpec.SecretRef> references(SourceSpec source) {

@@ -1,9 +1,11 @@
 package io.redisreplicaset.operator.source;
 
 import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.source.SourcePlan.Order;
 import io.redisreplicaset.operator.source.SourcePlan.Withdraw;
 import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.SourceOutlook;
 import io.redisreplicaset.operator.topology.model.SourceReport;
 import io.redisreplicaset.operator.topology.model.SourceReport.Cutover;
 import io.redisreplicaset.operator.topology.model.SourceReport.Stage;
@@ -13,12 +15,15 @@ import java.util.Optional;
 /// Decides which `REPLICASET SOURCE` command to send the master next, to control an import from an external Redis
 /// server. The operator's view may be stale, so the master rechecks any command that could lose data.
 ///
-/// @param holdsData whether the master has keys or functions, or the replica set was in use before
-public record SourcePlanner(DesiredSource desired, SourceReport report, boolean holdsData) {
+/// @param isEmpty whether the master has neither keys nor functions
+public record SourcePlanner(DesiredSource desired, SourceReport report, SourceMemory memory, boolean isEmpty) {
+    /// The successor's ID in a restored yield. No import has it, because no safe cut-over can follow a data loss.
+    private static final String NO_IMPORT = "lost";
 
     public SourcePlan next() {
         return desired.replaceData()
                 .map(this::replace)
+                .or(this::restoreFence)
                 .or(this::stageOrLink)
                 .or(() -> desired.cutover().map(this::cutOver))
                 .orElseGet(
@@ -32,8 +37,40 @@ public record SourcePlanner(DesiredSource desired, SourceReport report, boolean 
         }
         return desired.replaceData()
                 .map(this::replace)
-                .or(() -> report.stage() == Stage.YIELDED ? Optional.empty() : stageOrLink())
+                .or(this::restoreFence)
+                .or(() -> hasYielded() ? Optional.empty() : stageOrLink())
                 .orElseGet(SourcePlan.Idle::new);
+    }
+
+    private boolean hasYielded() {
+        return report.stage() == Stage.YIELDED && (memory.successor().isPresent() || !memory.isClosedStandby(report));
+    }
+
+    /// Whether an import needs the user's approval.
+    boolean holdsData() {
+        return !isEmpty || memory.wasInUse();
+    }
+
+    /// Whether the master accepts writes although the set must be read-only, because its data was lost.
+    boolean hasLostFence() {
+        return report.stage() == Stage.NONE && memory.needsCutover();
+    }
+
+    /// An older release can be closed only by beginning an import, which would replace any data without approval.
+    boolean canRestoreFence() {
+        return report.record().isKept() || isEmpty;
+    }
+
+    /// Makes the master's record agree with the status again after a data loss.
+    private Optional<SourcePlan> restoreFence() {
+        Optional<String> successor = memory.successor().filter(name -> !name.equals(SourceStatus.UNKNOWN_SUCCESSOR));
+        boolean hasLostSuccessor =
+                report.stage() == Stage.YIELDED && report.record().successor().isEmpty() && successor.isPresent();
+        if (report.record().isKept() && (hasLostFence() || hasLostSuccessor)) {
+            return Optional.of(
+                    successor.map(name -> Order.of("CLOSE", NO_IMPORT, name)).orElse(Order.of("CLOSE", "-", "-")));
+        }
+        return hasLostFence() && isEmpty ? Optional.of(Order.of("BEGIN")) : Optional.empty();
     }
 
     private SourcePlan replace(String name) {
@@ -41,9 +78,13 @@ public record SourcePlanner(DesiredSource desired, SourceReport report, boolean 
             return refuse(
                     DesiredSource.REPLACE_DATA, Reason.SOURCE_REFUSED, "replace-data: the set has no spec.source");
         }
-        return name.equals(report.dataName())
+        if (!name.equals(report.dataName())) {
+            return refuse(DesiredSource.REPLACE_DATA, Reason.SOURCE_REFUSED, "replace-data: " + otherData(name));
+        }
+        // With earlier settings, the master would use the approval to copy the previous source.
+        return report.token().isEmpty() || isLinked()
                 ? new Order(List.of("REPLACE", name), Optional.of(DesiredSource.REPLACE_DATA))
-                : refuse(DesiredSource.REPLACE_DATA, Reason.SOURCE_REFUSED, "replace-data: " + otherData(name));
+                : Order.of("UNLINK");
     }
 
     private String otherData(String name) {
@@ -55,15 +96,23 @@ public record SourcePlanner(DesiredSource desired, SourceReport report, boolean 
             return withoutSource();
         }
         return switch (report.stage()) {
-            case NONE -> holdsData ? Optional.empty() : Optional.of(Order.of("BEGIN"));
+            case NONE -> holdsData() ? Optional.empty() : Optional.of(Order.of("BEGIN"));
             case CUT_OVER -> Optional.empty();
             // A request that is left over from the last cut-over must be refused first, or it would take the writes
             // back.
-            case YIELDED ->
-                link().filter(_ -> report.mayFailBack() && desired.cutover().isEmpty());
+            case YIELDED -> followAgain().filter(_ -> desired.cutover().isEmpty());
             // An error in the address or credentials must not block a forced cut-over.
             case AWAITING, FOLLOWING, TORN -> link().filter(_ -> !isForced());
         };
+    }
+
+    /// Fails back, or restarts the import of a standby that has no data left. A set that has yielded needs approval
+    /// even if it is empty, because its `spec.source` may still name a set that follows this one.
+    private Optional<SourcePlan> followAgain() {
+        if (report.mayFailBack()) {
+            return link();
+        }
+        return isEmpty && !hasYielded() ? Optional.of(Order.of("REPLACE", report.dataName())) : Optional.empty();
     }
 
     /// Sends the external server's address and credentials if the master lacks them.
@@ -76,21 +125,20 @@ public record SourcePlanner(DesiredSource desired, SourceReport report, boolean 
     /// Plans the next step when `spec.source` is not set. If it was removed during an import, the replica set stays
     /// read-only. The external server may still accept writes, and two writable copies would diverge permanently.
     private Optional<SourcePlan> withoutSource() {
+        Optional<SourcePlan> end = Optional.of(Order.of("END"));
+        Optional<SourcePlan> unlink = report.token().isEmpty() ? Optional.empty() : Optional.of(Order.of("UNLINK"));
         return switch (report.stage()) {
             case NONE -> Optional.empty();
-            case AWAITING -> Optional.of(Order.of("END"));
-            case CUT_OVER -> desired.cutover().isEmpty() ? Optional.of(Order.of("END")) : Optional.empty();
-            case FOLLOWING, TORN, YIELDED ->
-                report.token().isEmpty() ? Optional.empty() : Optional.of(Order.of("UNLINK"));
+            case AWAITING -> memory.needsCutover() ? unlink : end;
+            // Until the status has the cut-over, a master without a stage would look as if it had lost its data.
+            case CUT_OVER -> end.filter(_ -> desired.cutover().isEmpty() && !memory.needsCutover());
+            case FOLLOWING, TORN, YIELDED -> unlink;
         };
     }
 
     /// Whether the master already has the current address and credentials of the external server in `spec.source`.
     private boolean isLinked() {
-        return desired.source()
-                .filter(source -> source.access() instanceof SourceAccess.Known(String token, String _)
-                        && token.equals(report.token()))
-                .isPresent();
+        return desired.hasToken(report.token());
     }
 
     private boolean isForced() {
@@ -101,12 +149,18 @@ public record SourcePlanner(DesiredSource desired, SourceReport report, boolean 
 
     private SourcePlan cutOver(String how) {
         if (report.stage() == Stage.CUT_OVER) {
+            if (memory.wantsAnotherImport(desired, report)) {
+                return fail("the set has imported nothing from "
+                        + desired.source().orElseThrow().address() + ". See the condition SourceLinked");
+            }
             // Keep the request annotation until the end of the import would survive a failover. Before then, a new
             // master might have to run the request again.
             return report.isSettled() ? new Withdraw(DesiredSource.CUTOVER, Optional.empty()) : new SourcePlan.Idle();
         }
         if (report.stage() == Stage.NONE) {
-            return fail("the set follows no source");
+            return hasLostFence() && desired.forces(report.dataName())
+                    ? new Withdraw(DesiredSource.CUTOVER, Optional.empty())
+                    : fail("the set follows no source");
         }
         if (isForced()) {
             String name = how.substring(DesiredSource.FORCE.length());
@@ -131,7 +185,11 @@ public record SourcePlanner(DesiredSource desired, SourceReport report, boolean 
                         ? Order.of("CUTOVER", how)
                         : new SourcePlan.Idle();
             case WAITING, HOLDING, FENCING -> new SourcePlan.Idle();
-            case FAILED -> fail(report.note() + ". The set keeps replicating from the source");
+            case FAILED ->
+                fail(report.note()
+                        + (report.outlook().closure() == SourceOutlook.Closure.NONE
+                                ? ". The set keeps replicating from the source"
+                                : ""));
         };
     }
 

@@ -90,7 +90,8 @@ public final class Pem {
         return Digests.sha256(der(certificate));
     }
 
-    private static String block(String label, byte[] der) {
+    /// Encodes DER as one PEM block.
+    public static String block(String label, byte[] der) {
         return "-----BEGIN " + label + "-----\n" + LINES.encodeToString(der) + "\n-----END " + label + "-----\n";
     }
 

@@ -22,7 +22,7 @@ import java.util.function.LongConsumer;
 /// and deleted first, so a backup that has one is complete.
 public record BackupFiles(Store store) {
     public static final String CHECKSUM_SUFFIX = ".sha256";
-    private static final int CHECKSUM_CHARS = 64;
+    public static final int CHECKSUM_CHARS = 64;
 
     /// Fails if the backup already exists. Called first, so bad credentials fail before a data node starts a snapshot.
     void requireFree(String path) throws IOException {
@@ -31,12 +31,11 @@ public record BackupFiles(Store store) {
         }
     }
 
-    TransferResult save(String path, InputStream snapshot, long bytes) throws IOException {
-        MessageDigest digest = Digests.create("SHA-256");
-        store.write(path, new DigestInputStream(snapshot, digest), bytes);
-        String sha256 = HexFormat.of().formatHex(digest.digest());
+    /// Writes a backup and its checksum file.
+    public TransferResult save(String path, InputStream snapshot, long bytes) throws IOException {
+        String sha256 = new StoredFile(store, path).write(snapshot, bytes);
         byte[] line = (sha256 + "  " + fileName(path) + "\n").getBytes(StandardCharsets.UTF_8);
-        store.write(path + CHECKSUM_SUFFIX, new ByteArrayInputStream(line), line.length);
+        String _ = new StoredFile(store, path + CHECKSUM_SUFFIX).write(new ByteArrayInputStream(line), line.length);
         return new TransferResult(bytes, sha256);
     }
 

@@ -30,7 +30,8 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /// A store in a bucket. One part is in memory at a time, so the SDK can send it again. Each body has a Content-MD5,
-/// which the server verifies and Object Lock requires.
+/// which the server verifies and Object Lock requires. Its listings have the bucket's order, so it needs a
+/// [SortedStore].
 record S3Store(S3Client client, String bucket, S3Settings.Encryption encryption) implements Store {
     /// S3 allows 10,000 parts per upload, which gives 78 GiB; a data node holds at most 48 GiB.
     static final int PART_BYTES = 8 * 1024 * 1024;
@@ -41,7 +42,7 @@ record S3Store(S3Client client, String bucket, S3Settings.Encryption encryption)
     private static final Logger LOG = LoggerFactory.getLogger(S3Store.class);
 
     static Store open(S3Settings settings) throws IOException {
-        return open(new AwsClients(settings, AwsClients.Limits.DEFAULT));
+        return new SortedStore(open(new AwsClients(settings, AwsClients.Limits.DEFAULT)));
     }
 
     static S3Store open(AwsClients clients) throws IOException {

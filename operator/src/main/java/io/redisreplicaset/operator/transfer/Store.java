@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Backup storage. Paths are relative and slash-separated. Error messages include the path but never a secret.
-public sealed interface Store permits S3Store, DirectoryStore {
+public interface Store {
     /// A file is deleted, but the store refuses to list or abort its partial uploads.
     final class CleanupRefused extends IOException {
         private static final long serialVersionUID = 1;
@@ -19,7 +19,8 @@ public sealed interface Store permits S3Store, DirectoryStore {
         }
     }
 
-    /// Writes exactly `bytes` bytes from the stream to a new file, atomically and durably.
+    /// Writes exactly `bytes` bytes from the stream to a new file, atomically and durably. It may fail if the file
+    /// exists, or although it has written the file; [StoredFile] handles both.
     ///
     /// @throws EOFException if the stream ends early
     void write(String path, InputStream content, long bytes) throws IOException;

@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// A command that works on a backup store, and prints its result or error as its last line.
+/// A command that works on a backup store, and prints its result or error last.
 public abstract class StoreCommand implements Callable<Integer> {
     private static final int FAILED = 1;
 

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.transfer;
 
+import io.redisreplicaset.operator.backup.RestoreRecord;
 import io.redisreplicaset.operator.desired.BackupNames;
 import io.redisreplicaset.operator.failure.PlainReason;
 import java.io.IOException;
@@ -9,11 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/// The `rrs transfer` command, which saves, restores and removes backups. Each subcommand prints its result or error as
-/// its last line.
+/// The `rrs transfer` command, which saves, restores and removes backups. Each subcommand prints its result or error
+/// last.
 @Command(
         name = "transfer",
         description = "Saves, restores and removes backups. The operator runs it in Jobs and init " + "containers.",
@@ -119,20 +121,32 @@ public final class TransferCommand {
         @Option(names = "--shard", paramLabel = "INDEX", description = "The shard to restore, if PATH is a manifest.")
         private @Nullable Integer shard;
 
+        @Mixin
+        private RestoreRequestOptions options = new RestoreRequestOptions();
+
         @Override
         protected String run() throws IOException {
-            // Check before opening the store, whose Secret may have been deleted since the restore.
-            if (RestoreToDisk.isDone(into)) {
-                return "The backup was already restored";
-            }
             if (BackupNames.isManifest(path) == (shard == null)) {
                 throw new IOException(
                         "--shard is required for a manifest and not allowed otherwise, got the path " + path);
             }
-            return shard == null
-                    ? RestoreToDisk.seed(new BackupFiles(openStore()), path, Optional.ofNullable(sha256), into)
-                    : RestoreToDisk.seedShard(
-                            new BackupFiles(openStore()), path, Optional.ofNullable(sha256), shard, into);
+            RestoreRecord.Request request = options.request();
+            // Check before opening the store, whose Secret may have been deleted since the restore.
+            RestoreRecord kept = RestoreToDisk.kept(into, request).orElse(null);
+            if (kept == null) {
+                BackupFiles backups = new BackupFiles(openStore());
+                Optional<String> checksum = Optional.ofNullable(sha256);
+                RestoreRecord restored = shard == null
+                        ? RestoreToDisk.seed(backups, path, checksum, request, into)
+                        : RestoreToDisk.seedShard(backups, path, checksum, shard, request, into);
+                return restored.text();
+            }
+            // The operator reads from the record what was restored. A user expects that success means this backup.
+            if (request.id().isEmpty() && !kept.backup().equals(Optional.of(path))) {
+                throw new IOException(
+                        path + " is not restored, because " + into + " holds another restore: " + kept.result());
+            }
+            return kept.text();
         }
     }
 

@@ -52,7 +52,6 @@ public record VerifySchedule(Optional<String> cron, Optional<Schedule> times) {
     }
 
     public Optional<String> problem() {
-        return cron.filter(_ -> times.isEmpty())
-                .map(text -> "spec.verification.schedule: expected a cron expression that fires, got '" + text + "'");
+        return cron.filter(_ -> times.isEmpty()).map(text -> "spec.verification.schedule: " + Schedule.refusal(text));
     }
 }

@@ -131,6 +131,9 @@ final class BackupIT {
         await().atMost(TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(condition(copy, ConditionType.RESTORED)).startsWith("TRUE"));
+        assertThat(condition(copy, ConditionType.RESTORED))
+                .contains("Restored from the backup " + backup.path() + " as of ")
+                .endsWith("with 1001 keys.");
     }
 
     private String fill() {

@@ -4,8 +4,9 @@ import static io.redisreplicaset.operator.app.OperatedSet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
@@ -14,31 +15,42 @@ import java.util.concurrent.locks.LockSupport;
 /// lost.
 final class CountingWriter implements AutoCloseable {
     private static final Duration PACE = Duration.ofMillis(20);
+    private static final Duration RETRY = Duration.ofMillis(100);
 
+    private final OperatedSet set;
+    private final String key;
+    private final String password;
     private final AtomicLong highest = new AtomicLong();
     private final Thread thread;
     private volatile String loss = "";
     private volatile boolean isOver;
 
-    /// @param increment sends one INCR and returns its reply
-    CountingWriter(Callable<String> increment) {
-        thread = Thread.ofPlatform().name("counter").start(() -> {
-            while (!isOver) {
-                count(increment);
-                LockSupport.parkNanos(PACE.toNanos());
-            }
-        });
+    CountingWriter(OperatedSet set, String key) {
+        this.set = set;
+        this.key = key;
+        password = UpgradeCluster.password(set);
+        thread = Thread.ofPlatform().name("counter").start(this::run);
     }
 
-    private void count(Callable<String> increment) {
-        try {
-            long reply = Long.parseLong(increment.call());
+    /// Looks the master up only after an error. A request to the API server costs far more than a write.
+    private void run() {
+        while (!isOver) {
+            try {
+                countOn(UpgradeCluster.masterPod(set));
+            } catch (IOException | RuntimeException | AssertionError masterIsChanging) {
+                LockSupport.parkNanos(RETRY.toNanos());
+            }
+        }
+    }
+
+    private void countOn(Pod master) throws IOException {
+        while (!isOver) {
+            long reply = Long.parseLong(UpgradeCluster.call(master, password, "INCR", key));
             if (reply <= highest.get()) {
                 loss = reply + " after " + highest.get();
             }
             highest.set(reply);
-        } catch (Exception | AssertionError notAcknowledged) {
-            // The master is changing.
+            LockSupport.parkNanos(PACE.toNanos());
         }
     }
 

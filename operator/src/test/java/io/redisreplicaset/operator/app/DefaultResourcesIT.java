@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redisreplicaset.operator.ApiServer;
+import io.redisreplicaset.operator.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,6 +45,36 @@ final class DefaultResourcesIT {
             await().atMost(OperatedSet.TIMEOUT)
                     .until(() -> here.call("cache-0", "INFO", "memory").contains("maxmemory:" + (300 << 20)));
             assertThat(here.podUids()).isEqualTo(uids);
+        }
+    }
+
+    @Test
+    void a_set_that_starts_with_data_gets_only_the_cpu_request(@TempDir Path disks) throws IOException {
+        try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), "importing", disks)) {
+            int unusedPort = FreePorts.findConsecutive(1);
+            here.set().create("{replicas: 1, source: {host: 127.0.0.1, port: " + unusedPort + "}}");
+            await().atMost(OperatedSet.TIMEOUT).until(() -> !here.pods().isEmpty());
+
+            assertThat(requests(here))
+                    .containsEntry("cpu", new Quantity("100m"))
+                    .doesNotContainKey("memory");
+            assertThat(arguments(here)).doesNotContain("--maxmemory");
+        }
+    }
+
+    @Test
+    void a_set_whose_first_pod_was_refused_keeps_its_default_memory_when_its_spec_is_corrected(@TempDir Path disks)
+            throws IOException {
+        try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), "corrected", disks)) {
+            here.set()
+                    .create(
+                            "{replicas: 1, persistence: {enabled: true, size: 1Gi}, podTemplate: {priorityClassName: missing}}");
+            await().atMost(OperatedSet.TIMEOUT).until(() -> here.set().reasons().contains("ReconcileFailed"));
+
+            here.set().patch("{podTemplate: null}");
+            await().atMost(OperatedSet.TIMEOUT).until(() -> !here.pods().isEmpty());
+
+            assertThat(requests(here)).containsKeys("cpu", "memory");
         }
     }
 
@@ -91,13 +122,7 @@ final class DefaultResourcesIT {
             here.set().awaitRunning();
 
             assertThat(requests(here)).isEmpty();
-            assertThat(here.pods()
-                            .getFirst()
-                            .getSpec()
-                            .getContainers()
-                            .getFirst()
-                            .getArgs())
-                    .doesNotContain("--maxmemory");
+            assertThat(arguments(here)).doesNotContain("--maxmemory");
             await().atMost(OperatedSet.TIMEOUT)
                     .until(() -> !here.eventMessages("ResourcesMissing").isEmpty());
         }
@@ -194,5 +219,9 @@ final class DefaultResourcesIT {
                 .getFirst()
                 .getResources()
                 .getRequests();
+    }
+
+    private static List<String> arguments(OperatedNamespace here) {
+        return here.pods().getFirst().getSpec().getContainers().getFirst().getArgs();
     }
 }

@@ -117,7 +117,7 @@ final class FirstReleaseUpgradeIT {
                 .endsWith("kubectl -n upgrade delete pod %s && kubectl -n upgrade delete pod %s"
                         .formatted(master, String.join(" ", replicas)));
 
-        try (CountingWriter writer = new CountingWriter(() -> call(set, "INCR", "counter"))) {
+        try (CountingWriter writer = new CountingWriter(set, "counter")) {
             writer.assertNoneIsLost();
             deletePods(set, master);
             await().atMost(UPGRADE_TIMEOUT)

@@ -61,6 +61,7 @@ final class ImportIT {
         try (RealRedis redis = redis(directory.resolve("redis"), port);
                 FakeKubelet kubelet = new FakeKubelet(client, NAMESPACE, RealNode.PROGRAM, directory);
                 CutOverWriters writers = new CutOverWriters(() -> TestNodeClient.open(port), this::master)) {
+            writers.pace().slowDown();
             try (OperatorProcess _ = operator("first")) {
                 beginWithMistakes(port + 1);
                 loseTheMaster(kubelet, redis);
@@ -69,6 +70,7 @@ final class ImportIT {
             // Two new operators run at once, with none of the first one's in-memory state.
             try (OperatorProcess _ = operator("second");
                     OperatorProcess _ = operator("third")) {
+                writers.pace().speedUp();
                 cutOver(kubectl, redis, writers);
                 set.patch("{source: null}");
                 await().atMost(TIMEOUT).until(() -> set.status().source() == null);

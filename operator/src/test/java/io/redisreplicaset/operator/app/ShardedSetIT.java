@@ -153,8 +153,7 @@ final class ShardedSetIT {
             orders.create("{shards: 1, adopt: cache}");
             orders.awaitPhase(Phase.BLOCKED, "spec.template.replicas: expected 2, got 3");
 
-            try (CountingWriter writer =
-                    new CountingWriter(() -> here.call(here.set().master(), "INCR", "count"))) {
+            try (CountingWriter writer = new CountingWriter(here.set(), "count")) {
                 orders.merge("spec: {template: " + spec + "}");
                 orders.awaitRunning(1);
                 writer.assertNoneIsLost();

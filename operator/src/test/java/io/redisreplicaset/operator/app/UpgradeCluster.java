@@ -180,17 +180,24 @@ final class UpgradeCluster implements AutoCloseable {
 
     /// Sends a command to the master, as an application with the set's password.
     static String call(OperatedSet set, String... command) throws IOException {
-        Pod master = set.client()
+        return call(set, masterPod(set), command);
+    }
+
+    static Pod masterPod(OperatedSet set) {
+        return set.client()
                 .pods()
                 .inNamespace(set.namespace())
                 .withName(set.master())
                 .require();
-        return call(set, master, command);
     }
 
     static String call(OperatedSet set, Pod pod, String... command) throws IOException {
+        return call(pod, password(set), command);
+    }
+
+    static String call(Pod pod, String password, String... command) throws IOException {
         try (NodeConnection node = NodeConnection.open(pod.getStatus().getPodIP(), 6379, List.of(), UPGRADE_TIMEOUT)) {
-            assertThat(TestNodeClient.ask(node, "AUTH", password(set))).isEqualTo("OK");
+            assertThat(TestNodeClient.ask(node, "AUTH", password)).isEqualTo("OK");
             return TestNodeClient.ask(node, command);
         }
     }

@@ -114,8 +114,8 @@ final class UpgradeIT {
 
             assertThat(snapshot(sets)).isEqualTo(before);
 
-            try (CountingWriter durableWriter = new CountingWriter(() -> call(durable, "INCR", "counter"));
-                    CountingWriter inMemoryWriter = new CountingWriter(() -> call(inMemory, "INCR", "counter"))) {
+            try (CountingWriter durableWriter = new CountingWriter(durable, "counter");
+                    CountingWriter inMemoryWriter = new CountingWriter(inMemory, "counter")) {
                 durableWriter.assertNoneIsLost();
                 inMemoryWriter.assertNoneIsLost();
 
@@ -166,7 +166,7 @@ final class UpgradeIT {
             awaitAllSlots(orders);
             assertThat(snapshot(shards)).isEqualTo(before);
 
-            try (CountingWriter writer = new CountingWriter(() -> call(high, "INCR", "{foo}counter"))) {
+            try (CountingWriter writer = new CountingWriter(high, "{foo}counter")) {
                 writer.assertNoneIsLost();
                 cluster.install(Release.CURRENT);
                 shards.forEach(UpgradeIT::awaitCurrentImage);
@@ -214,7 +214,7 @@ final class UpgradeIT {
                 sets.forEach(UpgradeIT::awaitReconcile);
                 assertThat(snapshot(sets)).isEqualTo(before);
 
-                try (CountingWriter writer = new CountingWriter(() -> call(primary, "INCR", "counter"))) {
+                try (CountingWriter writer = new CountingWriter(primary, "counter")) {
                     writer.assertNoneIsLost();
                     cluster.install(Release.CURRENT);
                     sets.forEach(UpgradeIT::awaitCurrentImage);
@@ -287,7 +287,7 @@ final class UpgradeIT {
             awaitReconcile(set);
             assertThat(Unchanged.of(set)).isEqualTo(before);
 
-            try (CountingWriter writer = new CountingWriter(() -> call(set, "INCR", "counter"))) {
+            try (CountingWriter writer = new CountingWriter(set, "counter")) {
                 writer.assertNoneIsLost();
                 cluster.install(Release.CURRENT);
                 awaitCurrentImage(set);

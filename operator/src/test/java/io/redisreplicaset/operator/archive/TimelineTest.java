@@ -3,20 +3,25 @@ package io.redisreplicaset.operator.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.testing.TestSeed;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
 final class TimelineTest {
     private static final long STEP_MILLIS = 10_000;
+    private static final long HOUR_MILLIS = 3_600_000;
+    private static final long DAY_MILLIS = 24 * HOUR_MILLIS;
 
     private final List<Segment> segments = new ArrayList<>();
     private final List<Base> bases = new ArrayList<>();
     private int ids;
+    private long numbers;
     private StreamPosition end = new StreamPosition(nextId(), 0);
     private String parentId = end.id();
     private long nowMillis = STEP_MILLIS;
@@ -103,6 +108,92 @@ final class TimelineTest {
         assertThat(BasePolicy.isDue(timeline())).isTrue();
     }
 
+    /// An archiver of 0.4.0 took the correction for an idle hour.
+    @Test
+    void a_clock_that_was_briefly_behind_changes_no_earlier_time_and_fills_no_gap() {
+        nowMillis = DAY_MILLIS;
+        write(100);
+        base();
+        StreamPosition good = write(100);
+        long goodMillis = nowMillis;
+        gap();
+        write(100);
+        base();
+        write(100);
+        Windows before = timeline().windows();
+        long reachedMillis = nowMillis;
+        nowMillis -= HOUR_MILLIS;
+        write(100);
+        leap(HOUR_MILLIS);
+        write(100);
+
+        assertThat(timeline().at(goodMillis).orElseThrow().parts().getLast().lastOffset())
+                .isEqualTo(good.offset());
+        assertThat(timeline().windows().until(reachedMillis)).isEqualTo(before);
+        assertThat(timeline().at(nowMillis)).isEqualTo(timeline().latest());
+    }
+
+    @Test
+    void a_clock_that_was_briefly_a_year_ahead_leaves_no_window_and_stops_neither_bases_nor_retention() {
+        write(100);
+        base();
+        write(100);
+        leap(365 * DAY_MILLIS);
+        base();
+        failOver(0);
+        write(100);
+        nowMillis -= 365 * DAY_MILLIS;
+        IntStream.range(0, 20).forEach(_ -> write(100));
+
+        assertThat(timeline().windows().endMillis()).contains(nowMillis);
+        assertThat(timeline().at(nowMillis + HOUR_MILLIS)).isEmpty();
+        assertThat(timeline().at(nowMillis)).isEqualTo(timeline().latest());
+        assertThat(BasePolicy.isDue(timeline())).isTrue();
+        base();
+        write(100);
+        expire(nowMillis - STEP_MILLIS);
+        assertThat(bases).hasSize(1);
+        assertThat(segments).hasSizeLessThanOrEqualTo(2);
+    }
+
+    @Test
+    void the_latest_point_follows_a_set_that_restarted_empty_with_its_clock_behind() {
+        nowMillis = DAY_MILLIS;
+        write(100);
+        base();
+        nowMillis -= HOUR_MILLIS;
+        end = new StreamPosition(nextId(), 0);
+        parentId = end.id();
+        write(100);
+        base();
+
+        assertThat(timeline().latest().orElseThrow().base()).isEqualTo(bases.getLast());
+    }
+
+    @Test
+    void a_gap_counts_towards_the_retention_only_a_day_later() {
+        Window week = new Window(0, 7 * DAY_MILLIS);
+        long next = 365 * DAY_MILLIS;
+
+        assertThat(Expiry.horizonMillis(
+                        new Windows(List.of(week, new Window(next, next + HOUR_MILLIS))), Duration.ofDays(7)))
+                .isEqualTo(HOUR_MILLIS);
+        assertThat(Expiry.horizonMillis(
+                        new Windows(List.of(week, new Window(next, next + DAY_MILLIS))), Duration.ofDays(7)))
+                .isEqualTo(next - 6 * DAY_MILLIS);
+    }
+
+    @Test
+    void a_cut_in_the_future_keeps_no_later_cut_out_of_the_windows() {
+        CutTimeline cuts = new CutTimeline();
+        LongStream.of(10_000, DAY_MILLIS, 20_000, 30_000).forEach(millis -> cuts.add(new Cut(millis, 1, 10, "")));
+
+        assertThat(cuts.windows(_ -> new Windows(List.of(new Window(0, 30_000))))
+                        .list())
+                .containsExactly(new Window(10_000, 30_000));
+        assertThat(cuts.cover(15_000)).isTrue();
+    }
+
     /// Retention deletes as the archiver does: the bases that have expired, and segments up to the first that has not.
     @RepeatedTest(200)
     void retention_keeps_every_time_since_its_floor_and_deletes_the_rest_in_the_end() {
@@ -168,10 +259,19 @@ final class TimelineTest {
     }
 
     private StreamPosition write(long bytes) {
-        Optional<Window> times = Optional.of(new Window(nowMillis, nowMillis + STEP_MILLIS));
+        return write(bytes, STEP_MILLIS);
+    }
+
+    /// Writes a segment during which the clock jumps ahead.
+    private void leap(long millis) {
+        write(100, STEP_MILLIS + millis);
+    }
+
+    private StreamPosition write(long bytes, long millis) {
+        Optional<Window> times = Optional.of(new Window(nowMillis, nowMillis + millis));
         segments.add(new Segment(
-                nowMillis, times, true, end.id(), end.offset() + 1, end.offset() + bytes, parentId, "0".repeat(16)));
-        nowMillis += STEP_MILLIS;
+                ++numbers, times, true, end.id(), end.offset() + 1, end.offset() + bytes, parentId, "0".repeat(16)));
+        nowMillis += millis;
         parentId = end.id();
         end = segments.getLast().end();
         return end;

@@ -4,6 +4,8 @@ import static io.redisreplicaset.operator.archiver.RecordedArchives.SET;
 import static io.redisreplicaset.operator.archiver.RecordedArchives.SHARDED_SET;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.operator.api.OriginStatus;
+import io.redisreplicaset.operator.backup.RestoreRecord;
 import io.redisreplicaset.operator.transfer.RestoreToDisk;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -13,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -161,6 +164,71 @@ final class ArchiveRestoreTest {
         assertThat(archive.run("restore", into, "--once").output()).startsWith("Restored the data of " + AFTER_GAP);
         Files.delete(data.directory().resolve(RestoreToDisk.MARKER_FILE));
         assertThat(archive.run("restore", into, "--once").output()).contains("already holds data");
+    }
+
+    @Test
+    void a_corrected_time_replaces_the_download_and_its_record(@TempDir Path into) {
+        archive.run("restore", "--into=" + into, "--once", "--id=1", "--time=" + AFTER_GAP);
+
+        String output = archive.run("restore", "--into=" + into, "--once", "--id=2", "--time=" + BEFORE_SEGMENT)
+                .output();
+
+        OriginStatus origin = RestoreRecord.parse(output).origin().orElseThrow();
+        assertThat(origin.time()).isEqualTo(BEFORE_SEGMENT);
+        assertThat(origin.from()).isEqualTo(SET + "/archive-0f0f0f0f");
+        assertThat(origin.position()).matches("[0-9a-f]{40}:\\d+");
+        assertThat(into.resolve(RestoreToDisk.MARKER_FILE)).hasContent(output);
+        String log = "appendonlydir/appendonly.aof.1.incr.aof";
+        assertThat(into.resolve(log))
+                .hasSameBinaryContentAs(
+                        archive.restore("--time=" + BEFORE_SEGMENT).directory().resolve(log));
+    }
+
+    @Test
+    void a_download_stays_if_the_archive_lacks_the_corrected_time(@TempDir Path into) {
+        String record = archive.run("restore", "--into=" + into, "--once", "--id=1", "--time=" + AFTER_GAP)
+                .output();
+
+        assertThat(archive.run("restore", "--into=" + into, "--once", "--id=2", "--time=" + Instant.EPOCH)
+                        .output())
+                .contains("before the beginning");
+
+        assertThat(into.resolve(RestoreToDisk.MARKER_FILE)).hasContent(record);
+        assertThat(into.resolve(RestoreToDisk.AOF_DIRECTORY)).isNotEmptyDirectory();
+    }
+
+    @Test
+    void the_latest_cut_comes_with_a_warning_if_the_shards_were_archived_for_much_longer() throws IOException {
+        assertThat(latestOfFirstShard().warning()).isEmpty();
+        Path last = recorded.file(SHARDED_SET, "/1798671070932-");
+        try (Stream<Path> cuts = Files.list(last.getParent())) {
+            for (Path cut : cuts.sorted().skip(1).toList()) {
+                Files.delete(cut);
+            }
+        }
+        Path first = recorded.file(SHARDED_SET, "/cuts/");
+        Files.move(first, first.resolveSibling(first.getFileName().toString().replace("1065956", "1055956")));
+
+        OriginStatus origin = latestOfFirstShard();
+
+        assertThat(origin.warning()).contains("The last cut of all shards is of " + origin.time());
+        assertThat(origin.from()).doesNotContain("shard-0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1798671066934, 1798671070932", "1798671070932, 1798757470932"})
+    void offsets_choose_the_latest_cut_if_a_clock_has_put_one_a_day_ahead(long moved, long latest) throws IOException {
+        Path cut = recorded.file(SHARDED_SET, "/cuts/179867/" + moved + "-");
+        Path tomorrow = Files.createDirectory(cut.resolveSibling("../179875").normalize());
+        String rest = cut.getFileName().toString().substring(13);
+        Files.move(cut, tomorrow.resolve((moved + 86_400_000) + rest));
+
+        assertThat(latestOfFirstShard().time()).isEqualTo(Instant.ofEpochMilli(latest));
+    }
+
+    private OriginStatus latestOfFirstShard() throws IOException {
+        Path marker = recorded.at(SHARDED_SET).restore("--shard=0").directory().resolve(RestoreToDisk.MARKER_FILE);
+        return RestoreRecord.parse(Files.readString(marker)).origin().orElseThrow();
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -27,6 +28,7 @@ final class SegmentWriterTest {
     private static final String A = "a".repeat(40);
     private static final String B = "b".repeat(40);
     private static final String SET_ID = "set";
+    private static final long IN_DOUBT = 777;
     private static final String WRITE = command("SET", "k", "v");
 
     private final List<Spool.Entry> finished = new ArrayList<>();
@@ -36,6 +38,16 @@ final class SegmentWriterTest {
     void begin(@TempDir Path directory) throws IOException {
         writer = new SegmentWriter(
                 new Spool(directory, new AtomicLong()), Optional.empty(), new SegmentWriter.Listener() {
+                    @Override
+                    public OptionalLong label(CommandScanner.Kind kind, long masterMillis) {
+                        return masterMillis == IN_DOUBT ? OptionalLong.empty() : OptionalLong.of(masterMillis);
+                    }
+
+                    @Override
+                    public long presentMillis() {
+                        return 1;
+                    }
+
                     @Override
                     public boolean marked(StreamPosition position, long millis) {
                         return false;
@@ -140,6 +152,14 @@ final class SegmentWriterTest {
 
         assertThat(finished.stream().map(entry -> entry.segment().times().orElseThrow()))
                 .containsExactly(new Window(9_000, 9_100), new Window(5_000, 5_100));
+    }
+
+    @Test
+    void a_clock_in_doubt_ends_the_window_even_of_an_idle_set() throws IOException {
+        read(notice(1_000), notice(1_100), notice(IN_DOUBT), notice(IN_DOUBT), notice(5_000), notice(5_100));
+
+        assertThat(finished.stream().map(entry -> entry.segment().times().orElseThrow()))
+                .containsExactly(new Window(1_000, 1_100), new Window(5_000, 5_100));
     }
 
     @Test

@@ -7,15 +7,19 @@ import static io.redisreplicaset.operator.backup.BackupFixtures.backup;
 import static io.redisreplicaset.operator.backup.BackupFixtures.day;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.operator.api.BackupPhase;
+import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import io.redisreplicaset.operator.api.SetCondition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /// Tests the backup schedule, retention and the health condition.
@@ -77,7 +81,7 @@ final class BackupPolicyTest {
 
         BackupHealth health = health(Optional.empty(), day(2), backup(1, COMPLETED));
 
-        assertThat(health.condition().reason()).isEqualTo("InvalidSchedule");
+        assertThat(health.condition().orElseThrow().reason()).isEqualTo("InvalidSchedule");
         assertThat(health.overdueAt()).contains(day(1));
     }
 
@@ -134,16 +138,34 @@ final class BackupPolicyTest {
         Optional<Schedule> schedule = Optional.of(nightly);
         Instant late = day(2).plus(Duration.ofHours(1));
 
-        assertThat(health(schedule, day(1)).condition().reason()).isEqualTo("NoBackupYet");
-        assertThat(health(schedule, late, backup(1, COMPLETED)).condition().status())
+        assertThat(health(schedule, day(1)).condition().orElseThrow().reason()).isEqualTo("NoBackupYet");
+        assertThat(health(schedule, late, backup(1, COMPLETED))
+                        .condition()
+                        .orElseThrow()
+                        .status())
                 .isEqualTo(ConditionStatus.TRUE);
         assertThat(health(schedule, late.plusSeconds(1), backup(1, COMPLETED))
                         .condition()
+                        .orElseThrow()
                         .reason())
                 .isEqualTo("BackupOverdue");
         assertThat(health(schedule, day(2), backup(1, COMPLETED), backup(2, FAILED))
                         .condition()
+                        .orElseThrow()
                         .message())
                 .isEqualTo("The last successful backup is day-1, started at 2026-05-02T03:00:00Z. day-2: so it is");
+    }
+
+    @Test
+    void without_a_schedule_there_is_no_backup_condition_until_a_backup_has_ended() {
+        BackupPolicy onDemand = new BackupPolicy(BackupFixtures.STORE, null, null, null);
+        Function<BackupPhase, Optional<String>> reason =
+                phase -> BackupHealth.of(set, onDemand, Optional.empty(), List.of(backup(1, phase)), day(9))
+                        .condition()
+                        .map(SetCondition::reason);
+
+        assertThat(reason.apply(RUNNING)).isEmpty();
+        assertThat(reason.apply(COMPLETED)).contains("BackupCompleted");
+        assertThat(reason.apply(FAILED)).contains("BackupFailed");
     }
 }

@@ -11,6 +11,10 @@ import io.redisreplicaset.operator.api.BackupStatus;
 import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.LastDataLossStatus;
 import io.redisreplicaset.operator.api.MigrationStatus;
+import io.redisreplicaset.operator.api.OriginKind;
+import io.redisreplicaset.operator.api.OriginStatus;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisShardedSet;
@@ -132,6 +136,48 @@ final class ShardedBackupsTest {
         ShardedRestore restore = new ShardedRestore(parent, shards, shards);
         assertThat(restore.conflict().orElseThrow()).startsWith("cache-s1 lost data");
         assertThat(restore.condition(false, day(1)).map(SetCondition::reason)).contains("RestoreBlocked");
+    }
+
+    private void restored(int index, String path, Reason stage, String warning) {
+        RedisReplicaSet shard = shards.get(index);
+        shard.setStatus(shard.getStatus().toBuilder()
+                .origin(new OriginStatus(OriginKind.BACKUP, path, "id:1", day(1), 5L, warning, "a.manifest"))
+                .condition(RestoreReport.condition(parent, stage, "", day(1)))
+                .build());
+    }
+
+    @Test
+    void shards_of_different_backups_are_never_combined() {
+        restored(0, "a.manifest", Reason.RESTORE_COMPLETED, "");
+        restored(1, "b.manifest", Reason.RESTORE_COMPLETED, "");
+
+        assertThat(new ShardedRestore(parent, shards, shards).conflict().orElseThrow())
+                .contains("[a.manifest, b.manifest]");
+    }
+
+    @Test
+    void a_restore_completes_with_the_keys_and_warnings_of_all_shards_even_after_the_first_round() {
+        restored(0, "a.manifest", Reason.RESTORE_COMPLETED, "");
+        restored(1, "a.manifest", Reason.RESTORE_STARTED, "");
+        ShardedRestore restore = new ShardedRestore(parent, shards, shards);
+        SetCondition counting = restore.condition(true, day(1)).orElseThrow();
+        assertThat(counting.holds()).isFalse();
+        assertThat(restore.origin(true)).isEmpty();
+        start();
+        parent.setStatus(parent.getStatus().withSummary(1, Phase.RUNNING, "", List.of(counting)));
+
+        restored(1, "a.manifest", Reason.RESTORE_COMPLETED, "Keys were evicted.");
+
+        assertThat(restore.origin(true))
+                .contains(new OriginStatus(
+                        OriginKind.BACKUP,
+                        "a.manifest",
+                        "",
+                        day(1),
+                        10L,
+                        "cache-s1: Keys were evicted.",
+                        "a.manifest"));
+        assertThat(restore.condition(true, day(1)).map(SetCondition::reason)).contains("RestoreCompleted");
     }
 
     private static RestorePlan plan(RedisReplicaSet set) {

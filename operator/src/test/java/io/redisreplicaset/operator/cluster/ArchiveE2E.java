@@ -149,6 +149,35 @@ final class ArchiveE2E {
         assertThat(CLUSTER.kubectl("get", "pods")).doesNotContain("orders-archiver");
     }
 
+    @Test
+    @Tag("long")
+    void one_manifest_survives_two_disasters_and_an_emptied_set_names_the_time_to_restore()
+            throws IOException, InterruptedException {
+        applyKeys(Minio.KEYS);
+        UserSet set = CLUSTER.set("stock").apply("{replicas: 1, " + backup() + "}");
+        for (int disasters = 1; disasters <= 2; disasters++) {
+            set.awaitRunning(1);
+            CLUSTER.plugin("cli", "stock", "INCR", "disasters");
+            CLUSTER.kubectl("wait", "rrs/stock", "--for=condition=Archiving", "--timeout=5m");
+            awaitArchivedNow(() -> set.status().archive());
+            CLUSTER.kubectl("delete", "rrs/stock", "--cascade=foreground");
+            set.apply("{replicas: 1, " + backup() + ", " + bootstrap("stock", "{latest: true}") + "}");
+        }
+        set.awaitRunning(1);
+        assertThat(CLUSTER.plugin("cli", "stock", "GET", "disasters")).isEqualTo("2");
+
+        CLUSTER.kubectl("wait", "rrs/stock", "--for=condition=Archiving", "--timeout=5m");
+        CLUSTER.kubectl("delete", "pod", "stock-0");
+        set.awaitReasons("DataLost", "LossArchived");
+        String printed = CLUSTER.plugin("archive", "stock");
+        CLUSTER.client()
+                .resource(printed.substring(printed.indexOf("apiVersion")))
+                .create();
+
+        CLUSTER.set("stock-restored").awaitRunning(1);
+        assertThat(CLUSTER.plugin("cli", "stock-restored", "GET", "disasters")).isEqualTo("2");
+    }
+
     private static void awaitArchivedNow(Supplier<ArchiveStatus> archive) {
         Instant now = Instant.now();
         await().atMost(UserSet.TIMEOUT)

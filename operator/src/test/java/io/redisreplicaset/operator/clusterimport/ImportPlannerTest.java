@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.ClusterSourceStatus;
 import io.redisreplicaset.operator.api.ClusterSourceStatus.Master;
+import io.redisreplicaset.operator.api.OriginStatus;
 import io.redisreplicaset.operator.api.SourceSpec;
 import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.api.SpecYaml;
@@ -12,14 +13,20 @@ import io.redisreplicaset.operator.sharding.SlotLayout;
 import io.redisreplicaset.operator.sharding.SlotRanges;
 import io.redisreplicaset.operator.source.DesiredSource;
 import io.redisreplicaset.operator.source.SourceAccess;
+import io.redisreplicaset.operator.source.SourceSpecs;
+import io.redisreplicaset.operator.topology.model.SourceOutlook;
+import io.redisreplicaset.operator.topology.model.SourceOutlook.Closure;
+import io.redisreplicaset.operator.topology.model.SourceRecord;
 import io.redisreplicaset.operator.topology.model.SourceReport;
 import io.redisreplicaset.operator.topology.model.SourceReport.Cutover;
 import io.redisreplicaset.operator.topology.model.SourceReport.Link;
 import io.redisreplicaset.operator.topology.model.SourceReport.Stage;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +51,8 @@ final class ImportPlannerTest {
     private List<SourceNode> nodes = List.of(B, node("c", "-", 1), A);
     private List<String> failures = List.of();
     private int unsavedNodes;
+    private boolean isNamedNodeUp = true;
+    private Optional<OriginStatus> origin = Optional.empty();
     private ClusterSourceStatus stored = ClusterSourceStatus.EMPTY;
     private ImportView.Slots slots = ImportView.Slots.UNASSIGNED;
 
@@ -58,31 +67,58 @@ final class ImportPlannerTest {
     private static ImportShard shard(String master, Link link, long lag, Cutover cutover) {
         String kind = cutover == Cutover.NONE ? "" : "safe";
         var report = new SourceReport(
-                Stage.FOLLOWING, true, master, link, "", lag, cutover, kind, "", "of-" + master, false);
+                Stage.FOLLOWING,
+                true,
+                master,
+                link,
+                "",
+                lag,
+                cutover,
+                kind,
+                "",
+                "of-" + master,
+                false,
+                SourceRecord.NONE,
+                SourceOutlook.NONE);
         return new ImportShard(report, false, NO_SLOTS, false);
     }
 
     private static ImportShard cutOver(boolean isSettled) {
-        var report =
-                new SourceReport(Stage.CUT_OVER, isSettled, "", Link.NONE, "", 0, Cutover.NONE, "", "", "done", false);
+        var report = new SourceReport(
+                Stage.CUT_OVER,
+                isSettled,
+                "",
+                Link.NONE,
+                "",
+                0,
+                Cutover.NONE,
+                "",
+                "",
+                "done",
+                false,
+                SourceRecord.NONE,
+                SourceOutlook.NONE);
         return new ImportShard(report, false, NO_SLOTS, false);
     }
 
     /// Plans after a survey of that kind, and stores the status.
     private ImportPlan after(Kind kind) {
-        return step(Optional.of(new SourceSurvey(kind, nodes, failures, unsavedNodes)));
+        return step(Optional.of(new SourceSurvey(kind, nodes, failures, unsavedNodes, isNamedNodeUp)));
     }
 
     private ImportPlan step(Optional<SourceSurvey> survey) {
         ImportPlan plan = ImportPlanner.plan(new ImportView(
                 DesiredSource.of(spec, annotations, _ -> new SourceAccess.Known("", "")),
                 stored,
+                origin,
                 survey,
                 shards,
                 Stream.of(0, 1).filter(index -> !shards.containsKey(index)).toList(),
                 slots,
                 Master::host,
-                index -> "orders-s" + index));
+                index -> "orders-s" + index,
+                Instant.EPOCH));
+        origin = plan.origin().or(() -> origin);
         stored = plan.status();
         return plan;
     }
@@ -265,6 +301,105 @@ final class ImportPlannerTest {
         request("force:" + stored.dataName());
         assertThat(step(Optional.empty()).withdrawal()).isEmpty();
         assertThat(step(Optional.empty()).mayAssign()).isTrue();
+    }
+
+    private ImportPlan finishSafely() {
+        beginSafely();
+        shards.putAll(Map.of(0, cutOver(true), 1, cutOver(true)));
+        slots = ImportView.Slots.SERVED;
+        return after(Kind.CLOSE);
+    }
+
+    private void nameSource(String host) {
+        spec = SourceSpecs.plain(host, 6379);
+    }
+
+    private static ImportShard with(ImportShard shard, Stage stage, String successor, SourceOutlook outlook) {
+        SourceReport old = shard.report();
+        var record = new SourceRecord(true, "", "", "", successor);
+        var report = new SourceReport(
+                stage,
+                true,
+                old.token(),
+                old.link(),
+                "",
+                0,
+                Cutover.NONE,
+                "",
+                "",
+                old.dataName(),
+                false,
+                record,
+                outlook);
+        return new ImportShard(report, false, NO_SLOTS, false);
+    }
+
+    @Test
+    void another_source_after_a_cutover_is_refused_by_name() {
+        assertThat(finishSafely().message()).startsWith("The set was cut over from c:6379: no write was lost");
+
+        nameSource("other");
+        ImportPlan plan = step(Optional.empty());
+
+        assertThat(plan.state()).isEqualTo(SourceState.HOLDS_DATA);
+        assertThat(plan.message())
+                .contains("from c:6379", "does not follow other:6379")
+                .doesNotContain("no write was");
+        assertThat(refusal(plan)).contains("follows no source");
+    }
+
+    @Test
+    void the_origin_names_no_address_that_has_never_answered() {
+        nameSource("unreachable");
+        isNamedNodeUp = false;
+
+        assertThat(finishSafely().origin().orElseThrow().from()).isEqualTo("c:6379");
+    }
+
+    @Test
+    void a_source_that_has_yielded_to_another_set_is_reported_and_allows_no_cutover() {
+        var closed = new SourceOutlook(Closure.OTHER, "shop/west", OptionalLong.empty(), OptionalLong.empty(), "");
+        shards.put(1, with(following("b"), Stage.FOLLOWING, "", closed));
+        assertThat(after(Kind.READ).state()).isEqualTo(SourceState.SOURCE_CLOSED);
+
+        request("unfenced");
+        assertThat(refusal(after(Kind.READ))).contains("already yielded to shop/west");
+    }
+
+    @Test
+    void the_source_stays_open_if_a_shard_could_not_commit_the_cutover() {
+        var outlook = new SourceOutlook(Closure.NONE, "", OptionalLong.empty(), OptionalLong.empty(), "no quorum");
+        shards.put(1, with(following("b"), Stage.FOLLOWING, "", outlook));
+        request("safe");
+
+        assertThat(refusal(after(Kind.CHECK))).contains("orders-s1 could not commit it: no quorum");
+        assertThat(stored.cutover()).isEmpty();
+    }
+
+    @Test
+    void a_shard_that_was_closed_after_a_data_loss_does_not_end_the_import() {
+        shards.put(1, with(WITHOUT_IMPORT, Stage.YIELDED, "", SourceOutlook.NONE));
+
+        assertNoCutoverBegins(SourceState.CONNECTING, "orders-s1 is connecting");
+        assertThat(stored.masters()).hasSize(2);
+    }
+
+    @Test
+    void a_set_that_has_yielded_gives_no_slots_to_new_shards_until_it_is_reopened() {
+        finishSafely();
+        annotations.clear();
+        shards.replaceAll((_, shard) -> with(shard, Stage.YIELDED, "shop/west", SourceOutlook.NONE));
+        step(Optional.empty());
+
+        shards.replaceAll((_, _) -> WITHOUT_IMPORT);
+        ImportPlan plan = step(Optional.empty());
+        assertThat(plan.state()).isEqualTo(SourceState.YIELDED);
+        assertThat(stored.successor()).isEqualTo("shop/west");
+        assertThat(plan.mayAssign()).isFalse();
+
+        request("force:" + stored.dataName());
+        assertThat(step(Optional.empty()).mayAssign()).isTrue();
+        assertThat(stored.state()).isEqualTo(SourceState.CUT_OVER);
     }
 
     @Test

@@ -140,7 +140,7 @@ final class ActionRunnerTest {
     void a_command_for_an_unreachable_node_does_nothing_and_does_not_back_off() {
         for (Action action : List.of(
                 new Action.Fence("cache-1", 2),
-                new Action.Promote("cache-1", 2, 1, List.of("disk-1"), false),
+                new Action.Promote("cache-1", 2, 1, List.of("disk-1"), false, false),
                 new Action.Pause("cache-1", 5),
                 new Action.PollStatus("cache-1"))) {
             actions.begin(action);

@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.topology.model.FailoverTimeline;
 import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.WriteFence;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -76,6 +77,7 @@ final class CrashableCoordinator extends FakeRuntime {
                 false,
                 false,
                 false,
+                WriteFence.NONE,
                 Optional.empty());
     }
 

@@ -33,6 +33,18 @@ final class DisplacedCopyEventsTest {
     }
 
     @Test
+    void an_aof_that_had_no_manifest_is_named_before_any_loss() {
+        var report = new ReplicationReport(
+                List.of(), Optional.empty(), List.of(new ReplicationReport.DisplacedCopy("displaced-0-0.aof", 0)));
+
+        assertThat(DisplacedCopyEvents.between(ReplicationReport.NONE, report, "cache-1", Optional.empty()))
+                .singleElement()
+                .extracting(Action.Emit::message)
+                .asString()
+                .contains("displaced-0-0.aof", "no manifest");
+    }
+
+    @Test
     void a_copy_that_no_loss_followed_raises_no_alarm() {
         assertThat(events(ReplicationReport.NONE, Optional.empty())).isEmpty();
         assertThat(events(ReplicationReport.NONE, lossIn(3))).isEmpty();

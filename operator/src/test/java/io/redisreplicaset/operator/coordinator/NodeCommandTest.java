@@ -31,7 +31,7 @@ final class NodeCommandTest {
         NodeCommand command = NodeCommand.promote(
                 SET_ID,
                 "operator-1",
-                new Action.Promote("cache-1", 7, 2, List.of("disk-0", "disk-1", "disk-2"), false));
+                new Action.Promote("cache-1", 7, 2, List.of("disk-0", "disk-1", "disk-2"), false, false));
 
         assertThat(command.words())
                 .containsExactly("REPLICASET", "PROMOTE", SET_ID, "7", "operator-1", "2", "disk-0", "disk-1", "disk-2");
@@ -40,9 +40,17 @@ final class NodeCommandTest {
 
     @Test
     void the_promote_command_ends_with_the_unproven_flag_if_set() {
-        Action.Promote promote = new Action.Promote("cache-1", 7, 1, List.of("disk-1"), true);
+        Action.Promote promote = new Action.Promote("cache-1", 7, 1, List.of("disk-1"), true, false);
 
         assertThat(NodeCommand.promote(SET_ID, "operator-1", promote).words()).endsWith("disk-1", "UNPROVEN");
+    }
+
+    @Test
+    void a_closed_promotion_has_its_flag_before_the_unproven_one() {
+        Action.Promote promote = new Action.Promote("cache-1", 7, 1, List.of("disk-1"), true, true);
+
+        assertThat(NodeCommand.promote(SET_ID, "operator-1", promote).words())
+                .endsWith("disk-1", "YIELDED", "UNPROVEN");
     }
 
     @Test
@@ -97,7 +105,7 @@ final class NodeCommandTest {
         assertThat(NodeCommand.fence(SET_ID, "x", new Action.Fence("cache-1", 7))
                         .isAnsweredWithStatus())
                 .isTrue();
-        assertThat(NodeCommand.promote(SET_ID, "x", new Action.Promote("cache-1", 7, 1, List.of("d"), false))
+        assertThat(NodeCommand.promote(SET_ID, "x", new Action.Promote("cache-1", 7, 1, List.of("d"), false, false))
                         .isAnsweredWithStatus())
                 .isTrue();
         assertThat(NodeCommand.follow(SET_ID, new Action.Follow("cache-1", 7, "cache-0", ADDRESS))

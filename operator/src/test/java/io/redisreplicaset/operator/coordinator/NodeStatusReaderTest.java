@@ -12,6 +12,7 @@ import io.redisreplicaset.operator.topology.model.DiskSpace;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.PeerReport;
 import io.redisreplicaset.operator.topology.model.ReplicationReport;
+import io.redisreplicaset.operator.topology.model.RestoredKeys;
 import io.redisreplicaset.operator.topology.model.RuntimeChanges;
 import io.redisreplicaset.operator.topology.model.SourceReport;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -314,6 +316,16 @@ final class NodeStatusReaderTest {
     }
 
     // ------------------------------------------------------------------ the wire
+
+    @Test
+    void restored_keys_have_no_evictions_until_the_node_reports_them() {
+        fields.put("restoredKeys", integer(10));
+        fields.put("restoredBytes", integer(500));
+        assertThat(parsed().memory().restored()).contains(new RestoredKeys(10, 500, OptionalLong.empty()));
+
+        fields.put("restoredEvicted", integer(3));
+        assertThat(parsed().memory().restored()).contains(new RestoredKeys(10, 500, OptionalLong.of(3)));
+    }
 
     private Reading read() {
         List<RespReply> flat = new ArrayList<>();

@@ -25,7 +25,7 @@ final class ReleasedCommandsTest {
                         NodeCommand.promote(
                                 "set",
                                 "operator-1",
-                                new Action.Promote("cache-1", 4, 2, List.of("disk-0", "disk-1"), false)),
+                                new Action.Promote("cache-1", 4, 2, List.of("disk-0", "disk-1"), false, false)),
                         NodeCommand.follow("set", new Action.Follow("cache-1", 4, "cache-0", MASTER)),
                         NodeCommand.pause("set", new Action.Pause("cache-1", 5_000)),
                         NodeCommand.peers(

@@ -13,6 +13,7 @@ import io.redisreplicaset.operator.topology.model.KubernetesNodes;
 import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.WriteFence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -281,6 +282,7 @@ final class SetCoordinatorTest {
                 false,
                 false,
                 false,
+                WriteFence.NONE,
                 Optional.empty());
     }
 

@@ -6,7 +6,9 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.BackupSpec;
 import io.redisreplicaset.operator.api.BackupStatus;
 import io.redisreplicaset.operator.api.BackupStore;
@@ -15,6 +17,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.api.TransferResources;
 import io.redisreplicaset.operator.transfer.TransferCommand;
 import java.time.Instant;
 import java.util.List;
@@ -22,9 +25,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
-/// Tests the pods that access a backup store: those of backup Jobs, and the first pod of a restored set.
+/// Tests the pods that access a backup store: those of backup Jobs, the archiver, and the first pod of a restored set.
 final class TransferPodsTest {
     private static final String ROLE = "{s3: {bucket: b, serviceAccountName: backups}}";
 
@@ -33,7 +38,8 @@ final class TransferPodsTest {
         set.setMetadata(new ObjectMetaBuilder()
                 .withName("cache")
                 .withNamespace("shop")
-                .withUid("uid")
+                .withUid("4567cdef-ab")
+                .withCreationTimestamp(Instant.EPOCH.toString())
                 .build());
         set.setStatus(RedisReplicaSetStatus.empty());
         return set;
@@ -64,6 +70,12 @@ final class TransferPodsTest {
                 BackupJobs.removing(backup, Optional.of(set(spec)), "image"));
     }
 
+    private static Pod archiver(String spec) {
+        RedisReplicaSet set = set(spec);
+        BackupPolicy policy = Objects.requireNonNull(set.backupPolicy());
+        return ArchiverPod.of(set, policy, Objects.requireNonNull(policy.archive()), List.of(set), "image");
+    }
+
     private static RestoreContainer.Source source(String store) {
         return new RestoreContainer.Source(store(store), "a.rdb", Optional.empty(), Optional.empty());
     }
@@ -82,7 +94,7 @@ final class TransferPodsTest {
                 .endContainer()
                 .endSpec()
                 .build();
-        return RestoreContainer.addTo(pod, source(store), "image");
+        return RestoreContainer.addTo(pod, source(store), "a.rdb", "image");
     }
 
     @Test
@@ -108,6 +120,79 @@ final class TransferPodsTest {
                     assertThat(metadata.getAnnotations())
                             .isEqualTo(Map.of("team", "shop", "linkerd.io/inject", "disabled"));
                 });
+    }
+
+    /// Another revision would make an upgrade of the operator replace every archiver.
+    @Test
+    void an_archiver_with_the_defaults_has_the_revision_of_earlier_releases() {
+        Pod pod = archiver("{backup: {store: {claimName: c}, archive: {}}}");
+
+        assertThat(pod.getMetadata().getLabels().get(Labels.REVISION)).isEqualTo("5eee2ab32c");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {}                         | {cpu=100m, memory=256Mi} {cpu=1, memory=256Mi} -Xmx96m
+            {limits: {cpu: 500m}}      | {memory=256Mi} {cpu=500m, memory=256Mi} -Xmx96m
+            {limits: {memory: 1Gi}}    | {cpu=100m} {cpu=1, memory=1Gi} -Xmx384m
+            {limits: {memory: 100Mi}}  | {cpu=100m} {cpu=1, memory=100Mi} -Xmx48m
+            {requests: {memory: 1Gi}}  | {cpu=100m, memory=1Gi} {cpu=1} -Xmx96m
+            """)
+    void the_backup_resources_size_the_jobs_and_the_archiver(String resources, String expected) {
+        String spec = "{backup: {store: {claimName: c}, archive: {}, resources: " + resources + "}}";
+
+        assertThat(jobs(backup(ROLE), spec)).map(TransferPodsTest::size).containsOnly(expected);
+        assertThat(size(archiver(spec).getSpec().getContainers().getFirst())).isEqualTo(expected);
+    }
+
+    @Test
+    void the_resources_of_a_backup_replace_those_of_its_set() {
+        RedisReplicaSetBackup backup = backup(ROLE);
+        backup.setSpec(new BackupSpec(
+                "cache", null, null, new TransferResources(Map.of(), Map.of("memory", new Quantity("512Mi")))));
+
+        assertThat(jobs(backup, "{backup: {store: {claimName: c}, resources: {limits: {cpu: 2}}}}"))
+                .map(TransferPodsTest::size)
+                .containsOnly("{cpu=100m} {cpu=1, memory=512Mi} -Xmx192m");
+    }
+
+    @Test
+    void the_heap_of_a_restore_follows_the_memory_limit_of_its_data_node() {
+        Pod node = new PodBuilder()
+                .withNewSpec()
+                .addNewContainer()
+                .withNewResources()
+                .addToLimits("memory", new Quantity("512Mi"))
+                .endResources()
+                .endContainer()
+                .endSpec()
+                .build();
+
+        Pod pod = RestoreContainer.addTo(node, source(ROLE), "the backup a.rdb", "image");
+
+        assertThat(size(pod.getSpec().getInitContainers().getLast())).isEqualTo("{} {memory=512Mi} -Xmx192m");
+    }
+
+    @Test
+    void an_archiver_with_a_spool_volume_has_no_empty_dir_that_would_stop_a_drain() {
+        Pod pod = archiver("{backup: {store: {claimName: c}, archive: {spoolVolume: {storageClassName: fast}}}}");
+
+        assertThat(pod.getSpec().getVolumes()).allMatch(volume -> volume.getEmptyDir() == null);
+        assertThat(pod.getSpec().getVolumes())
+                .filteredOn(volume -> volume.getEphemeral() != null)
+                .map(volume -> volume.getEphemeral().getVolumeClaimTemplate().getSpec())
+                .map(pvc -> pvc.getStorageClassName() + " " + pvc.getResources().getRequests())
+                .containsExactly("fast {storage=1Gi}");
+    }
+
+    private static String size(Job job) {
+        return size(job.getSpec().getTemplate().getSpec().getContainers().getFirst());
+    }
+
+    private static String size(Container container) {
+        return container.getResources().getRequests() + " "
+                + container.getResources().getLimits() + " "
+                + container.getEnv().getFirst().getValue();
     }
 
     @Test
@@ -152,15 +237,21 @@ final class TransferPodsTest {
                         "--sse-kms-key-id alias/k");
     }
 
-    /// Other arguments would make an upgrade of the operator replace a pod that is restoring.
+    /// Otherwise an upgrade of the operator would replace a pod that is restoring.
     @Test
-    void a_restore_pod_with_s3_access_keys_has_the_arguments_and_service_account_of_earlier_releases() {
-        Pod pod = restoring("{s3: {bucket: b, region: r, endpoint: 'https://s3', secretName: k}}");
+    void a_restore_pod_with_the_arguments_and_service_account_of_earlier_releases_is_up_to_date() {
+        String store = "{s3: {bucket: b, region: r, endpoint: 'https://s3', secretName: k}}";
+        Pod pod = restoring(store);
+        Container container = pod.getSpec().getInitContainers().getLast();
+        String earlier = "transfer restore --report=/dev/termination-log --bucket=b --keys=/store"
+                + " --endpoint=https://s3 --region=r --path=a.rdb --into=/data";
 
         assertThat(pod.getSpec().getServiceAccountName()).isEqualTo("cache");
-        assertThat(String.join(" ", pod.getSpec().getInitContainers().getLast().getArgs()))
-                .isEqualTo("transfer restore --report=/dev/termination-log --bucket=b --keys=/store"
-                        + " --endpoint=https://s3 --region=r --path=a.rdb --into=/data");
+        assertThat(String.join(" ", container.getArgs())).startsWith(earlier + " --request=a.rdb --id=");
+
+        container.setArgs(List.of(earlier.split(" ")));
+        assertThat(RestoreContainer.isOutdated(pod, Optional.of(source(store)))).isFalse();
+        assertThat(RestoreContainer.hasOtherRequest(pod, "a.rdb")).isFalse();
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.StorageKind;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -90,6 +91,20 @@ final class AllowDataLossTest {
 
         assertThat(StepUnderTest.of(set).requireSaved().lastDataLoss().filter(DataLoss::isApproved))
                 .isPresent();
+    }
+
+    /// A voter keeps no displaced copy in a full sync, and this one has the only copy of what the first loss gave up.
+    @Test
+    void a_second_approval_gives_no_vote_to_a_node_whose_writes_the_first_gave_up() {
+        SetFixture set = twoPromised()
+                .with(1, node -> node.holds(2, 50).intact = false)
+                .with(2, node -> node.holds(1, 2_000).intact = false);
+        set.allowDataLoss = OptionalLong.of(1);
+        assertThat(votersToBe(failover(set)).nodeIds()).containsExactlyInAnyOrder("disk-1", "disk-2");
+
+        set.record(record -> record.withVoters(set.groupOf(0, 1), Optional.empty()));
+
+        assertThat(votersToBe(failover(set)).nodeIds()).containsExactly("disk-1");
     }
 
     @Test

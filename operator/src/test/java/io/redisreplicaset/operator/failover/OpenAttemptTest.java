@@ -309,7 +309,8 @@ final class OpenAttemptTest {
     @Test
     void the_recorded_winner_is_promoted_with_the_recorded_voters() {
         assertThat(StepUnderTest.of(promoting()).effects())
-                .containsExactly(new Action.Promote("cache-1", EPOCH, 2, List.of("disk-0", "disk-1", "disk-2"), false));
+                .containsExactly(
+                        new Action.Promote("cache-1", EPOCH, 2, List.of("disk-0", "disk-1", "disk-2"), false, false));
     }
 
     @Test

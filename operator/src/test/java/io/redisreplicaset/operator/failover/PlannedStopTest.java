@@ -173,6 +173,16 @@ final class PlannedStopTest {
     }
 
     @Test
+    void a_corrected_spec_reaches_the_first_node_of_a_restore_that_lacks_the_memory_to_load() {
+        SetFixture set = SetFixture.newlyCreated(3).with(0, node -> node.silent().whySilent = BLOCKED);
+        set.isRestored = true;
+        assertThat(deleted(set)).isEmpty();
+
+        set.revision = "r2";
+        assertThat(deleted(set)).containsExactly("cache-0");
+    }
+
+    @Test
     void a_slow_load_is_given_up_after_five_minutes_and_only_with_a_volume() {
         assertThat(deleted(starting(SLOW, 299))).isEmpty();
         SetFixture set = starting(SLOW, 300);

@@ -134,14 +134,16 @@ final class SafetyRulesTest {
 
     @Test
     void rejects_a_promotion_that_differs_from_the_election_in_the_status() {
-        refuses("only the recorded target", new Action.Promote("cache-1", 2, 2, disks, false));
+        refuses("only the recorded target", new Action.Promote("cache-1", 2, 2, disks, false, false));
 
         promoting();
-        check(new Action.Promote("cache-1", 2, 2, disks, false));
-        refuses("only the recorded target", new Action.Promote("cache-2", 2, 2, disks, false));
-        refuses("only the recorded target", new Action.Promote("cache-1", 3, 2, disks, false));
-        refuses("only the recorded target", new Action.Promote("cache-1", 2, 1, disks, false));
-        refuses("only the recorded target", new Action.Promote("cache-1", 2, 2, List.of("disk-1", "disk-2"), false));
+        check(new Action.Promote("cache-1", 2, 2, disks, false, false));
+        refuses("only the recorded target", new Action.Promote("cache-2", 2, 2, disks, false, false));
+        refuses("only the recorded target", new Action.Promote("cache-1", 3, 2, disks, false, false));
+        refuses("only the recorded target", new Action.Promote("cache-1", 2, 1, disks, false, false));
+        refuses(
+                "only the recorded target",
+                new Action.Promote("cache-1", 2, 2, List.of("disk-1", "disk-2"), false, false));
     }
 
     @Test
@@ -150,8 +152,8 @@ final class SafetyRulesTest {
 
         refuses(
                 "at most one node",
-                new Action.Promote("cache-1", 2, 2, disks, false),
-                new Action.Promote("cache-1", 2, 2, disks, false));
+                new Action.Promote("cache-1", 2, 2, disks, false, false),
+                new Action.Promote("cache-1", 2, 2, disks, false, false));
     }
 
     @Test

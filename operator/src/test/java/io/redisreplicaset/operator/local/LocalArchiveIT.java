@@ -86,6 +86,7 @@ final class LocalArchiveIT {
             toMillis = archive.awaitNow();
         }
         assertThat(archive.report().windows()).as("%s", archive).hasSize(1);
+        assertThat(archive.report().losses()).as("%s", archive).isEmpty();
         set.nodePids().forEach(UnixSignal.STOP::to);
         archive.kill();
 

@@ -4,17 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redisreplicaset.operator.FreePorts;
+import io.redisreplicaset.operator.Pace;
 import io.redisreplicaset.operator.RealRedis;
 import io.redisreplicaset.operator.RealRedisCluster;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ final class LocalClusterImportIT {
     private static final List<String> KEYS = List.of("bar", "foo");
 
     private final RealRedisCluster source = new RealRedisCluster();
+    private final Pace pace = new Pace(Duration.ofMillis(1)).slowDown();
     private volatile boolean isOver;
 
     @AfterEach
@@ -54,6 +56,7 @@ final class LocalClusterImportIT {
             source.replica().ask("CLUSTER", "SETSLOT", "0", "MIGRATING", RealRedisCluster.id(source.second()));
             set.awaitPrinted("A slot is migrating");
             source.replica().ask("CLUSTER", "SETSLOT", "0", "STABLE");
+            pace.speedUp();
             ImportSteps.cutOver(set, spec("redisreplicaset.io/cutover: safe"), "all nodes of the source refuse writes");
 
             set.awaitPrinted("1 shard serves all slots");
@@ -79,7 +82,7 @@ final class LocalClusterImportIT {
                 String reply = last;
                 while (!reply.startsWith("-")) {
                     last = reply;
-                    LockSupport.parkNanos(1_000_000);
+                    pace.pause();
                     reply = TestNodeClient.ask(open, "INCR", key);
                 }
                 if (reply.startsWith("-NOREPLICAS")) {

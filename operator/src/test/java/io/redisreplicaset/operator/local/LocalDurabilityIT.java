@@ -49,6 +49,7 @@ final class LocalDurabilityIT {
             UnixSignal.KILL.to(set.pidOf(killed));
             set.awaitThat("another master", () -> !set.master().equals(killed));
             awaitWrites(writer);
+            writer.pace().slowDown();
             set.awaitHealthy(3);
         }
 
@@ -82,6 +83,7 @@ final class LocalDurabilityIT {
         RedisReplicaSetStatus then = set.status();
         Writer writer = new Writer(set.port(), "roll");
         awaitWrites(writer);
+        writer.pace().slowDown();
 
         set.save(RunningSet.spec(3, "durability: Quorum", "config: {tcp-backlog: \"600\"}"));
 
@@ -100,8 +102,9 @@ final class LocalDurabilityIT {
         assertThat(set.warnings()).isEmpty();
     }
 
-    /// Waits until more writes have been acknowledged.
+    /// Waits until more writes have been acknowledged, and leaves the writer at full speed.
     private static void awaitWrites(Writer writer) {
+        writer.pace().speedUp();
         int before = writer.accepted();
         set.awaitThat("writes that are accepted", () -> writer.accepted() > before + SOME_WRITES);
     }

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,7 +91,7 @@ final class LocalImportIT {
 
             // Leave the source as a master would that died after fencing it. The ACL also blocks this attempt's CONFIG
             // SET.
-            redis.ask("CONFIG", "SET", "min-replicas-to-write", "1000000");
+            redis.ask("CONFIG", "SET", "min-replicas-to-write", ownFence(set));
             redis.ask("ACL", "SETUSER", "default", "+psync", "-config|set");
             awaitStatusOfNode(set, "cutover fencing cutoverKind safe cutoverNote can't block writes on the source");
 
@@ -152,12 +153,25 @@ final class LocalImportIT {
         awaitReply(east, "(nil) 1", "MGET", "before", "between");
         east.awaitHealthy(2);
         moveWrites(west, east, spec(2, west.port(), "cutover: safe"));
+        assertThat(Objects.requireNonNull(east.status().origin()).from()).isEqualTo("127.0.0.1:" + west.port());
+
+        east.save(spec(2, FreePorts.findConsecutive(1)));
+        awaitState(east, SourceState.HOLDS_DATA);
+        assertThat(Objects.requireNonNull(east.status().origin()).from()).isEqualTo("127.0.0.1:" + west.port());
     }
 
     private RunningSet start(String name, String spec) throws IOException {
         RunningSet set = RunningSet.start(Files.createDirectories(directory.resolve(name)), spec);
         sets.add(set);
         return set;
+    }
+
+    private static String ownFence(RunningSet set) throws IOException {
+        try (NodeConnection open = NodeConnection.open(
+                "127.0.0.1", set.nodePort("cache-0"), List.of(set.password()), RunningSet.TIMEOUT)) {
+            String status = TestNodeClient.ask(open, "REPLICASET", "STATUS");
+            return status.replaceFirst("(?s).*sourceFence (\\d+).*", "$1");
+        }
     }
 
     private static void awaitStatusOfNode(RunningSet set, String words) {

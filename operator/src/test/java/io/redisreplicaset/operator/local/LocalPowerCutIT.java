@@ -42,6 +42,7 @@ final class LocalPowerCutIT {
             set.awaitHealthy(3);
             writers.add(new Writer(set.port(), "first"));
             awaitWrites(set, writers);
+            writers.getFirst().pace().slowDown();
             set.save(spec("QuorumFsync"));
             set.awaitPrinted("RollingUpdateCompleted");
             set.awaitHealthy(3);
@@ -129,6 +130,7 @@ final class LocalPowerCutIT {
     }
 
     private static void awaitWrites(RunningSet set, List<Writer> writers) {
+        writers.forEach(writer -> writer.pace().speedUp());
         int before = accepted(writers);
         set.awaitThat("writes that are accepted", () -> accepted(writers) > before + SOME_WRITES);
     }

@@ -46,6 +46,7 @@ final class LocalResyncIT {
     private static void restartUnderWrites(RunningSet set) throws IOException, InterruptedException {
         List<Long> pids = set.nodePids();
         Writer writer = new Writer(set.port(), "key");
+        writer.pace().slowDown();
         try {
             set.save(RunningSet.spec(NODES, List.of("redisreplicaset.io/restart: once"), CHAIN));
             set.awaitPrinted("RollingUpdateCompleted");

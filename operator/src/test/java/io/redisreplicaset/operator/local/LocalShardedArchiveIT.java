@@ -3,12 +3,14 @@ package io.redisreplicaset.operator.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.FreePorts;
+import io.redisreplicaset.operator.Pace;
 import io.redisreplicaset.operator.UnixSignal;
 import io.redisreplicaset.operator.archive.ArchiveReport;
 import io.redisreplicaset.operator.archiver.TestArchive;
 import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,6 +36,7 @@ final class LocalShardedArchiveIT {
     @TempDir
     private Path directory;
 
+    private final Pace pace = new Pace(Duration.ZERO).slowDown();
     private RunningSet set;
     private TestArchive archive;
     private volatile boolean isOver;
@@ -57,17 +60,18 @@ final class LocalShardedArchiveIT {
         set.awaitPrinted("1 shard serves all slots");
         Thread writer = Thread.ofPlatform().daemon().start(this::count);
         startArchiver(1);
-        List<Long> times = new ArrayList<>(List.of(archive.awaitNow()));
+        List<Long> times = new ArrayList<>(List.of(archiveAtFullSpeed()));
 
+        pace.slowDown();
         set.save(spec(2));
         set.awaitPrinted("Creating node cache-s1-1");
         archive.stop();
         startArchiver(2);
         set.awaitPrinted("2 shards serve all slots");
-        times.add(archive.awaitNow());
+        times.add(archiveAtFullSpeed());
         UnixSignal.KILL.to(TestNodeClient.pid(port(1)));
         set.awaitPrinted("FailoverCompleted");
-        times.add(archive.awaitNow());
+        times.add(archiveAtFullSpeed());
         isOver = true;
         writer.join();
 
@@ -91,6 +95,13 @@ final class LocalShardedArchiveIT {
         List<ArchiveReport.Entry> flushes = archive.report().flushes();
         assertThat(restore("--before-flush=" + flushes.getFirst().id())).isEqualTo(last);
         assertThat(archive.refusal()).endsWith("Restore it into a RedisShardedSet");
+    }
+
+    /// Returns a time at which the writes followed each other so closely that a cut would show any skew of the shards.
+    private long archiveAtFullSpeed() throws IOException {
+        pace.speedUp();
+        archive.awaitNow();
+        return archive.awaitNow();
     }
 
     /// Returns the two counters, each of which must be on exactly one shard.
@@ -118,6 +129,7 @@ final class LocalShardedArchiveIT {
                 try {
                     client.set(KEYS.get((int) (step % 2)), Long.toString(step / 2));
                     step++;
+                    pace.pause();
                 } catch (JedisException unknownOutcome) {
                     LockSupport.parkNanos(10_000_000);
                 }

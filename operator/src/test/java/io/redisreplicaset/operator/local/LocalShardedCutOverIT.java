@@ -4,17 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redisreplicaset.operator.FreePorts;
+import io.redisreplicaset.operator.Pace;
 import io.redisreplicaset.operator.UnixSignal;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -29,6 +30,8 @@ final class LocalShardedCutOverIT {
 
     private static final String CUT_OVER = "all nodes of the source refuse writes";
     private static final Pattern FORCE = Pattern.compile("expected (force:\\w+)");
+
+    private final Pace pace = new Pace(Duration.ofMillis(1)).slowDown();
 
     @TempDir
     private Path directory;
@@ -54,6 +57,7 @@ final class LocalShardedCutOverIT {
         RunningSet west = start("west", spec(1, "", source));
         west.awaitPrinted("The shards follow all masters");
 
+        pace.speedUp();
         ImportSteps.cutOver(west, spec(1, "redisreplicaset.io/cutover: safe", source), CUT_OVER);
         west.awaitPrinted("2 shards serve all slots");
 
@@ -79,13 +83,13 @@ final class LocalShardedCutOverIT {
     }
 
     /// Returns the last acknowledged value.
-    private static String countUntilRefused(int port, String key) throws IOException {
+    private String countUntilRefused(int port, String key) throws IOException {
         try (NodeConnection open = TestNodeClient.open(port)) {
             String last = "none";
             String reply = TestNodeClient.ask(open, "INCR", key);
             for (; !reply.startsWith("-"); reply = TestNodeClient.ask(open, "INCR", key)) {
                 last = reply;
-                LockSupport.parkNanos(1_000_000);
+                pace.pause();
             }
             assertThat(reply).startsWith("-READONLY");
             return last;

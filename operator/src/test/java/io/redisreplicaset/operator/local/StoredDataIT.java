@@ -16,9 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The current programs open the directories that each release wrote. The README beside the fixtures describes them.
@@ -74,20 +74,29 @@ final class StoredDataIT {
         }
     }
 
-    @Test
-    void a_set_that_yielded_in_format_4_follows_its_successor_without_an_approval() throws Exception {
-        copy(FIXTURES.resolveSibling("format-4/failback"));
-        RunningSet west =
-                RunningSet.startOn(directory.resolve("west"), FreePorts.findConsecutive(LocalOptions.SHARD_OFFSET));
-        RunningSet east = RunningSet.start(
-                directory.resolve("east"),
-                Files.readString(directory.resolve("east/cache.yaml")) + "  source: {host: 127.0.0.1, port: "
-                        + west.port() + "}");
+    /// Format 4 does not record the successor. `east` starts first, because following `west` ends its yield.
+    @ParameterizedTest
+    @CsvSource({"format-4, ''", "format-5, west"})
+    void a_set_that_yielded_names_its_successor_and_follows_it_without_an_approval(String format, String successor)
+            throws Exception {
+        copy(FIXTURES.resolveSibling(format).resolve("failback"));
+        int westPort = FreePorts.findConsecutive(2 * LocalOptions.SHARD_OFFSET);
+        Path manifest = directory.resolve("east/cache.yaml");
+        Files.writeString(manifest, Files.readString(manifest) + "  source: {host: 127.0.0.1, port: " + westPort + "}");
+        RunningSet east = RunningSet.startOn(directory.resolve("east"), westPort + LocalOptions.SHARD_OFFSET);
         try {
-            awaitRecordedDigest(east, "west");
+            ImportSteps.awaitReply(east, "PONG", "PING");
+            assertThat(TestNodeClient.status(east.nodePort("cache-0"), east.password())
+                            .text("successorName", ""))
+                    .isEqualTo(successor);
+            RunningSet west = RunningSet.startOn(directory.resolve("west"), westPort);
+            try {
+                awaitRecordedDigest(east, "west");
+            } finally {
+                west.stop();
+            }
         } finally {
             east.stop();
-            west.stop();
         }
     }
 

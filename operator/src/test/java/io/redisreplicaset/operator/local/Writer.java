@@ -1,8 +1,10 @@
 package io.redisreplicaset.operator.local;
 
+import io.redisreplicaset.operator.Pace;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +18,7 @@ final class Writer {
     private final int port;
     private final String prefix;
     private final List<String> accepted = Collections.synchronizedList(new ArrayList<>());
+    private final Pace pace = new Pace(Duration.ZERO);
     private final Thread thread;
     private volatile boolean ends;
 
@@ -36,11 +39,16 @@ final class Writer {
                         throw new IOException(reply);
                     }
                     accepted.add(key);
+                    pace.pause();
                 }
             } catch (IOException unknown) {
                 LockSupport.parkNanos(BETWEEN_TRIES_NANOS);
             }
         }
+    }
+
+    Pace pace() {
+        return pace;
     }
 
     int accepted() {

@@ -43,6 +43,19 @@ final class HealthReportTest {
     }
 
     @Test
+    void the_advice_for_a_refused_archiver_names_its_own_resources() {
+        List<String> refusals = List.of(
+                "exceeded quota: team",
+                "maximum cpu usage per Container is 500m, but limit is 1",
+                "spec.containers[0].resources.requests: Invalid value: must be less than or equal to cpu limit of 1");
+
+        assertThat(refusals)
+                .map(refusal -> Obstacle.of(refusal).messageForPod("change spec.backup.resources"))
+                .allMatch(advice -> advice.endsWith("spec.backup.resources") && !advice.contains("spec.resources"));
+        assertThat(WEBHOOK.messageForPod("change spec.backup.resources")).isEqualTo(WEBHOOK.message());
+    }
+
+    @Test
     void an_exceeded_quota_sets_the_stalled_condition_and_a_failing_webhook_does_not() {
         assertThat(summary(describe(running))).isEmpty();
         assertThat(summary(describe(running, WEBHOOK)))

@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.api.TopologyType;
 import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.StorageKind;
+import io.redisreplicaset.operator.topology.model.WriteFence;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +65,7 @@ final class IntentReaderTest {
                         false,
                         false,
                         false,
+                        WriteFence.NONE,
                         Optional.of("shop")));
     }
 

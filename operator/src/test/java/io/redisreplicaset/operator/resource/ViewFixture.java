@@ -15,6 +15,7 @@ import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.model.StorageKind;
 import io.redisreplicaset.operator.topology.model.UnreplicatedWrites;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
+import io.redisreplicaset.operator.topology.model.WriteFence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -71,6 +72,7 @@ public record ViewFixture(ClusterView view) {
                 false,
                 false,
                 false,
+                WriteFence.NONE,
                 Optional.empty());
     }
 

@@ -19,6 +19,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -119,7 +121,7 @@ final class SourceSurveyorIT {
                 access(null, "secret"),
                 second,
                 survey -> survey.nodes().size() == 2);
-        assertThat(SourceSurveyor.survey(Kind.READ, access("127.0.0.1", "secret"), List.of(second), List.of())
+        assertThat(SourceSurveyor.survey(Kind.READ, access("127.0.0.1", "secret"), List.of(second), List.of(), Set.of())
                         .nodes())
                 .isEmpty();
     }
@@ -147,7 +149,10 @@ final class SourceSurveyorIT {
     private static SourceSurvey awaitSurvey(
             Kind kind, SourceAccess.Known access, Master master, Predicate<SourceSurvey> isExpected) {
         return await().atMost(Duration.ofMinutes(1))
-                .until(() -> SourceSurveyor.survey(kind, access, List.of(master), List.of()), isExpected);
+                .until(
+                        () -> SourceSurveyor.survey(
+                                kind, access, List.of(master), List.of(), ConcurrentHashMap.newKeySet()),
+                        isExpected);
     }
 
     private void assertFences(String value) throws IOException {

@@ -103,6 +103,7 @@ final class IntentChange {
                 intent.isRestored(),
                 false,
                 intent.followsSource(),
+                intent.writeFence(),
                 intent.namespace());
     }
 }

@@ -12,6 +12,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A connected, intact majority takes writes while a [LastingFault] lasts. `-Dsim.first` and `-Dsim.seeds` select other
 /// seeds.
@@ -26,6 +27,10 @@ final class LastingFaultSimTest {
     private static final int PERIODS = 3;
     private static final int MAX_PROMOTIONS = 4;
     private static final int NO_ELECTION = 0;
+
+    /// The operator reaches neither the master nor the target of its switchover.
+    private static final LastingFault TWO_HIDDEN = new LastingFault(
+            SimSettings.of(5, Durability.ASYNC), true, List.of(), List.of(0, 1), List.of(), List.of(), List.of());
 
     @Test
     void a_connected_intact_majority_takes_writes_under_every_seed() {
@@ -84,6 +89,47 @@ final class LastingFaultSimTest {
     @CsvSource({"its voters are fenced, 1170", "only it is fenced, 910264", "it has restarted, 910283"})
     void a_hidden_master_that_only_answers_heartbeats_is_replaced(String name, long seed) {
         assertThat(failureOfSeed(seed)).as(name).isEmpty();
+    }
+
+    @Test
+    void an_async_election_does_not_await_a_hidden_master_until_the_voters_supersede_it() {
+        assertThat(failure(TWO_HIDDEN, 1, new SplittableRandom(1))).isEmpty();
+    }
+
+    @Test
+    void a_hidden_master_that_the_voters_elected_again_is_not_deposed() {
+        Schedule at = new Schedule(TWO_HIDDEN.settings(), Mutation.NONE).started();
+        Sim sim = at.sim();
+        sim.changeIntent(intent -> IntentChange.selfElection(intent, true));
+        new MasterProbe(sim).begin();
+        at.advance(6_000);
+        int before = sim.rules().promotions();
+
+        duringSwitchover(at, 2, () -> TWO_HIDDEN.inject(sim, new SplittableRandom(1)));
+        requireProgress(at);
+
+        assertThat(sim.rules().promotions()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void a_voter_that_is_isolated_since_its_restart_does_not_count_as_a_follower() {
+        assertThat(failureOfSeed(961126)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {4122722, 4129469})
+    void two_voters_that_stand_together_do_not_split_the_votes_for_ever(long seed) {
+        assertThat(failureOfSeed(seed)).isEmpty();
+    }
+
+    @Test
+    void a_master_that_has_just_restarted_is_not_elected_again_and_again_until_its_peers_reconnect() {
+        assertThat(failureOfSeed(4124153)).isEmpty();
+    }
+
+    @Test
+    void a_stalled_master_is_not_kept_by_a_voter_at_the_end_of_a_chain_that_lags_for_a_moment() {
+        assertThat(failureOfSeed(4400565)).isEmpty();
     }
 
     private static List<String> words(String text) {

@@ -133,6 +133,14 @@ final class LossReportSimTest {
     }
 
     @Test
+    void the_writes_of_an_async_first_master_that_was_never_recorded_are_reported_after_a_change_to_quorum() {
+        SimRun run = UnreplicatedFaults.run(4_300_147, Mutation.NONE);
+
+        assertThat(run.brokenRule()).isEmpty();
+        assertThat(run.sim().events()).containsKey(Reason.DATA_LOST);
+    }
+
+    @Test
     void no_seed_loses_a_write_without_a_report() {
         LongStream.range(FIRST, FIRST + SEEDS)
                 .parallel()

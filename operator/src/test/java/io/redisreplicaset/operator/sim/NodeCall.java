@@ -80,7 +80,7 @@ final class NodeCall {
     }
 
     private void refuse() {
-        sim.network().datagram(host, caller.name(), () -> end(() -> unknown("refused the connection")));
+        sim.network().datagram(host, caller.name(), () -> end(() -> unknown("Connection refused")));
     }
 
     private void end(Runnable learning) {

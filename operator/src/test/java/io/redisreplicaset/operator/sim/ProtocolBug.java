@@ -86,8 +86,16 @@ enum ProtocolBug implements Mutation {
     WRITE_QUORUM_OFF_BY_ONE {
         @Override
         public Action done(Action action, SetIntent intent) {
-            return action instanceof Action.Promote(String node, long epoch, int quorum, List<String> voters, boolean _)
-                    ? new Action.Promote(node, epoch, Math.max(1, quorum - 1), voters, false)
+            return action
+                            instanceof
+                            Action.Promote(
+                                    String node,
+                                    long epoch,
+                                    int quorum,
+                                    List<String> voters,
+                                    boolean _,
+                                    boolean _)
+                    ? new Action.Promote(node, epoch, Math.max(1, quorum - 1), voters, false, false)
                     : action;
         }
 
@@ -126,8 +134,8 @@ enum ProtocolBug implements Mutation {
         @Override
         public Action done(Action action, SetIntent intent) {
             return switch (action) {
-                case Action.Promote(String node, long epoch, int _, List<String> voters, boolean _) ->
-                    new Action.Promote(node, epoch, intent.writeQuorumOf(voters.size()), voters, false);
+                case Action.Promote(String node, long epoch, int _, List<String> voters, boolean _, boolean _) ->
+                    new Action.Promote(node, epoch, intent.writeQuorumOf(voters.size()), voters, false, false);
                 case Action.SaveRecord(String version, SetRecord record, var events) ->
                     new Action.SaveRecord(
                             version,

@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.api.TopologyType;
 import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.StorageKind;
+import io.redisreplicaset.operator.topology.model.WriteFence;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -90,6 +91,10 @@ record SimSettings(
 
     SimSettings with(Persistence newMemory) {
         return of(topology, writeQuorum, newMemory, coordinators, linkTimeoutMillis, backlogBytes, routesClients);
+    }
+
+    SimSettings withoutVolumes() {
+        return ofThreeOrMore(durability, false, memory);
     }
 
     SimSettings withWriteQuorum(int quorum) {
@@ -210,6 +215,7 @@ record SimSettings(
                 false,
                 false,
                 false,
+                WriteFence.NONE,
                 Optional.empty());
     }
 

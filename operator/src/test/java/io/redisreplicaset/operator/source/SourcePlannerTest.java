@@ -3,15 +3,18 @@ package io.redisreplicaset.operator.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.AuthSpec;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SourceSpec;
 import io.redisreplicaset.operator.api.SourceState;
-import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.source.SourcePlan.Order;
 import io.redisreplicaset.operator.source.SourcePlan.Withdraw;
+import io.redisreplicaset.operator.topology.model.SourceOutlook;
+import io.redisreplicaset.operator.topology.model.SourceRecord;
 import io.redisreplicaset.operator.topology.model.SourceReport;
 import io.redisreplicaset.operator.topology.model.SourceReport.Cutover;
 import io.redisreplicaset.operator.topology.model.SourceReport.Link;
 import io.redisreplicaset.operator.topology.model.SourceReport.Stage;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -39,15 +42,32 @@ final class SourcePlannerTest {
 
     private SourceReport report() {
         return new SourceReport(
-                stage, isSettled, token, Link.UP, "", 0, attempt, kind, "it is slow", "abc", mayFailBack);
+                stage,
+                isSettled,
+                token,
+                Link.UP,
+                "",
+                0,
+                attempt,
+                kind,
+                "it is slow",
+                "abc",
+                mayFailBack,
+                SourceRecord.NONE,
+                SourceOutlook.NONE);
+    }
+
+    private SourcePlanner planner() {
+        SourceMemory memory = SourceMemory.of(RedisReplicaSetStatus.empty()).after(desired(), report(), Instant.EPOCH);
+        return new SourcePlanner(desired(), report(), memory, !holdsData);
     }
 
     private SourcePlan plan() {
-        return new SourcePlanner(desired(), report(), holdsData).next();
+        return planner().next();
     }
 
     private SourceStatusReport statusReport() {
-        return SourceStatusReport.of(desired(), report(), holdsData, "").orElseThrow();
+        return SourceStatusReport.of(planner(), "").orElseThrow();
     }
 
     private String refusal() {
@@ -57,12 +77,10 @@ final class SourcePlannerTest {
     @Test
     void a_shard_leaves_starting_and_cancelling_a_cutover_to_its_sharded_set() {
         attempt = Cutover.FENCING;
-        assertThat(new SourcePlanner(desired(), report(), holdsData).nextForShard())
-                .isEqualTo(IDLE);
+        assertThat(planner().nextForShard()).isEqualTo(IDLE);
 
         cutover = Optional.of("force:abc");
-        assertThat(new SourcePlanner(desired(), report(), holdsData).nextForShard())
-                .isInstanceOf(Withdraw.class);
+        assertThat(planner().nextForShard()).isInstanceOf(Withdraw.class);
     }
 
     @Test
@@ -82,6 +100,16 @@ final class SourcePlannerTest {
         assertThat(refusal()).contains("expected abc", "got 'true'");
 
         replace = Optional.of("abc");
+        assertThat(plan()).isEqualTo(new Order(List.of("REPLACE", "abc"), Optional.of(DesiredSource.REPLACE_DATA)));
+    }
+
+    @Test
+    void an_approval_that_comes_with_another_source_is_not_used_on_the_previous_one() {
+        token = "previous";
+        replace = Optional.of("abc");
+        assertThat(plan()).isEqualTo(Order.of("UNLINK"));
+
+        token = "";
         assertThat(plan()).isEqualTo(new Order(List.of("REPLACE", "abc"), Optional.of(DesiredSource.REPLACE_DATA)));
     }
 
@@ -216,9 +244,10 @@ final class SourcePlannerTest {
 
     @Test
     void a_set_that_held_data_or_was_cut_over_counts_as_previously_used() {
-        assertThat(SourceStatusReport.wasInUse(null)).isFalse();
+        assertThat(SourceMemory.of(RedisReplicaSetStatus.empty()).wasInUse()).isFalse();
         assertThat(SourceState.values())
-                .filteredOn(state -> SourceStatusReport.wasInUse(new SourceStatus(state, null, null)))
+                .filteredOn(
+                        state -> new SourceMemory(Optional.of(state), Optional.empty(), Optional.empty()).wasInUse())
                 .containsExactlyInAnyOrder(SourceState.HOLDS_DATA, SourceState.CUT_OVER);
     }
 }

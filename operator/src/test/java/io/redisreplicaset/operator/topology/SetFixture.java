@@ -22,6 +22,7 @@ import io.redisreplicaset.operator.topology.model.StorageKind;
 import io.redisreplicaset.operator.topology.model.TrialSave;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
+import io.redisreplicaset.operator.topology.model.WriteFence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,6 +64,7 @@ public final class SetFixture {
     public boolean isRestored;
     public boolean isShard;
     public boolean followsSource;
+    public WriteFence writeFence = WriteFence.NONE;
     public int maxFanOut = 2;
     public RolloutGates rolloutGates = RolloutGates.DEFAULT;
     public Set<String> fenced = Set.of();
@@ -242,6 +244,7 @@ public final class SetFixture {
                 isRestored,
                 isShard,
                 followsSource,
+                writeFence,
                 Optional.of("shop"));
     }
 

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.operator.backup.RestoreRecord.Request;
 import io.redisreplicaset.operator.backup.TransferResult;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -32,7 +33,12 @@ final class BackupFilesTest {
     }
 
     private String seed() throws IOException {
-        return RestoreToDisk.seed(archive(), PATH, Optional.empty(), disk);
+        return RestoreToDisk.seed(archive(), PATH, Optional.empty(), Request.NONE, disk)
+                .text();
+    }
+
+    private boolean isDone() throws IOException {
+        return RestoreToDisk.kept(disk, Request.NONE).isPresent();
     }
 
     @Test
@@ -67,12 +73,12 @@ final class BackupFilesTest {
         save(PATH, 3);
         Files.writeString(disk.resolve("restore.partial"), "something longer");
         Files.writeString(disk.resolve(RestoreToDisk.MARKER_FILE), PATH);
-        assertThat(RestoreToDisk.isDone(disk)).isFalse();
+        assertThat(isDone()).isFalse();
 
         seed();
 
         assertThat(disk.resolve(RestoreToDisk.SNAPSHOT)).hasContent("abc");
-        assertThat(RestoreToDisk.isDone(disk)).isTrue();
+        assertThat(isDone()).isTrue();
     }
 
     @Test
@@ -102,7 +108,7 @@ final class BackupFilesTest {
 
         assertThatThrownBy(this::seed).hasMessageContaining("holds data");
 
-        assertThat(RestoreToDisk.isDone(disk)).isFalse();
+        assertThat(isDone()).isFalse();
         assertThat(disk.resolve(RestoreToDisk.SNAPSHOT)).hasContent("older");
     }
 }

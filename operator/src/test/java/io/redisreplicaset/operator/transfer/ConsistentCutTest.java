@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.operator.backup.RestoreRecord;
 import io.redisreplicaset.operator.backup.TransferResult;
 import io.redisreplicaset.operator.sharding.ShardRecord;
 import java.io.ByteArrayInputStream;
@@ -96,7 +97,8 @@ final class ConsistentCutTest {
     }
 
     private String restore(int shard) throws IOException {
-        return RestoreToDisk.seedShard(archive(), PATH, Optional.empty(), shard, disk);
+        return RestoreToDisk.seedShard(archive(), PATH, Optional.empty(), shard, RestoreRecord.Request.NONE, disk)
+                .text();
     }
 
     private void assertFailsWithoutFiles(String message) {

@@ -1,7 +1,12 @@
 package io.redisreplicaset.operator.reconcile.annotation;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.ShardSpec;
 import io.redisreplicaset.operator.api.SourceSpec;
 import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.api.SourceStatus;
@@ -71,18 +76,31 @@ public final class SourceReconciler {
             // meant for the new spec could be applied to the old one.
             return SourceSync.Result.NOTHING;
         }
-        SourceStatus before = stored.getStatus().source();
         Map<String, String> given = new HashMap<>(Annotations.of(stored));
         if (isRefused) {
             given.entrySet().retainAll(annotations.entrySet());
         }
         annotations = given;
-        DesiredSource desired =
-                DesiredSource.of(judged.getSpec().source(), annotations, source -> access(judged, source));
-        SourceSync.Result result = sourceSync.reconcile(view, desired, before, generation);
+        DesiredSource desired = DesiredSource.of(
+                judged.getSpec().source(), annotations, source -> named(judged, access(judged, source)));
+        SourceSync.Result result = sourceSync.reconcile(view, desired, stored.getStatus(), generation);
         SourceStatus after = result.describe().apply(stored.getStatus()).source();
         isFailing = after != null && after.state() == SourceState.FAILING;
         return result;
+    }
+
+    /// All shards close the source under the name and UID of their sharded set.
+    private static SourceAccess named(RedisReplicaSet set, SourceAccess access) {
+        ObjectMeta metadata = set.getMetadata();
+        ShardSpec shard = set.getSpec().shard();
+        if (shard == null) {
+            return access.onBehalfOf(metadata.getNamespace(), metadata.getName(), Optional.empty());
+        }
+        Optional<String> uid = metadata.getOwnerReferences().stream()
+                .filter(owner -> owner.getKind().equals(HasMetadata.getKind(RedisShardedSet.class)))
+                .map(OwnerReference::getUid)
+                .findFirst();
+        return access.onBehalfOf(metadata.getNamespace(), shard.of(), uid);
     }
 
     private SourceAccess access(RedisReplicaSet set, SourceSpec source) {

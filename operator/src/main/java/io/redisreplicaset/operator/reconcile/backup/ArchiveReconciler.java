@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
@@ -17,6 +18,7 @@ import io.redisreplicaset.operator.api.StatusBuilder;
 import io.redisreplicaset.operator.archive.ArchiveHealth;
 import io.redisreplicaset.operator.archive.ArchiveHealth.Poll;
 import io.redisreplicaset.operator.archive.ArchiveReport;
+import io.redisreplicaset.operator.archive.LossAdvice;
 import io.redisreplicaset.operator.desired.ArchiverPod;
 import io.redisreplicaset.operator.desired.BackupNames;
 import io.redisreplicaset.operator.failure.Obstacle;
@@ -71,9 +73,10 @@ public final class ArchiveReconciler<S extends HasMetadata & BackupSubject> {
         ArchiveStatus files = ArchiveStatus.at(policy.store(), BackupNames.archive(set.getMetadata(), policy.store()));
         apply(set, stored, archive, files);
         Optional<Instant> shownFrom = shownFrom(stored, files);
+        ArchiveParent parent = ArchiveParent.of(set, stored);
         poll(files, () -> {
             // The pod is created only once the status names the archive, which is how it is later found and removed.
-            if (sets.isEmpty() || stored.archive() == null) {
+            if (sets.isEmpty() || stored.archive() == null || parent.isPending()) {
                 return new Poll.Unavailable("the set or its archiver has not started", true);
             }
             if (sets.stream().allMatch(each -> each.getStatus().phase() == Phase.HIBERNATED)) {
@@ -81,7 +84,10 @@ public final class ArchiveReconciler<S extends HasMetadata & BackupSubject> {
                 return new Poll.Hibernated();
             }
             Pod desired = ArchiverPod.of(set, policy, archive, sets, image);
-            return pods.reconcile(desired, set.nodeSpec().networkPolicy().enabled(), shownFrom);
+            return pods.reconcile(
+                    ArchiverPod.restoredFrom(desired, parent.path()),
+                    set.nodeSpec().networkPolicy().enabled(),
+                    shownFrom);
         });
     }
 
@@ -119,8 +125,11 @@ public final class ArchiveReconciler<S extends HasMetadata & BackupSubject> {
         if (health.isEmpty()) {
             Poll poll = result.map(Result::poll).orElse(new Poll.Unavailable("the archiver is starting", true));
             Instant at = result.map(Result::at).orElseGet(env.wallClock()::instant);
-            health = Optional.of(ArchiveHealth.of(files, archive, stored.archive(), poll, at));
+            health = Optional.of(
+                    ArchiveHealth.of(files, archive, stored.archive(), poll, at).after(stored));
             health.get().events(stored).forEach((reason, message) -> env.emit(set, reason, message));
+            LossAdvice.newlyListed(stored.archive(), health.get().status())
+                    .ifPresent(message -> env.emit(set, Reason.LOSS_ARCHIVED, message));
         }
         SetReference reference = SetReference.of(set);
         health.filter(latest -> !latest.isHibernated())
@@ -136,7 +145,8 @@ public final class ArchiveReconciler<S extends HasMetadata & BackupSubject> {
     private static Optional<ArchiveHealth> asStored(SetStatus stored) {
         return Optional.ofNullable(stored.archive())
                 .flatMap(shown -> stored.condition(ConditionType.ARCHIVING)
-                        .map(condition -> new ArchiveHealth(shown, condition.reason(), condition.message(), "")));
+                        .map(condition ->
+                                new ArchiveHealth(shown, condition.reason(), condition.message(), Optional.empty())));
     }
 
     /// Keeps the status until the pod is gone, so that a new leader would still remove it. The files stay.
@@ -151,7 +161,8 @@ public final class ArchiveReconciler<S extends HasMetadata & BackupSubject> {
             health = Optional.empty();
             return;
         }
-        health = Optional.of(new ArchiveHealth(shown, "ArchiveStopping", "The archiver's pod is being deleted", ""));
+        health = Optional.of(
+                new ArchiveHealth(shown, "ArchiveStopping", "The archiver's pod is being deleted", Optional.empty()));
         // A poll that still runs may create the pod. Its end causes a reconcile.
         if (!polls.isRunning()) {
             removals.runIfDue(() -> tryToRemove(pods), _ -> QUICK_POLL);
@@ -176,7 +187,7 @@ public final class ArchiveReconciler<S extends HasMetadata & BackupSubject> {
         try {
             return work.get();
         } catch (KubernetesClientException refused) {
-            return new Poll.Unavailable(Obstacle.of(refused).message(), false);
+            return new Poll.Unavailable(Obstacle.of(refused).messageForPod("change spec.backup.resources"), false);
         }
     }
 

@@ -199,17 +199,22 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
                 .withName(name)
                 .get();
         List<Pod> pods = job == null ? List.of() : env.list(backup, Pod.class, Map.of(BackupJobs.JOB_LABEL, name));
-        Optional<String> refusal = job != null && pods.isEmpty() ? refusalOfPod(job) : Optional.empty();
+        Optional<String> refusal = job != null && pods.isEmpty() ? refusalOfPod(backup, job) : Optional.empty();
         return JobOutcome.of(job, pods, refusal);
     }
 
     /// Returns why the Job's pod could not be created. The Job controller reports this only in a `FailedCreate` Event.
-    private Optional<String> refusalOfPod(Job job) {
+    private Optional<String> refusalOfPod(RedisReplicaSetBackup backup, Job job) {
+        // Neither a backup's spec nor a Job's template can be changed. A deleted Job is created again.
+        String resize = backup.getSpec().resources() == null
+                ? "change spec.backup.resources of the set and delete the Job "
+                        + job.getMetadata().getName()
+                : "create another backup with other spec.resources";
         return Warnings.latest(Warnings.in(env.client(), job.getMetadata().getNamespace())
                         .about(job)
                         .filter(event -> "FailedCreate".equals(event.getReason())))
                 .map(Event::getMessage)
-                .map(message -> Obstacle.of(message).message());
+                .map(message -> Obstacle.of(message).messageForPod(resize));
     }
 
     private void create(Job job) {

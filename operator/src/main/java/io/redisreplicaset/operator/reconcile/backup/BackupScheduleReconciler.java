@@ -102,7 +102,7 @@ public final class BackupScheduleReconciler<S extends HasMetadata & BackupSubjec
         }
     }
 
-    /// Returns the status with the `BackedUp` condition, or without it if `spec.backup` is unset.
+    /// Returns the status with the `BackedUp` condition, or without it if there is nothing to report.
     public RedisReplicaSetStatus describe(S set, RedisReplicaSetStatus status) {
         return condition(set)
                 .map(status.toBuilder()::condition)
@@ -110,7 +110,7 @@ public final class BackupScheduleReconciler<S extends HasMetadata & BackupSubjec
                 .build();
     }
 
-    /// Updates the backup metrics, and returns the `BackedUp` condition unless `spec.backup` is unset.
+    /// Updates the backup metrics, and returns the `BackedUp` condition if there is one.
     public Optional<SetCondition> condition(S set) {
         BackupPolicy policy = set.backupPolicy();
         if (policy == null) {
@@ -120,7 +120,7 @@ public final class BackupScheduleReconciler<S extends HasMetadata & BackupSubjec
         BackupHealth health = BackupHealth.of(
                 set, policy, schedule(policy), backupsOf(set), env.wallClock().instant());
         env.metrics().updateBackups(SetReference.of(set), health.lastGood(), health.overdueAt());
-        return Optional.of(health.condition());
+        return health.condition();
     }
 
     private Optional<Schedule> schedule(BackupPolicy policy) {

@@ -1,25 +1,30 @@
 package io.redisreplicaset.operator.reconcile.backup;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.redisreplicaset.operator.api.BootstrapSpec;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
-import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.archive.ArchiveReport;
-import io.redisreplicaset.operator.archive.RestoredPoint;
 import io.redisreplicaset.operator.backup.RestorePlan;
+import io.redisreplicaset.operator.backup.RestoreReport;
+import io.redisreplicaset.operator.backup.SetRestore;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.RestoreContainer;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.pod.PodFailureReason;
 import io.redisreplicaset.operator.reconcile.pod.SetPods;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.NodeFailure;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.Observation;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// Bootstraps a new replica set from a backup, and reports the restore's progress.
 public final class RestoreReconciler {
@@ -33,8 +38,8 @@ public final class RestoreReconciler {
     private final Backups backupCache;
     private final BackgroundPoll<Integer> percent;
 
-    /// The message of the last Event. Confined to the reconcile thread.
-    private String lastMessage = "";
+    /// The Events of the last status, which is computed again if its write fails. Confined to the reconcile thread.
+    private List<Action.Emit> lastEvents = List.of();
 
     public RestoreReconciler(OperatorEnvironment env, SetPods setPods, Backups backupCache, Runnable wake) {
         this.env = env;
@@ -48,25 +53,21 @@ public final class RestoreReconciler {
                 set, status, name -> backupCache.named(set.getMetadata().getNamespace(), name));
     }
 
-    /// Returns why the backup to restore is not available yet, in which case no pod may be created. Also deletes
-    /// the first pod if it is restoring a backup that the spec no longer names.
+    /// Returns why the backup to restore is not available yet, in which case no pod may be created. Until the set has
+    /// started, also deletes the first pod if it restores what the spec no longer names.
     public Optional<String> obstacle(RedisReplicaSet set) {
         if (set.getStatus().rootEpoch() > 0) {
             return Optional.empty();
         }
-        return switch (plan(set, set.getStatus())) {
-            case RestorePlan.Waiting(String why) ->
-                Optional.of(why).filter(_ -> setPods.of(set).isEmpty());
-            case RestorePlan.From(RestoreContainer.Source source) -> replaceUnlessFrom(set, Optional.of(source));
-            case RestorePlan.Nothing() -> replaceUnlessFrom(set, Optional.empty());
-        };
+        RestorePlan plan = plan(set, set.getStatus());
+        firstPod(set)
+                .filter(pod -> !pod.isMarkedForDeletion() && plan.replaces(set, pod))
+                .ifPresent(setPods::delete);
+        return waiting(plan).filter(_ -> setPods.of(set).isEmpty());
     }
 
-    private Optional<String> replaceUnlessFrom(RedisReplicaSet set, Optional<RestoreContainer.Source> source) {
-        firstPod(set)
-                .filter(pod -> !pod.isMarkedForDeletion() && RestoreContainer.isOutdated(pod, source))
-                .ifPresent(setPods::delete);
-        return Optional.empty();
+    private static Optional<String> waiting(RestorePlan plan) {
+        return plan instanceof RestorePlan.Waiting(String why) ? Optional.of(why) : Optional.empty();
     }
 
     /// Adds the restore init container to the pod if it needs one. Thread-safe.
@@ -79,82 +80,56 @@ public final class RestoreReconciler {
         return switch (plan(set, status)) {
             case RestorePlan.Nothing() -> pod;
             case RestorePlan.From(RestoreContainer.Source source) ->
-                RestoreContainer.addTo(pod, source, backupCache.image());
+                RestoreContainer.addTo(pod, source, RestorePlan.request(set), backupCache.image());
             case RestorePlan.Waiting(String why) -> throw new IllegalStateException(why);
         };
     }
 
-    /// Returns the status with the `Restored` condition if `spec.bootstrap` is set. Once true, the condition never
-    /// changes.
+    /// Returns the status with the restore's progress or result, while the set has no data nodes to observe.
     public RedisReplicaSetStatus describe(RedisReplicaSet set, RedisReplicaSetStatus status) {
-        Optional<SetCondition> before = status.condition(ConditionType.RESTORED);
-        if (status.holds(ConditionType.RESTORED) || set.getSpec().bootstrap() == null) {
-            percent.reset();
-        }
-        if (status.holds(ConditionType.RESTORED)) {
+        return describe(set, status, Optional.empty(), Optional.empty());
+    }
+
+    /// Returns the status with the restore's progress or result.
+    public RedisReplicaSetStatus describe(RedisReplicaSet set, ClusterView view, RedisReplicaSetStatus status) {
+        return describe(
+                set, status, view.observed().node(firstName(set)).map(ObservedNode::status), view.servingMaster());
+    }
+
+    private RedisReplicaSetStatus describe(
+            RedisReplicaSet set,
+            RedisReplicaSetStatus status,
+            Optional<Observation<NodeStatus>> firstNode,
+            Optional<NodeStatus> master) {
+        if (set.getSpec().bootstrap() == null
+                && status.condition(ConditionType.RESTORED).isEmpty()) {
             return status;
         }
-        if (set.getSpec().bootstrap() == null) {
-            return status.toBuilder().withoutCondition(ConditionType.RESTORED).build();
+        Optional<Pod> pod = firstPod(set);
+        Optional<String> obstacle = waiting(plan(set, status))
+                .or(() -> pod.flatMap(PodFailureReason::of).map(NodeFailure::sentence));
+        SetRestore restore = new SetRestore(set, status, pod, obstacle, firstNode, master);
+        RedisReplicaSetStatus next =
+                restore.describe(percent(restore), env.wallClock().instant());
+        List<Action.Emit> events = restore.abandonedDownload()
+                .map(warning -> List.of(Action.emit(Reason.RESTORE_REFUSED, warning)))
+                .orElseGet(() -> RestoreReport.events(status, next));
+        if (!events.equals(lastEvents)) {
+            events.forEach(event -> env.emit(set, event.reason(), event.message()));
         }
-        Instant restoredTo = firstPod(set)
-                .flatMap(RestoreContainer::result)
-                .flatMap(RestoredPoint::parse)
-                .orElse(status.restoredTo());
-        Progress progress = progress(set, status, set.getSpec().bootstrap(), restoredTo);
-        if (progress.reason() != Reason.RESTORE_STARTED || restoredTo != null) {
+        lastEvents = events;
+        return next;
+    }
+
+    private int percent(SetRestore restore) {
+        if (!restore.hasPercent()) {
             percent.reset();
-        }
-        boolean isNew = !progress.words().equals(lastMessage)
-                && before.filter(old -> old.message().equals(progress.words())).isEmpty();
-        if (isNew) {
-            lastMessage = progress.words();
-            env.emit(set, progress.reason(), progress.words());
-        }
-        return status.toBuilder()
-                .restoredTo(restoredTo)
-                .condition(RestorePlan.condition(
-                        set,
-                        progress.reason(),
-                        progress.words(),
-                        env.wallClock().instant()))
-                .build();
-    }
-
-    private record Progress(Reason reason, String words) {}
-
-    private Progress progress(
-            RedisReplicaSet set, RedisReplicaSetStatus status, BootstrapSpec bootstrap, @Nullable Instant restoredTo) {
-        String backup = RestorePlan.origin(bootstrap, restoredTo);
-        if (!RestorePlan.isWanted(set)) {
-            return new Progress(
-                    Reason.RESTORE_SKIPPED,
-                    backup + " is not restored: the set uses the retained PVCs of an earlier set instead");
-        }
-        if (status.rootEpoch() > 0) {
-            return new Progress(Reason.RESTORE_COMPLETED, "The set was restored from " + backup);
-        }
-        if (plan(set, status) instanceof RestorePlan.Waiting(String why)) {
-            return new Progress(Reason.RESTORE_BLOCKED, why);
-        }
-        return firstPod(set)
-                .flatMap(PodFailureReason::of)
-                .map(failure -> new Progress(Reason.RESTORE_BLOCKED, failure.sentence()))
-                .orElseGet(() -> new Progress(
-                        Reason.RESTORE_STARTED, "The first node is " + activity(set, bootstrap, restoredTo, backup)));
-    }
-
-    private String activity(RedisReplicaSet set, BootstrapSpec bootstrap, @Nullable Instant restoredTo, String backup) {
-        if (bootstrap.fromArchive() == null) {
-            return "downloading and loading " + backup;
-        }
-        if (restoredTo != null) {
-            return "replaying " + backup;
+            return 0;
         }
         int known = percent.latest().orElse(0);
-        Optional<String> address = firstPod(set).flatMap(PodPolls::address);
+        Optional<String> address = restore.firstPod().flatMap(PodPolls::address);
         percent.runIfDue(() -> address.flatMap(RestoreReconciler::pollPercent).orElse(known), _ -> PROGRESS_POLL);
-        return "downloading " + backup + ": " + known / PERCENT_STEP * PERCENT_STEP + " %";
+        return known / PERCENT_STEP * PERCENT_STEP;
     }
 
     private static Optional<Integer> pollPercent(String address) {
@@ -173,6 +148,10 @@ public final class RestoreReconciler {
     }
 
     private Optional<Pod> firstPod(RedisReplicaSet set) {
-        return setPods.of(set, Names.node(set.getMetadata().getName(), RestoreContainer.ORDINAL));
+        return setPods.of(set, firstName(set));
+    }
+
+    private static String firstName(RedisReplicaSet set) {
+        return Names.node(set.getMetadata().getName(), RestoreContainer.ORDINAL);
     }
 }

@@ -5,8 +5,12 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.redisreplicaset.operator.api.ArchiveStatus;
 import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.archive.LossAdvice;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetEvents;
 import io.redisreplicaset.operator.telemetry.SetReference;
@@ -27,12 +31,21 @@ public record OperatorEnvironment(
         InstantSource steadyClock,
         InstantSource wallClock) {
     public void emit(BackupSubject set, Reason reason, String message) {
-        events.emit(SetReference.of(set), reason, message);
+        emit(set, reason, message, Optional.empty());
     }
 
     /// Emits an Event about one data node.
     public void emit(BackupSubject set, Reason reason, String message, String node) {
-        events.emit(SetReference.of(set), reason, message, Optional.of(node));
+        emit(set, reason, message, Optional.of(node));
+    }
+
+    /// Emits an Event. One that reports a loss also gets the time to restore from the set's archive.
+    public void emit(BackupSubject set, Reason reason, String message, Optional<String> node) {
+        ArchiveStatus archive = switch (set) {
+            case RedisReplicaSet single -> single.getStatus().archive();
+            case RedisShardedSet sharded -> sharded.getStatus().archive();
+        };
+        events.emit(SetReference.of(set), reason, LossAdvice.inEvent(reason, message, archive), node);
     }
 
     /// Lists objects in the set's namespace, bypassing the cache.

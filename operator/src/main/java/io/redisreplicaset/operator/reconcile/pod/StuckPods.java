@@ -94,7 +94,7 @@ public final class StuckPods {
                 ? NodeVolumes.mountedBy(pod).stream()
                         .flatMap(pvc -> warnings.about("PersistentVolumeClaim", pvc).stream())
                         .filter(event -> !Warnings.lastSeen(event).isBefore(created))
-                : warnings.about(pod).filter(event -> !"FailedScheduling".equals(event.getReason()));
+                : warnings.about(pod).filter(event -> !isNoObstacle(event));
         boolean isOverdue = !now.isBefore(created.plus(START_TIMEOUT))
                 && PodFailureReason.of(pod).isEmpty();
         return Warnings.latest(events)
@@ -102,5 +102,10 @@ public final class StuckPods {
                 .or(() -> Optional.of("no container has started after " + START_TIMEOUT.toMinutes() + " minutes")
                         .filter(_ -> isOverdue))
                 .map(why -> Obstacle.of("Pod " + name + " does not start: " + why, Obstacle.Cause.POD_STUCK));
+    }
+
+    /// A scheduled pod is past its scheduling. A probe shows that a container runs, which its status reports later.
+    private static boolean isNoObstacle(Event event) {
+        return "FailedScheduling".equals(event.getReason()) || "Unhealthy".equals(event.getReason());
     }
 }

@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetSpec;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.archive.LossAdvice;
 import io.redisreplicaset.operator.backup.ShardedBackups;
 import io.redisreplicaset.operator.desired.Annotations;
 import io.redisreplicaset.operator.failure.Obstacle;
@@ -162,7 +163,7 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
     public boolean saveStatus(RedisShardedSet read, RedisShardedSetStatus status) {
         Instant now = env.wallClock().instant();
         RedisShardedSetStatus next =
-                refusal.map(why -> why.describe(status, read, now)).orElse(status);
+                refusal.map(why -> why.describe(status, read, now)).orElseGet(() -> LossAdvice.inStatus(status));
         try {
             if (next.equals(read.getStatus()) || store.replace(read, next).isPresent()) {
                 return true;

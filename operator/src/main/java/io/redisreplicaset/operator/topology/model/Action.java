@@ -65,7 +65,8 @@ public sealed interface Action {
     /// If it does not reply, its status becomes unknown and it may have been promoted.
     ///
     /// @param isUnproven whether the node belongs to a shard and may lack a committed slot record
-    record Promote(String node, long epoch, int writeQuorum, List<String> voters, boolean isUnproven)
+    /// @param isClosed whether it must begin read-only: see [WriteFence]
+    record Promote(String node, long epoch, int writeQuorum, List<String> voters, boolean isUnproven, boolean isClosed)
             implements NodeRequest {
         public Promote {
             voters = List.copyOf(voters);

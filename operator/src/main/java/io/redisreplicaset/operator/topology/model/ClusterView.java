@@ -121,9 +121,17 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
         boolean hadUnknownMaster = record.hasUnknownPredecessor() || anyStatus(this::hasUnrecordedMarker);
         return !record.durability().orElse(intent.durability()).waitsForQuorum()
                 || record.unreplicated().mayBeAsync()
+                || hadAsyncFirstTarget()
                 || (hadUnknownMaster
                         && (!intent.durability().waitsForQuorum()
                                 || anyStatus(status -> status.durability().equals(Optional.of(Durability.ASYNC)))));
+    }
+
+    /// A record that had no mode yet gets that of its target, unless it is `Async`. The spec may have changed since.
+    private boolean hadAsyncFirstTarget() {
+        return record.targetedEpoch() > 0
+                && record.master().isEmpty()
+                && record.durability().isEmpty();
     }
 
     /// Whether the data node holds this set's data from a master for which the record has no target.

@@ -22,7 +22,8 @@ public record DataLoss(long epoch, String how, Instant at, long replicatedLossEp
                         lost,
                         Action.emit(
                                 Reason.REPLICATED_DATA_LOST,
-                                "The loss may include data that a majority had. Check the data, and refill it or restore a backup"))
+                                "The loss may include data that a majority had. Check the data first. To keep later writes, refill"
+                                        + " what is missing, for example from a backup restored into another set"))
                 : List.of(lost);
     }
 

@@ -12,6 +12,7 @@ public enum MasterFault {
     NO_MAJORITY("rejects writes until a majority of the voters answers"),
     TOO_FEW_REPLICAS("rejects writes, because fewer replicas keep up than min-replicas-to-write requires"),
     UNLINKED("is read-only and follows no source: see the condition SourceLinked"),
+    SOURCE_CLOSED("is read-only, and its source accepts no writes either: see the condition SourceLinked"),
     MEMORY_FULL("is full");
 
     private final String predicate;
@@ -35,7 +36,7 @@ public enum MasterFault {
     /// Whether the cause is the amount of data or the source, and not the data nodes. Such a fault holds up no update
     /// or scaling, which may be its fix.
     public boolean isExternal() {
-        return this == UNLINKED || this == MEMORY_FULL;
+        return this == UNLINKED || this == SOURCE_CLOSED || this == MEMORY_FULL;
     }
 
     private boolean applies(ClusterView view, NodeStatus master) {
@@ -47,6 +48,9 @@ public enum MasterFault {
             case NO_MAJORITY -> master.lacksMajority();
             case TOO_FEW_REPLICAS -> master.writes().lacksReplicas();
             case UNLINKED -> isReadOnly && !master.source().isFollowing();
+            // Only the sharded set knows whether its own cut-over has closed a shard's source.
+            case SOURCE_CLOSED ->
+                master.source().isSourceClosed() && master.shard().isEmpty();
             case MEMORY_FULL -> !isReadOnly && master.memory().isFull();
         };
     }

@@ -41,9 +41,15 @@ public record NodeStatus(
     /// `used_memory` and the `maxmemory` in force, in bytes. Used for reports only.
     ///
     /// @param budget empty for a release that does not report it
-    public record Memory(long usedBytes, long maxBytes, Optional<MemoryBudget> budget) {
+    /// @param restored present if this process started from a restore
+    public record Memory(
+            long usedBytes, long maxBytes, Optional<MemoryBudget> budget, Optional<RestoredKeys> restored) {
         /// For older releases, which do not report memory usage.
         public static final Memory UNKNOWN = new Memory(0, 0, Optional.empty());
+
+        public Memory(long usedBytes, long maxBytes, Optional<MemoryBudget> budget) {
+            this(usedBytes, maxBytes, budget, Optional.empty());
+        }
 
         public boolean isFull() {
             return budget.filter(MemoryBudget::isFull).isPresent();
@@ -58,7 +64,8 @@ public record NodeStatus(
                     usedBytes,
                     maxBytes,
                     budget.map(known ->
-                            new MemoryBudget(known.configuredBytes(), known.limitBytes(), known.policy(), true)));
+                            new MemoryBudget(known.configuredBytes(), known.limitBytes(), known.policy(), true)),
+                    restored);
         }
     }
 

@@ -19,9 +19,17 @@ public sealed interface Observation<T> {
     ///
     /// @param at the time of the last attempt
     record Unknown<T>(String why, Instant at) implements Observation<T> {
+        /// Occurs in the error of a data node that lacks the memory to load its data.
+        public static final String LACKS_MEMORY = "the data needs ";
+
         private static final String LOADING = "LOADING ";
-        private static final String LACKS_MEMORY = "the data needs ";
         private static final Pattern TIMEOUT = Pattern.compile("no .+ within \\d+ ms");
+        private static final Pattern REFUSED = Pattern.compile("Connection (refused|closed|reset)");
+
+        /// Whether the pod's machine answered, but refused or closed the connection.
+        public boolean isRefused() {
+            return REFUSED.matcher(why).lookingAt();
+        }
 
         /// Whether a step of the request timed out. `why` then names the step and its timeout.
         public boolean isTimeout() {

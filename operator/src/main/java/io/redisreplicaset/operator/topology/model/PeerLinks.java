@@ -63,9 +63,17 @@ public record PeerLinks(ClusterView view) {
                 .filter(status -> status.timing().heardMasterEpoch() == 0 && !status.isUnbrokenMasterOf(status.epoch()))
                 .isPresent();
         return !hasJustStarted
-                && (view.fresh(follower).isPresent()
-                        ? misses(follower, master, millis)
-                        : misses(master, follower, millis));
+                && (canJudge(follower, master) ? misses(follower, master, millis) : misses(master, follower, millis));
+    }
+
+    /// Whether the status of `witness` says anything about its link to `peer`. That of a data node that is isolated
+    /// since its start does not, because it looks the same before its first heartbeat.
+    private boolean canJudge(String witness, String peer) {
+        return view.fresh(witness)
+                .filter(status -> status.peers().stream()
+                        .anyMatch(report ->
+                                report.connected() || (report.name().equals(peer) && report.heardMillis() >= 0)))
+                .isPresent();
     }
 
     /// Whether `witness` has had no reply from `peer` for that long. A peer that has never replied is missed once

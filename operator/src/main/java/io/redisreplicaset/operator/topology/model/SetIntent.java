@@ -45,6 +45,7 @@ public record SetIntent(
         boolean isRestored,
         boolean isShard,
         boolean followsSource,
+        WriteFence writeFence,
         Optional<String> namespace) {
     public SetIntent {
         if (replicas < 1) {
@@ -62,11 +63,15 @@ public record SetIntent(
     }
 
     public SetIntent with(MaintenanceIntent other) {
-        return with(disks, other, isRestored, namespace);
+        return with(disks, other, isRestored, writeFence, namespace);
+    }
+
+    public SetIntent with(WriteFence other) {
+        return with(disks, maintenance, isRestored, other, namespace);
     }
 
     public SetIntent restored(boolean fromBackup) {
-        return with(disks, maintenance, fromBackup, namespace);
+        return with(disks, maintenance, fromBackup, writeFence, namespace);
     }
 
     /// Returns the intent for local processes, whose data directories survive restarts regardless of the spec.
@@ -75,11 +80,16 @@ public record SetIntent(
                 isCache() ? StorageKind.LOCAL_DIRECTORIES : StorageKind.VOLUMES,
                 maintenance,
                 isRestored,
+                writeFence,
                 Optional.empty());
     }
 
     private SetIntent with(
-            StorageKind disks, MaintenanceIntent maintenance, boolean isRestored, Optional<String> namespace) {
+            StorageKind disks,
+            MaintenanceIntent maintenance,
+            boolean isRestored,
+            WriteFence writeFence,
+            Optional<String> namespace) {
         return new SetIntent(
                 setName,
                 replicas,
@@ -100,6 +110,7 @@ public record SetIntent(
                 isRestored,
                 isShard,
                 followsSource,
+                writeFence,
                 namespace);
     }
 

@@ -22,14 +22,39 @@ public record SourceReport(
         String cutoverKind,
         String note,
         String dataName,
-        boolean mayFailBack) {
-    /// The report of a data node that is not a master.
-    public static final SourceReport NONE =
-            new SourceReport(Stage.NONE, false, "", Link.NONE, "", 0, Cutover.NONE, "", "", "", false);
+        boolean mayFailBack,
+        SourceRecord record,
+        SourceOutlook outlook) {
+    /// The report of a data node that takes part in no import.
+    public static final SourceReport NONE = withoutStage(SourceRecord.NONE);
+
+    public static SourceReport withoutStage(SourceRecord record) {
+        return new SourceReport(
+                Stage.NONE, false, "", Link.NONE, "", 0, Cutover.NONE, "", "", "", false, record, SourceOutlook.NONE);
+    }
 
     public SourceReport withSettled(boolean settled) {
         return new SourceReport(
-                stage, settled, token, link, error, lagSeconds, cutover, cutoverKind, note, dataName, mayFailBack);
+                stage,
+                settled,
+                token,
+                link,
+                error,
+                lagSeconds,
+                cutover,
+                cutoverKind,
+                note,
+                dataName,
+                mayFailBack,
+                record,
+                outlook);
+    }
+
+    /// Whether the source accepts no more writes, and this set is not about to take them over.
+    public boolean isSourceClosed() {
+        return stage.hasCopy()
+                && outlook.closure() != SourceOutlook.Closure.NONE
+                && (cutover == Cutover.NONE || cutover == Cutover.FAILED);
     }
 
     /// Whether the master replicates from its source, or is connecting and has not failed yet.
@@ -49,6 +74,11 @@ public record SourceReport(
 
         public boolean isReadOnly() {
             return this != NONE && this != CUT_OVER;
+        }
+
+        /// Whether the set's data is a copy of the source's.
+        public boolean hasCopy() {
+            return this == FOLLOWING || this == TORN;
         }
     }
 

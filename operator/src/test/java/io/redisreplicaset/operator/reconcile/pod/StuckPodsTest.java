@@ -42,6 +42,13 @@ final class StuckPodsTest {
     }
 
     @Test
+    void a_failed_probe_of_a_pod_whose_status_is_still_pending_is_no_obstacle() {
+        warnings.put("Pod/cache-1", List.of(warning("uid-cache-1", "Unhealthy", 1)));
+
+        assertThat(stuck.find(List.of(pending("worker")))).isEmpty();
+    }
+
+    @Test
     void a_volume_that_is_not_provisioned_is_reported_with_the_warning_of_the_pvc() {
         warnings.put("PersistentVolumeClaim/data-cache-1", List.of(warning("pvc", "ProvisioningFailed", 1)));
 

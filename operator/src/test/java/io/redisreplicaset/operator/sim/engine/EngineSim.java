@@ -4,7 +4,6 @@ import static io.redisreplicaset.operator.sim.engine.Timeline.MS;
 import static io.redisreplicaset.operator.sim.engine.Timeline.SECOND;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,27 +17,16 @@ final class EngineSim {
 
     private EngineSim(World world) {
         this.world = world;
-        this.cluster = new SimCluster(world);
+        this.cluster = new SimCluster(world, 0);
     }
 
     /// Runs a seed, and throws an error with the end of its trace if a check fails.
     ///
     /// @param directory receives the volumes, which are emptied at the end
     static Trace run(long seed, Path directory) throws IOException {
-        World world = World.of(seed, directory);
-        EngineSim sim = new EngineSim(world);
-        Files.writeString(world.passwordFile(), Scenario.PASSWORD);
-        try {
-            sim.run();
-            return world.trace();
-        } catch (AssertionError | RuntimeException failure) {
-            throw new AssertionError(
-                    "seed " + seed + ": " + failure.getMessage() + "\n" + world.scenario() + "\n"
-                            + world.trace().tail() + "\nAgain: -Dsim.first=" + seed + " -Dsim.seeds=1",
-                    failure);
-        } finally {
-            sim.cluster.pods().forEach(Pod::destroy);
-        }
+        Timeline time = new Timeline(seed);
+        EngineSim sim = new EngineSim(World.of(time, Scenario.of(seed, time), directory));
+        return sim.world.run(seed, List.of(sim.cluster), sim::run);
     }
 
     private void run() {

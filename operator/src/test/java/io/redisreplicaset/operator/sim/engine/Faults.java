@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.sim.engine;
 
 import static io.redisreplicaset.operator.sim.engine.Timeline.MS;
+import static io.redisreplicaset.operator.sim.engine.Timeline.SECOND;
 
 import io.redisreplicaset.operator.api.Durability;
 import java.net.InetAddress;
@@ -34,6 +35,20 @@ final class Faults {
         return time.oneIn(3) ? cluster.master() : time.anyOf(cluster.pods());
     }
 
+    /// Injects a few overlapping faults, which a healthy set survives in a quorum mode without losing a write.
+    void overlap() {
+        Pod victim = anyPod();
+        for (long left = time.between(1, 4); left > 0; left--) {
+            if (time.oneIn(2)) {
+                crash(victim);
+            } else {
+                disturb(anyPod());
+            }
+            time.runFor(time.between(0, time.oneIn(2) ? 100 * MS : 3 * SECOND));
+        }
+        time.runFor(time.between(0, 3 * SECOND));
+    }
+
     /// @param victim the only member that may lose its volume in this round, or its memory in the modes without fsync.
     ///     Only the `Async` round that interrupts a full sync takes two volumes, and it uses [#loseVolume].
     void crash(Pod victim) {
@@ -43,7 +58,7 @@ final class Faults {
         switch (time.random().nextInt(isFsynced ? 8 : 6)) {
             case 0, 1 -> inject(how.name(), pod, () -> pod.crash(how));
             case 2, 3 -> inject(how + " at a disk call", pod, () -> pod.crashAtDiskCall(how, time.between(1, 12)));
-            case 4 -> inject("pod deletion", pod, pod::delete);
+            case 4 -> delete(pod);
             case 5 -> loseVolume(victim);
             default -> {
                 world.trace().add("faults", "power cut of all", "at their next disk calls");
@@ -54,6 +69,10 @@ final class Faults {
 
     void holdDown(Pod pod, Pod.Crash how) {
         inject(how + " without restart", pod, () -> pod.holdDown(how));
+    }
+
+    void delete(Pod pod) {
+        inject("pod deletion", pod, pod::delete);
     }
 
     void loseVolume(Pod pod) {

@@ -67,6 +67,16 @@ final class History {
     /// @param floor the result of [#floor] before the list was requested
     void verify(long floor, List<String> list) {
         read("the converged set", floor, list.size());
+        verifyPrefix(list);
+        if (!list.subList(0, Math.min(saved.size(), list.size())).equals(saved)) {
+            throw new AssertionError("the best copy was destroyed: expected " + saved + " at the start of " + list);
+        }
+        converged = list;
+        saved = List.of();
+    }
+
+    /// Checks a list that may lack the latest writes.
+    void verifyPrefix(List<String> list) {
         acknowledged.forEach((position, element) -> {
             // A position beyond the list was acknowledged after the list was read.
             String found = position <= list.size() ? list.get(Math.toIntExact(position - 1)) : element;
@@ -77,10 +87,5 @@ final class History {
         if (new HashSet<>(list).size() != list.size()) {
             throw new AssertionError("a write was executed twice: " + list);
         }
-        if (!list.subList(0, Math.min(saved.size(), list.size())).equals(saved)) {
-            throw new AssertionError("the best copy was destroyed: expected " + saved + " at the start of " + list);
-        }
-        converged = list;
-        saved = List.of();
     }
 }

@@ -34,9 +34,11 @@ final class Pod {
 
     private final World world;
     private final Timeline time;
+    private final String setId;
     private final String name;
     private final InetAddress host;
     private final SimVolume volume;
+    private final WallClock clock;
 
     /// The pod's `/dev/shm`, which survives only a kill.
     private final SimVolume scratch;
@@ -51,13 +53,19 @@ final class Pod {
     private boolean isDamaged;
     private boolean isHeldDown;
 
-    Pod(World world, String name, InetAddress host) {
+    Pod(World world, String setId, String name, InetAddress host) {
         this.world = world;
         this.time = world.time();
+        this.setId = setId;
         this.name = name;
         this.host = host;
+        this.clock = new WallClock(time);
         this.volume = new SimVolume(time, world.trace(), world.directory().resolve(name));
         this.scratch = new SimVolume(time, world.trace(), world.directory().resolve(name + "-shm"));
+    }
+
+    String setId() {
+        return setId;
     }
 
     String name() {
@@ -74,6 +82,10 @@ final class Pod {
 
     SimVolume volume() {
         return volume;
+    }
+
+    WallClock clock() {
+        return clock;
     }
 
     long diskLatency() {

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -44,12 +45,7 @@ final class RespConnection {
             Duration timeout,
             Consumer<List<RespValue>> onReplies,
             Consumer<String> onFailure) {
-        RespWriter request = new RespWriter(256);
-        for (List<String> command : commands) {
-            request.array(command.size());
-            command.forEach(word -> request.bulk(word.getBytes(StandardCharsets.UTF_8)));
-        }
-        unsent = ByteBuffer.wrap(request.buffer(), 0, request.length());
+        unsent = ByteBuffer.wrap(encode(commands));
         call = new Call(commands.size(), onReplies, onFailure);
         long number = ++calls;
         time.after(timeout.toNanos(), () -> {
@@ -58,6 +54,15 @@ final class RespConnection {
             }
         });
         write();
+    }
+
+    static byte[] encode(List<List<String>> commands) {
+        RespWriter request = new RespWriter(256);
+        for (List<String> command : commands) {
+            request.array(command.size());
+            command.forEach(word -> request.bulk(word.getBytes(StandardCharsets.UTF_8)));
+        }
+        return Arrays.copyOf(request.buffer(), request.length());
     }
 
     private void write() {

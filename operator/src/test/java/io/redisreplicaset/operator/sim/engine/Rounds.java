@@ -49,14 +49,14 @@ final class Rounds {
         } else if (time.oneIn(4)) {
             damageReplica();
         } else {
-            runAfterCopyingFiles(List.of(this::overlap, this::overlap, this::failOneMember));
+            runAfterCopyingFiles(List.of(faults::overlap, faults::overlap, this::failOneMember));
         }
         faults.heal();
     }
 
     private List<Runnable> aimedRounds() {
         return switch (world.scenario().limits()) {
-            case AMPLE -> List.of(this::overlap);
+            case AMPLE -> List.of(faults::overlap);
             case TIGHT_MEMORY -> List.of(this::interruptSync, this::interruptSync, this::squeeze);
             case SMALL_BUFFERS -> List.of(this::outrunReplica);
         };
@@ -70,19 +70,6 @@ final class Rounds {
 
     private Pod anyReplica() {
         return time.anyOf(cluster.others(cluster.master()));
-    }
-
-    private void overlap() {
-        Pod victim = faults.anyPod();
-        for (long left = time.between(1, 4); left > 0; left--) {
-            if (time.oneIn(2)) {
-                faults.crash(victim);
-            } else {
-                faults.disturb(faults.anyPod());
-            }
-            time.runFor(time.between(0, time.oneIn(2) ? 100 * MS : 3 * SECOND));
-        }
-        time.runFor(time.between(0, 3 * SECOND));
     }
 
     /// Damage to a file may be undetectable, so it hits a replica in a round of its own.

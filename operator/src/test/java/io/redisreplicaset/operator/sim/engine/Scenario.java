@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.api.TopologyType;
 import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.StorageKind;
+import io.redisreplicaset.operator.topology.model.WriteFence;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -16,8 +17,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/// The configuration of one run's set of three members.
+/// The configuration of one run's set, or of each of its sets.
 record Scenario(
+        int members,
         Durability durability,
         TopologyType topology,
         boolean selfElection,
@@ -35,7 +37,6 @@ record Scenario(
         SMALL_BUFFERS
     }
 
-    static final String SET_ID = "set-1";
     static final String PASSWORD = "between-nodes";
     static final String REVISION = "r1";
     static final int MEMBERS = 3;
@@ -55,6 +56,7 @@ record Scenario(
         Limits limits = LIMITS.get(Math.floorMod(seed, LIMITS.size()));
         boolean isTight = limits == Limits.TIGHT_MEMORY;
         return new Scenario(
+                MEMBERS,
                 durability,
                 time.oneIn(4) ? TopologyType.CHAIN : TopologyType.STAR,
                 durability.waitsForQuorum() && time.oneIn(3),
@@ -63,6 +65,35 @@ record Scenario(
                 isTight || time.oneIn(2) ? 16L * KIB : MIB,
                 limits == Limits.SMALL_BUFFERS && !time.oneIn(4) ? 4 * MIB : 0,
                 isTight ? 4 * KIB : 128 * KIB);
+    }
+
+    /// The configuration of sets that follow each other. An `Async` set is a pair, as in the guide.
+    static Scenario ofSeveralSets(long seed, Timeline time) {
+        List<Durability> modes = List.of(Durability.values());
+        Durability durability = modes.get(Math.floorMod(seed, modes.size()));
+        return new Scenario(
+                durability.waitsForQuorum() ? MEMBERS : 2,
+                durability,
+                TopologyType.STAR,
+                durability.waitsForQuorum() && time.oneIn(3),
+                durability == Durability.QUORUM_FSYNC || time.oneIn(3),
+                Limits.AMPLE,
+                time.oneIn(3) ? MIB : 16L * KIB,
+                0,
+                128 * KIB);
+    }
+
+    Scenario withOneMember() {
+        return new Scenario(
+                1,
+                Durability.ASYNC,
+                topology,
+                false,
+                appendOnly,
+                limits,
+                backlogBytes,
+                diskBacklogBytes,
+                tcpWindowBytes);
     }
 
     BufferLimits bufferLimits() {
@@ -79,7 +110,7 @@ record Scenario(
         settings.set(Directives.PROTECTED_MODE, false);
         settings.set(Directives.ENABLE_DEBUG_COMMAND, "yes");
         settings.set(Directives.DIR, pod.volume().root().toString());
-        settings.set(Directives.REPLICASET_ID, SET_ID);
+        settings.set(Directives.REPLICASET_ID, pod.setId());
         settings.set(Directives.REPLICASET_NAME, pod.name());
         settings.set(Directives.REPLICASET_PASSWORD_FILE, passwordFile.toString());
         settings.set(
@@ -100,10 +131,10 @@ record Scenario(
         return settings;
     }
 
-    SetIntent intent() {
+    SetIntent intent(String name) {
         return new SetIntent(
-                "n",
-                MEMBERS,
+                name,
+                members,
                 durability,
                 OptionalInt.empty(),
                 topology,
@@ -121,6 +152,7 @@ record Scenario(
                 false,
                 false,
                 false,
+                WriteFence.NONE,
                 Optional.empty());
     }
 }

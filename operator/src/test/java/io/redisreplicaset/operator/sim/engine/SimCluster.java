@@ -6,25 +6,64 @@ import io.redisreplicaset.operator.coordinator.RuntimeNode;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.SetRecord;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The Kubernetes side of a run: the pods, the operator, and the set's record in its status.
+/// The Kubernetes side of one set: the pods, the master's Service, the operator, and the set's resource.
 final class SimCluster {
+    private static final int HOSTS_PER_SET = 10;
+
     private final World world;
+    private final String name;
+    private final SetIntent intent;
     private final List<Pod> pods;
+    private final InetSocketAddress service;
+    private final SourceResource source;
     private SetRecord record = SetRecord.initial("0");
     private @Nullable SimCoordinator coordinator;
     private int coordinators;
     private int version;
     private boolean hasMemoryPressure;
 
-    SimCluster(World world) {
+    /// @param number counts the sets of a run from 0
+    SimCluster(World world, int number) {
         this.world = world;
-        this.pods = IntStream.range(0, Scenario.MEMBERS)
-                .mapToObj(i -> new Pod(world, world.scenario().intent().name(i), SimNetwork.host(i + 1)))
+        this.name = Character.toString('a' + number);
+        this.intent = world.scenario().intent(name);
+        int firstHost = number * HOSTS_PER_SET + 1;
+        this.pods = IntStream.range(0, world.scenario().members())
+                .mapToObj(i -> new Pod(world, setId(), intent.name(i), SimNetwork.host(firstHost + i)))
                 .toList();
+        this.service = new InetSocketAddress(SimNetwork.host(firstHost + pods.size()), Pod.PORT);
+        this.source = new SourceResource(world.trace(), name);
+        world.network().route(service, this::endpoint);
+    }
+
+    String name() {
+        return name;
+    }
+
+    String setId() {
+        return "set-" + name;
+    }
+
+    SetIntent intent() {
+        return intent.with(source.writeFence());
+    }
+
+    InetSocketAddress service() {
+        return service;
+    }
+
+    /// The master port of the recorded master, which forwards connections if that pod is no longer the master.
+    private InetSocketAddress endpoint() {
+        return (record.master().isPresent() ? master() : pods.getFirst()).address(Pod.MASTER_PORT);
+    }
+
+    SourceResource source() {
+        return source;
     }
 
     List<Pod> pods() {
@@ -35,8 +74,8 @@ final class SimCluster {
         return pods.stream().filter(other -> !other.equals(pod)).toList();
     }
 
-    private Pod pod(String name) {
-        return pods.get(SetIntent.ordinalOf(name));
+    private Pod pod(String node) {
+        return pods.get(SetIntent.ordinalOf(node));
     }
 
     /// The master according to the record. The set must have been bootstrapped.
@@ -80,8 +119,7 @@ final class SimCluster {
         if (record.version().equals(save.expectedVersion())) {
             record = save.record().withVersion(Integer.toString(++version));
             save.events()
-                    .forEach(event ->
-                            world.trace().add("operator", event.reason().name(), event.message()));
+                    .forEach(event -> world.trace().add(name, event.reason().name(), event.message()));
             checkNoLossIsReported(save);
         }
     }
@@ -100,7 +138,7 @@ final class SimCluster {
             case Action.CreateNode(String node, String _) -> pod(node).create();
             case Action.DeleteNode(String node, String _) -> pod(node).delete();
             case Action.Label(String node, NodeRole role) -> pod(node).label(role);
-            case Action.RouteClients _ -> throw new AssertionError("the simulated clients use no Service");
+            case Action.RouteClients _ -> throw new AssertionError("the simulated Service follows the record");
         }
     }
 

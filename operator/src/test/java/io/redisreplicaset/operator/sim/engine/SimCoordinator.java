@@ -31,6 +31,7 @@ final class SimCoordinator {
     private final Timeline time;
     private final SimCluster cluster;
     private final SocketlessLinks protocol;
+    private final SimSourceSync sourceSync;
     private final Map<String, SimLink> links = new TreeMap<>();
     private final Set<Action> inFlight = new HashSet<>();
     private CoordinatorState memory;
@@ -43,16 +44,19 @@ final class SimCoordinator {
         this.world = world;
         this.time = world.time();
         this.cluster = cluster;
-        this.protocol = new SocketlessLinks(Scenario.SET_ID, id);
+        this.protocol = new SocketlessLinks(cluster.setId(), id);
         this.memory = CoordinatorState.fresh(id, time.instant());
-        cluster.pods().forEach(pod -> links.put(pod.name(), new SimLink(world, pod, protocol)));
+        this.sourceSync = new SimSourceSync(world, cluster);
+        Duration timeout = cluster.intent().deadlines().command();
+        cluster.pods().forEach(pod -> links.put(pod.name(), new SimLink(world, pod, protocol, timeout)));
         links.keySet().forEach(node -> link(node).run(protocol.request(new Action.PollStatus(node)), () -> {}));
         // As in production, the first step waits for the first answers.
-        after(world.scenario().intent().deadlines().firstAnswers().toNanos(), this::poll);
+        after(cluster.intent().deadlines().firstAnswers().toNanos(), this::poll);
     }
 
     void crash() {
         hasCrashed = true;
+        sourceSync.close();
         links.values().forEach(SimLink::close);
     }
 
@@ -98,14 +102,15 @@ final class SimCoordinator {
         SetRecord record = cluster.record();
         Instant now = time.instant();
         ObservedSet observed = protocol.observe(cluster.observe(), record, now);
-        ClusterView view = new ClusterView(record, observed, world.scenario().intent(), now);
+        ClusterView view = new ClusterView(record, observed, cluster.intent(), now);
         FailoverStep step = FailoverMachine.step(view, memory.withMasterSign(protocol.masterSign()));
         memory = step.memory();
         if (!step.phaseReason().equals(phaseReason)) {
             phaseReason = step.phaseReason();
-            world.trace().add("operator", "phase " + step.phase().word(), phaseReason);
+            world.trace().add(cluster.name(), "phase " + step.phase().word(), phaseReason);
         }
         step.actions().forEach(this::execute);
+        sourceSync.reconcile(view);
     }
 
     private void execute(Action action) {
@@ -130,7 +135,7 @@ final class SimCoordinator {
         }
         SocketlessLinks.Request request = protocol.request(action);
         if (!request.isStatus()) {
-            world.trace().add("operator", "command", request.node() + " " + String.join(" ", request.words()));
+            world.trace().add(cluster.name(), "command", request.node() + " " + String.join(" ", request.words()));
         }
         boolean isUrgent = request.isStatus()
                 || action instanceof Action.Fence

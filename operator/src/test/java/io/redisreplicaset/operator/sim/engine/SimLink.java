@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A coordinator's connection to one data node. Commands are sent one at a time, each with a timeout.
 final class SimLink {
-    private static final List<String> LOGIN = List.of("AUTH", "replicaset", Scenario.PASSWORD);
+    static final List<String> LOGIN = List.of("AUTH", "replicaset", Scenario.PASSWORD);
 
     private record Queued(SocketlessLinks.Request request, Runnable onDone) {}
 
@@ -25,11 +25,11 @@ final class SimLink {
     private final Queue<Queued> queue = new ArrayDeque<>();
     private @Nullable RespConnection connection;
 
-    SimLink(World world, Pod pod, SocketlessLinks protocol) {
+    SimLink(World world, Pod pod, SocketlessLinks protocol, Duration timeout) {
         this.world = world;
         this.address = pod.address(Pod.PORT);
         this.protocol = protocol;
-        this.timeout = world.scenario().intent().deadlines().command();
+        this.timeout = timeout;
     }
 
     boolean isIdle() {

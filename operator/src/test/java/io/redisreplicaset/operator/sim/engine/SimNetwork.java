@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// The hosts' listening ports and the paths between them. No address here reaches a real socket.
 final class SimNetwork {
@@ -24,6 +25,7 @@ final class SimNetwork {
     private final Timeline time;
     private final int windowBytes;
     private final Map<InetSocketAddress, Consumer<SimSocket>> listeners = new HashMap<>();
+    private final Map<InetSocketAddress, Supplier<InetSocketAddress>> services = new HashMap<>();
     private final Set<Route> cuts = new HashSet<>();
     private final Set<InetAddress> poweredOff = new HashSet<>();
     private final Map<InetAddress, Long> maxDelays = new HashMap<>();
@@ -57,9 +59,15 @@ final class SimNetwork {
         return Optional.ofNullable(listeners.get(address));
     }
 
+    /// Sends each new connection to a Service's address to its endpoint of that moment.
+    void route(InetSocketAddress service, Supplier<InetSocketAddress> endpoint) {
+        services.put(service, endpoint);
+    }
+
     SimSocket connect(InetAddress from, InetSocketAddress to) {
         var local = new InetSocketAddress(from, FIRST_EPHEMERAL_PORT + (sockets++ % EPHEMERAL_PORTS));
-        return SimSocket.connect(this, local, to);
+        return SimSocket.connect(
+                this, local, services.getOrDefault(to, () -> to).get());
     }
 
     /// Runs `arrival` after a random latency. A packet that cannot pass is held until it can, as TCP retransmits it.

@@ -72,7 +72,7 @@ final class SimProcess implements ProcessExit {
         this.time = world.time();
         this.trace = world.trace();
         this.pod = pod;
-        Clock clock = new ProcessClock(time, time.now());
+        Clock clock = new ProcessClock(time, pod.clock(), time.now());
         NodeLog log = this::log;
         transport = new SimTransport(time, world.network(), pod.host(), () -> iterateIn(0));
         loop = new MainEventLoop(transport, clock, new TlsPolicy(settings, log));
@@ -81,7 +81,7 @@ final class SimProcess implements ProcessExit {
                 clock,
                 log,
                 time.random().split(),
-                Optional.of(PasswordFile.internalPassword(settings).hashSeed(Scenario.SET_ID)),
+                Optional.of(PasswordFile.internalPassword(settings).hashSeed(pod.setId())),
                 Memory.reserve(ADDRESS_SPACE_BYTES),
                 SimTransport.ALLOCATOR);
         memory = SimMemory.install(world, core);
@@ -93,10 +93,10 @@ final class SimProcess implements ProcessExit {
         iterateIn(0);
     }
 
-    private record ProcessClock(Timeline time, long startNanos) implements Clock {
+    private record ProcessClock(Timeline time, WallClock wall, long startNanos) implements Clock {
         @Override
         public long unixMillis() {
-            return time.instant().toEpochMilli();
+            return wall.millis();
         }
 
         @Override

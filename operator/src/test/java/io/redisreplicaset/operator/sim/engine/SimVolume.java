@@ -243,6 +243,19 @@ final class SimVolume implements Volume {
         journal.forEach(change -> change.isSynced = true);
     }
 
+    /// Makes the files of a real directory the whole content of the volume.
+    void copyFrom(Path directory) {
+        Map<Path, byte[]> files = new TreeMap<>();
+        try (Stream<Path> tree = Files.walk(directory)) {
+            for (Path path : tree.filter(Files::isRegularFile).toList()) {
+                files.put(root.resolve(directory.relativize(path)), Files.readAllBytes(path));
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        replaceFiles(files);
+    }
+
     private final class SimFile implements OpenFile {
         private final RandomAccessFile file;
         private final Inode inode;

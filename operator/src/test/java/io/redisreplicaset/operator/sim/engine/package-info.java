@@ -1,11 +1,15 @@
-/// A seeded simulation of three production data nodes and the production failover logic, in one thread. Only the
-/// clock, the sockets, the disk and Kubernetes are simulated.
+/// A seeded simulation of up to three sets of production data nodes and the production failover logic, in one thread.
+/// Only the clock, the sockets, the disk and Kubernetes are simulated.
 ///
 /// | class | duty |
 /// |---|---|
 /// | [EngineSimTest], [EngineSim] | run the seeds; one run |
 /// | [Scenario], [Checks] | the set's configuration; progress and convergence |
 /// | [Rounds], [Faults], [FileDamage] | random combinations of faults; single faults; damaged files |
+/// | [SetsSimTest], [SetsSim] | run the seeds of sets that follow each other; one such run and its user |
+/// | [SetsFaults], [SetsChecks], [SetWriter] | that run's faults; its checks; its load |
+/// | [SimSourceSync], [SourceResource] | the code around the `SourcePlanner`; a set's `spec.source` and its status |
+/// | [Probe] | the client of the checks |
 /// | [World], [Timeline], [Trace] | a run's shared state; virtual time and the random generator; the event log |
 /// | [SimCluster], [Pod], [SimProcess] | Kubernetes; a member; one run of its data node |
 /// | [SimCoordinator], [SimLink] | the code around the `FailoverMachine`; its connection to a data node |

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.SourceOutlook;
+import io.redisreplicaset.operator.topology.model.SourceRecord;
 import io.redisreplicaset.operator.topology.model.SourceReport;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
@@ -226,7 +228,9 @@ final class VoterPlanTest {
                 "",
                 "",
                 "",
-                false);
+                false,
+                SourceRecord.NONE,
+                SourceOutlook.NONE);
         assertThat(wantedVoters(set)).isEmpty();
 
         isReplaced(set, 1);

@@ -1,0 +1,103 @@
+package io.redisreplicaset.operator.archiver;
+
+import io.redisreplicaset.operator.archive.Lineage;
+import io.redisreplicaset.operator.archive.Window;
+import io.redisreplicaset.operator.archiver.RestoreTarget.Blocked;
+import io.redisreplicaset.operator.archiver.RestoreTarget.Point;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// The archive that a restore reads. Sets of the same name share a path, and only their [Lineage] orders their
+/// archives: the latest of them may be that of an unrelated, empty set.
+///
+/// @param warnings sentences about other archives that may have later data
+record ArchiveSelection(ArchiveContents archive, List<String> warnings) {
+    /// @param path that of a set, or of one archive
+    /// @param damaged the full paths of files to leave out
+    static ArchiveSelection of(ArchiveDirectory path, Point point, Set<String> damaged) throws IOException {
+        List<ArchiveContents> all = ArchiveContents.listAll(path, damaged);
+        if (all.isEmpty()) {
+            throw new Blocked("the store has no archive at " + path.path()
+                    + ". Its path is <prefix>/<namespace>/<set>, or status.archive.path of the set");
+        }
+        Lineage lineage = lineage(path, all);
+        List<ArchiveContents> matching = new ArrayList<>();
+        for (ArchiveContents archive : all) {
+            if (all.size() == 1 || has(archive, point, lineage)) {
+                matching.add(archive);
+            }
+        }
+        if (matching.size() != 1) {
+            throw new Blocked(path.path() + " has the archives of several sets, and "
+                    + (matching.isEmpty() ? "none" : "more than one") + " has the target. Name one as the path: "
+                    + (matching.isEmpty() ? all : matching)
+                            .stream().map(ArchiveSelection::summary).collect(Collectors.joining("; ")));
+        }
+        return new ArchiveSelection(matching.getFirst(), warnings(matching.getFirst(), point, lineage));
+    }
+
+    private static Lineage lineage(ArchiveDirectory path, List<ArchiveContents> all) throws IOException {
+        if (all.getFirst().directory().path().equals(path.path())) {
+            return lineageBeside(path);
+        }
+        List<Lineage.Member> members = new ArrayList<>();
+        for (ArchiveContents archive : all) {
+            members.add(archive.family().member(!archive.windows().list().isEmpty()));
+        }
+        return new Lineage(members);
+    }
+
+    /// The relatives of an archive that the user has named only give warnings, and the credentials may not reach them.
+    private static Lineage lineageBeside(ArchiveDirectory archive) {
+        try {
+            return new ArchiveFamily(archive).lineage();
+        } catch (IOException _) {
+            return new Lineage(List.of());
+        }
+    }
+
+    /// The later shards of a restore ask for the time of the cut that the first one chose. That time is the
+    /// archiver's, so it may lie just after the windows.
+    private static boolean has(ArchiveContents archive, Point point, Lineage lineage) throws IOException {
+        return switch (point) {
+            case Point.At(Instant time) ->
+                archive.windows().contains(time.toEpochMilli())
+                        || archive.latestCut()
+                                .filter(cut -> cut.millis() == time.toEpochMilli())
+                                .isPresent();
+            case Point.BeforeFlush(String id) -> archive.flushes().stream().anyMatch(flush -> flush.hasId(id));
+            case Point.Latest() -> lineage.heads().contains(archive.family().name());
+        };
+    }
+
+    private static List<String> warnings(ArchiveContents archive, Point point, Lineage lineage) {
+        ArchiveFamily family = archive.family();
+        List<String> warnings = new ArrayList<>();
+        for (String later : lineage.headsAfter(family.name())) {
+            warnings.add("A later set has continued this archive in "
+                    + family.sibling(later).path() + ". For its data, restore that path.");
+        }
+        if (point instanceof Point.Latest) {
+            for (String later : lineage.unrestorableAfter(family.name())) {
+                warnings.add("Any writes in " + family.sibling(later).path()
+                        + " are missing, because no time of that archive can be restored.");
+            }
+        }
+        return warnings;
+    }
+
+    private static String summary(ArchiveContents archive) {
+        List<Window> windows = archive.windows().list();
+        return archive.directory().path() + " ("
+                + (windows.isEmpty()
+                        ? "no window"
+                        : new Window(
+                                windows.getFirst().fromMillis(),
+                                windows.getLast().toMillis()))
+                + ")";
+    }
+}

@@ -1,0 +1,97 @@
+package io.redisreplicaset.operator.archiver;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.redisreplicaset.operator.archive.Replay;
+import io.redisreplicaset.operator.archive.Segment;
+import io.redisreplicaset.operator.archive.Timeline;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.zip.GZIPInputStream;
+
+/// Restores the data of a [SimulatedSet] from one listing, by the plans of the production [Timeline].
+final class SimulatedRestore {
+    private final StreamDirectory directory;
+    private final Timeline timeline;
+    private final List<Segment> segments = new ArrayList<>();
+
+    SimulatedRestore(StreamDirectory directory) throws IOException {
+        this.directory = directory;
+        this.timeline = directory.timeline(Set.of());
+        directory.forEachSegment(segments::add);
+    }
+
+    Timeline timeline() {
+        return timeline;
+    }
+
+    /// Empty if the restore is refused, or meets a damaged file.
+    Optional<Long> at(long millis) {
+        return timeline.at(millis).flatMap(replay -> {
+            try {
+                return Optional.of(run(replay, millis));
+            } catch (IOException _) {
+                return Optional.empty();
+            }
+        });
+    }
+
+    private long run(Replay replay, long untilMillis) throws IOException {
+        long data = base(replay);
+        long marked = data;
+        for (Replay.Part part : replay.parts()) {
+            boolean isLast = part.equals(replay.parts().getLast());
+            long reached = part.firstOffset() - 1;
+            for (Segment segment : segments) {
+                if (!part.overlaps(segment) || segment.lastOffset() <= reached) {
+                    continue;
+                }
+                if (!replay.before(segment).equals(replay)) {
+                    return marked;
+                }
+                CommandScanner scanner = scanner(segment);
+                long offset = segment.firstOffset() - 1;
+                for (var kind = scanner.next(); kind != CommandScanner.Kind.END; kind = scanner.next()) {
+                    ByteArrayOutputStream command = new ByteArrayOutputStream();
+                    long length = scanner.copyTo(command);
+                    boolean isMark = kind == CommandScanner.Kind.MARK;
+                    offset += isMark ? 0 : length;
+                    if (isMark && isLast && offset >= reached && offset <= part.lastOffset()) {
+                        if (Long.parseLong(scanner.value()) > untilMillis) {
+                            return marked;
+                        }
+                        marked = data;
+                    } else if (kind == CommandScanner.Kind.WRITE && offset > reached && offset <= part.lastOffset()) {
+                        String text = command.toString(US_ASCII).strip();
+                        data = SimulatedSet.apply(data, Long.parseLong(text.substring(text.lastIndexOf('w') + 1)));
+                    }
+                }
+                reached = segment.lastOffset();
+            }
+            marked = isLast ? marked : data;
+        }
+        return marked;
+    }
+
+    private long base(Replay replay) throws IOException {
+        try (InputStream in = directory.read(replay.base().path())) {
+            String text = new String(in.readAllBytes(), US_ASCII);
+            if (!text.endsWith("\n")) {
+                throw new IOException("the base is truncated");
+            }
+            return Long.parseLong(text.strip());
+        }
+    }
+
+    private CommandScanner scanner(Segment segment) throws IOException {
+        try (InputStream in = new GZIPInputStream(directory.read(segment.path()))) {
+            return new CommandScanner(new ByteArrayInputStream(in.readAllBytes()));
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package io.redisreplicaset.operator.shardcoordinator;
+
+import static io.redisreplicaset.operator.shardcoordinator.FakeSourceNode.MASTER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.clusterimport.SourceSurvey.Kind;
+import io.redisreplicaset.operator.source.SourceAccess;
+import io.redisreplicaset.operator.source.SourceSpecs;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Several sharded sets check and close the same node of a source.
+final class SourceFenceTest {
+    private static final String OPEN_SET = MASTER + "yield_obstacle:\r\n";
+    private static final String YIELDED_SET = OPEN_SET + "source_stage:yielded\r\n";
+
+    private final FakeSourceNode node;
+    private final Importer west = new Importer(Optional.of("west-uid"));
+    private final Importer north = new Importer(Optional.of("north-uid"));
+    private final Importer nameless = new Importer(Optional.empty());
+
+    private final class Importer {
+        private final Optional<String> id;
+        private final Set<String> closedIds = ConcurrentHashMap.newKeySet();
+
+        Importer(Optional<String> id) {
+            this.id = id;
+        }
+
+        /// Returns the survey's failures.
+        String survey(Kind kind) {
+            var access = (SourceAccess.Known)
+                    SourceAccess.of(SourceSpecs.plain(node.host(), node.port()), (_, _) -> Optional.empty())
+                            .onBehalfOf("shop", "orders", id);
+            return String.join(
+                    "; ",
+                    SourceSurveyor.survey(kind, access, List.of(), List.of(), closedIds)
+                            .failures());
+        }
+
+        void checkAndClose() {
+            assertThat(survey(Kind.CHECK)).isEmpty();
+            assertThat(survey(Kind.CLOSE)).isEmpty();
+        }
+    }
+
+    SourceFenceTest() throws IOException {
+        node = new FakeSourceNode();
+        node.start();
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        node.close();
+    }
+
+    @Test
+    void only_the_set_that_closed_a_redis_server_can_close_it_again_even_after_a_restart() {
+        west.checkAndClose();
+        String fence = Long.toString(1_000_001L + Math.floorMod("west-uid".hashCode(), 2_000_000_000));
+        assertThat(node.fence).isEqualTo(fence);
+
+        new Importer(Optional.of("west-uid")).checkAndClose();
+
+        for (Importer other : List.of(north, nameless)) {
+            assertThat(other.survey(Kind.CHECK)).contains("another cut-over has closed it");
+            assertThat(other.survey(Kind.CLOSE)).contains("another cut-over has closed it");
+        }
+        assertThat(node.fence).isEqualTo(fence);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", MASTER})
+    void a_nameless_closure_can_be_repeated_only_by_its_set_and_only_until_the_node_is_reopened(String open) {
+        node.setInfo = open;
+        nameless.checkAndClose();
+
+        nameless.checkAndClose();
+        assertThat(north.survey(Kind.CHECK)).containsPattern("has closed it|already yielded");
+
+        node.setInfo = open;
+        node.fence = "0";
+        assertThat(nameless.survey(Kind.READ)).isEmpty();
+        new Importer(Optional.empty()).checkAndClose();
+        assertThat(nameless.survey(Kind.CHECK)).containsPattern("has closed it|already yielded");
+    }
+
+    @Test
+    void a_set_gets_the_name_of_its_successor_only_if_it_can_accept_one() {
+        for (String info : List.of(OPEN_SET, MASTER, YIELDED_SET, "set_role:replica\r\n")) {
+            node.setInfo = info;
+            assertThat(west.survey(Kind.CLOSE)).isEmpty();
+        }
+
+        assertThat(node.yields)
+                .containsExactly("REPLICASET YIELD west-uid shop/orders", "REPLICASET YIELD", "REPLICASET YIELD");
+    }
+
+    @Test
+    void a_set_that_has_yielded_passes_the_check_of_its_successor_only() {
+        node.setInfo = YIELDED_SET + "successor_id:west-uid\r\nsuccessor_name:shop/west\r\n";
+
+        assertThat(west.survey(Kind.CHECK)).isEmpty();
+        assertThat(north.survey(Kind.CHECK)).contains("already yielded to shop/west");
+        assertThat(nameless.survey(Kind.CHECK)).contains("already yielded to shop/west");
+    }
+
+    @Test
+    void a_set_that_could_not_commit_a_yield_fails_the_check() {
+        node.setInfo = MASTER + "yield_obstacle:it needs 2 data nodes\r\n";
+
+        assertThat(west.survey(Kind.CHECK)).contains("could not commit a yield: it needs 2");
+        assertThat(node.yields).isEmpty();
+    }
+}
