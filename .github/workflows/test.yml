@@ -31,7 +31,7 @@ jobs:
             tiers: integration
             module: operator
           - name: suites
-            tiers: redis-suite fuzz sizes frameworks guest
+            tiers: redis-suite fuzz sizes frameworks guest model
           - name: cluster
             tiers: cluster
     uses: ./.github/workflows/tiers.yml

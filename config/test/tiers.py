@@ -19,7 +19,7 @@ PROJECT = Path(__file__).resolve().parents[2]
 RESULTS = PROJECT / "target/test-results"
 
 EVERYDAY = ("lint", "unit", "simulation", "smoke")
-REMAINING = ("integration", "redis-suite", "fuzz", "sizes", "frameworks", "guest", "cluster")
+REMAINING = ("integration", "redis-suite", "fuzz", "sizes", "frameworks", "guest", "model", "cluster")
 ALL = EVERYDAY + REMAINING
 # Each of these tiers is the make target of the same name.
 MAKE_TARGETS = (
@@ -53,7 +53,13 @@ CONCURRENT_CLASSES = {
     "junit.jupiter.execution.parallel.config.strategy": "fixed",
     "junit.jupiter.execution.parallel.config.fixed.parallelism": "2",
 }
-MISSING_TOOL = 3  # the exit code of config/test/tools and scripts, and of the frameworks, guest and sizes tests
+# C2 costs the unit tests more CPU time than it saves. The simulations need it, but run as fast with shallow inlining,
+# which saves a third of its time.
+JIT_OPTIONS = {
+    "unit": "-XX:TieredStopAtLevel=1",
+    "simulation": "-XX:MaxInlineLevel=5 -XX:InlineSmallCode=800 -XX:FreqInlineSize=100 -XX:LoopOptsCount=5",
+}
+MISSING_TOOL = 3  # the exit code of config/test/tools and scripts, and of the frameworks, guest, model and sizes tests
 COMPAT_MISSING_TOOL = 2
 FRAMEWORKS = "config/clients/frameworks"
 IN_PODS = ("config/sizes/in-pods", "512Mi")
@@ -183,8 +189,7 @@ def _maven_test(batch: Sequence[TestClass], forks: int, reports: Path) -> list[s
     patterns = ",".join(each.surefire_pattern for each in batch)
     if batch[0].tier in IN_PROCESS:
         goals = ["surefire:test", f"-Dtest={patterns}", "-Dsurefire.failIfNoSpecifiedTests=false"]
-        if batch[0].tier == "unit":  # C2 costs these short tests more CPU time than it saves
-            goals.append("-Dtest.jit.options=-XX:TieredStopAtLevel=1")
+        goals.append(f"-Dtest.jit.options={JIT_OPTIONS[batch[0].tier]}")
     else:
         goals = ["failsafe:integration-test", "failsafe:verify", f"-Dit.test={patterns}"]
         goals += ["-Dfailsafe.failIfNoSpecifiedTests=false"]
@@ -237,6 +242,11 @@ def guest(tier: str, seed: int) -> None:
     with reporting(tier) as directory:
         command = ["config/guest/run", "--seed", str(seed), "--reports", str(directory / "guest")]
         step(directory, "guest", [*command, "--short"] if tier == "guest" else command, MISSING_TOOL)
+
+
+def model() -> None:
+    with reporting("model") as directory:
+        step(directory, "model", ["config/model/run", "--reports", str(directory / "model")], MISSING_TOOL)
 
 
 def make_target(name: str) -> None:
