@@ -44,6 +44,7 @@ IN_PROCESS = ("unit", "simulation")
 COMPUTING_JOBS = 2
 WAITING_JOBS = 3
 MAX_FORKS = 4  # the tests divide their ports into this many ranges
+SUITE_PORT = 1_500  # Redis's suite takes 2,000 ports per job from here, below the ranges of the JUnit tests
 # Cluster tests share one cluster, and so one JVM. Two classes run at once, unless one of them is @Isolated.
 CONCURRENT_CLASSES = {
     "junit.jupiter.execution.parallel.enabled": "true",
@@ -205,9 +206,9 @@ def _maven_test(batch: Sequence[TestClass], forks: int, reports: Path) -> list[s
     ]
 
 
-def redis_suite() -> None:
+def redis_suite(jobs: int | None) -> None:
     with reporting("redis-suite") as directory:
-        command = ["env", f"JOBS={WAITING_JOBS}", f"REPORTS={directory / 'compat'}"]
+        command = ["env", f"JOBS={jobs or WAITING_JOBS}", f"FIRST_PORT={SUITE_PORT}", f"REPORTS={directory / 'compat'}"]
         command += [f"RRS_NODE_JAVA_OPTS={short_lived_options()}", "config/compat/run", "quick"]
         step(directory, "compat", [*IN_PODS, *command], COMPAT_MISSING_TOOL)
 
