@@ -175,7 +175,8 @@ final class SetTlsIT {
     void nodes_one_step_apart_in_a_tls_rollout_can_replicate_and_proxy_clients(String ofMaster, String ofReplica)
             throws IOException {
         Node master = start(ofMaster);
-        Node replica = start(ofReplica);
+        // The other handshakes can outlast the five seconds after which the replica would close a proxied connection.
+        Node replica = start(ofReplica, "--replicaset-proxy-persistent", "yes");
         join(master, replica);
 
         try (Wire client = connect(ofReplica, replica.masterPort);
