@@ -13,6 +13,8 @@ final class UnreplicatedFaults {
     /// Every run has faults for at least this long.
     private static final long FAULT_NANOS = 10 * VirtualTime.SECOND;
 
+    private static final long MAX_REPORT_NANOS = VirtualTime.SECOND / 5;
+
     private final Sim sim;
     private final SplittableRandom random;
 
@@ -25,6 +27,10 @@ final class UnreplicatedFaults {
         SimRun run = new SimRun(seed, mutation, SimSettings::inQuorumMode);
         UnreplicatedFaults faults = new UnreplicatedFaults(run.sim(), new SplittableRandom(~seed));
         faults.changeDurability();
+        // An operator may also choose its first target before it has written any report.
+        if (seed % 2 == 0) {
+            faults.reportSpecMode();
+        }
         if (!run.mix().isOnlyPlanned() && !run.mix().losesRecord()) {
             faults.isolateUnrecordedMaster();
             faults.destroyFirstSurvivor();
@@ -40,6 +46,31 @@ final class UnreplicatedFaults {
         }
         random.longs(random.nextInt(MAX_CHANGES + 1), 0, FAULT_NANOS)
                 .forEach(delay -> sim.time().after(delay, change));
+    }
+
+    /// Until a target is recorded, the operator's status report copies the spec's mode into the record.
+    private void reportSpecMode() {
+        sim.when(
+                this::isReportDue,
+                () -> sim.time().after(random.nextLong(MAX_REPORT_NANOS), () -> {
+                    if (isReportDue()) {
+                        SetRecord record = sim.store().record();
+                        sim.trace().add("-", "REPORTS", sim.intent().durability());
+                        sim.store()
+                                .save(
+                                        record.version(),
+                                        record.withDurability(
+                                                Optional.of(sim.intent().durability())));
+                    }
+                    reportSpecMode();
+                }));
+    }
+
+    private boolean isReportDue() {
+        SetRecord record = sim.store().record();
+        return record.targetedEpoch() == 0
+                && !record.durability().equals(Optional.of(sim.intent().durability()))
+                && sim.coordinators().stream().anyMatch(Coordinator::isAlive);
     }
 
     /// Isolates the first master that runs another mode than the recorded one. Only clients still reach it.
