@@ -57,8 +57,11 @@ final class RealSet {
 
     private RealNode startNode(int ordinal) throws IOException {
         Path disk = Files.createDirectories(directory.resolve("cache-" + ordinal));
-        String[] more = host.equals(LOOPBACK) ? new String[0] : new String[] {"--bind", LOOPBACK, host};
-        return RealNode.start(disk, firstPort + ordinal, ID, "cache-" + ordinal, more);
+        List<String> more = new ArrayList<>(List.of("--repl-diskless-sync-delay", "0"));
+        if (!host.equals(LOOPBACK)) {
+            more.addAll(List.of("--bind", LOOPBACK, host));
+        }
+        return RealNode.start(disk, firstPort + ordinal, ID, "cache-" + ordinal, more.toArray(String[]::new));
     }
 
     RealNode node(String name) {
