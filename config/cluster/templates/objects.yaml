@@ -19,3 +19,31 @@ metadata: {name: standard, annotations: {storageclass.kubernetes.io/is-default-c
 provisioner: redisreplicaset.io/folder
 volumeBindingMode: WaitForFirstConsumer
 reclaimPolicy: Delete
+---
+# Data nodes get the JVM options that their namespace names, so that a test can run a guide's manifests unchanged.
+apiVersion: admissionregistration.k8s.io/v1beta1
+kind: MutatingAdmissionPolicy
+metadata: {name: java-options}
+spec:
+  failurePolicy: Fail
+  reinvocationPolicy: Never
+  matchConstraints:
+    objectSelector: {matchExpressions: [{key: redisreplicaset.io/set, operator: Exists}]}
+    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
+  variables:
+    - name: options
+      expression: namespaceObject.metadata.?annotations[?'test.redisreplicaset.io/java-options'].orValue('')
+  mutations:
+    - patchType: JSONPatch
+      jsonPatch:
+        expression: >
+          variables.options == '' || object.spec.containers[0].name != 'node' ? [] : [JSONPatch{
+            op: 'add',
+            path: '/spec/containers/0/env/-',
+            value: {'name': 'JAVA_TOOL_OPTIONS', 'value': string(variables.options)}
+          }]
+---
+apiVersion: admissionregistration.k8s.io/v1beta1
+kind: MutatingAdmissionPolicyBinding
+metadata: {name: java-options}
+spec: {policyName: java-options}

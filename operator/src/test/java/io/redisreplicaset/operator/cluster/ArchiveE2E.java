@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Continuous archiving and point-in-time recovery under a real kubelet, with MinIO.
 final class ArchiveE2E {
     @RegisterExtension
-    static final KubernetesCluster CLUSTER = new KubernetesCluster();
+    static final KubernetesCluster CLUSTER = KubernetesCluster.withShortLivedNodes();
 
     private static Minio minio;
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// The samples of `config/samples/backup` under a real kubelet and Job controller, with TLS and passwords.
 final class BackupE2E {
     @RegisterExtension
-    static final KubernetesCluster CLUSTER = new KubernetesCluster();
+    static final KubernetesCluster CLUSTER = KubernetesCluster.withShortLivedNodes();
 
     private static void apply(String sample) throws IOException, InterruptedException {
         CLUSTER.kubectl("apply", "--filename", "config/samples/backup/" + sample + ".yaml");

@@ -15,14 +15,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// Changes a running set while a client writes to it, and checks that no acknowledged write is lost.
 final class ChangeE2E {
     @RegisterExtension
-    static final KubernetesCluster CLUSTER = new KubernetesCluster();
+    static final KubernetesCluster CLUSTER = KubernetesCluster.withShortLivedNodes();
 
     private final UserSet set = CLUSTER.set("ledger");
 
     @BeforeAll
     static void apply() throws IOException, InterruptedException {
-        String spec = "replicas: 3, durability: Quorum, terminationGracePeriodSeconds: 10, " + UserSet.SHORT_LIVED;
-        CLUSTER.set("ledger").apply("{" + spec + "}");
+        CLUSTER.set("ledger").apply("{replicas: 3, durability: Quorum, terminationGracePeriodSeconds: 10}");
     }
 
     @BeforeEach

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.redisreplicaset.operator.ShortLivedJvm;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -27,9 +29,27 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /// A JUnit extension that provides one cluster with the operator per test run, and one namespace per test class. The
 /// namespace is deleted after the class.
 public final class KubernetesCluster implements BeforeAllCallback, AfterAllCallback {
+    /// The development cluster's admission policy reads this annotation of a namespace.
+    private static final String JAVA_OPTIONS = "test.redisreplicaset.io/java-options";
+
+    private final Map<String, String> annotations;
     private @Nullable Running running;
     private @Nullable String namespace;
     private @Nullable Workers workers;
+
+    /// Data nodes run with the image's own JVM options.
+    public KubernetesCluster() {
+        this(Map.of());
+    }
+
+    private KubernetesCluster(Map<String, String> annotations) {
+        this.annotations = annotations;
+    }
+
+    /// For tests that start many pods, which would spend most of their lives on the JIT warm-up.
+    static KubernetesCluster withShortLivedNodes() {
+        return new KubernetesCluster(Map.of(JAVA_OPTIONS, ShortLivedJvm.OPTIONS));
+    }
 
     @Override
     public void beforeAll(ExtensionContext context) {
@@ -45,6 +65,7 @@ public final class KubernetesCluster implements BeforeAllCallback, AfterAllCallb
                         .withNewMetadata()
                         .withName(name)
                         .addToLabels("pod-security.kubernetes.io/enforce", "restricted")
+                        .withAnnotations(annotations)
                         .endMetadata()
                         .build())
                 .create();

@@ -28,10 +28,10 @@ final class NodeLossE2E {
     private static final Duration SHORT_GRACE = Duration.ofSeconds(12);
     private static final String TIMEOUT = "--timeout=" + UserSet.TIMEOUT.toSeconds() + "s";
     private static final String SPEC = "replicas: 3, durability: Quorum, terminationGracePeriodSeconds: 10,"
-            + " nodeFailure: {replacePodAfterSeconds: 10, replaceVolumeAfterSeconds: 10}, " + UserSet.SHORT_LIVED;
+            + " nodeFailure: {replacePodAfterSeconds: 10, replaceVolumeAfterSeconds: 10}";
 
     @RegisterExtension
-    static final KubernetesCluster CLUSTER = new KubernetesCluster();
+    static final KubernetesCluster CLUSTER = KubernetesCluster.withShortLivedNodes();
 
     private final UserSet cache = CLUSTER.set("cache");
     private final UserSet ledger = CLUSTER.set("ledger");

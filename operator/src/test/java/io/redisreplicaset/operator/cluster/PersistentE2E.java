@@ -18,9 +18,9 @@ import redis.clients.jedis.Jedis;
 /// Sets that keep their data on volumes.
 final class PersistentE2E {
     @RegisterExtension
-    static final KubernetesCluster CLUSTER = new KubernetesCluster();
+    static final KubernetesCluster CLUSTER = KubernetesCluster.withShortLivedNodes();
 
-    private static final String VOLUMES = "persistence: {enabled: true, size: 100Mi}, " + UserSet.SHORT_LIVED;
+    private static final String VOLUMES = "persistence: {enabled: true, size: 100Mi}";
 
     @AfterEach
     void deleteSets() throws IOException, InterruptedException {

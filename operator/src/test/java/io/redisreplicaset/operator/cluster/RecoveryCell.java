@@ -31,8 +31,7 @@ record RecoveryCell(Setup setup, Fault fault, Victims victims, List<RecoveryOutc
 
         String spec() {
             String persistence = hasVolumes ? ", persistence: {enabled: true, size: 100Mi}" : "";
-            return "{replicas: " + REPLICAS + ", durability: " + durability + persistence + ", " + UserSet.SHORT_LIVED
-                    + "}";
+            return "{replicas: " + REPLICAS + ", durability: " + durability + persistence + "}";
         }
     }
 

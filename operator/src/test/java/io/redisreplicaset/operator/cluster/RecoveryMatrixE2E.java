@@ -28,7 +28,7 @@ final class RecoveryMatrixE2E {
     private static final int CONCURRENT_SETS = Integer.getInteger("rrs.recovery.sets", 3);
 
     @RegisterExtension
-    static final KubernetesCluster CLUSTER = new KubernetesCluster();
+    static final KubernetesCluster CLUSTER = KubernetesCluster.withShortLivedNodes();
 
     private final ExecutorService executor = Executors.newFixedThreadPool(CONCURRENT_SETS);
 

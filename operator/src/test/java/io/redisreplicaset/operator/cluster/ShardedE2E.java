@@ -23,7 +23,7 @@ import redis.clients.jedis.exceptions.JedisException;
 /// A cluster client that knows only the entry Service follows a scale-out and a failover, and loses no write.
 final class ShardedE2E {
     @RegisterExtension
-    static final KubernetesCluster CLUSTER = new KubernetesCluster();
+    static final KubernetesCluster CLUSTER = KubernetesCluster.withShortLivedNodes();
 
     private static final int KEYS_PER_BATCH = 10;
 
@@ -35,17 +35,14 @@ final class ShardedE2E {
     @Test
     void a_cluster_client_follows_a_scale_out_and_a_killed_master() throws IOException, InterruptedException {
         assumeTrue(entry.servicesAreReachable(), "this machine is outside of the cluster's network");
-        CLUSTER.client()
-                .resource("""
+        CLUSTER.client().resource("""
                 apiVersion: redisreplicaset.io/v1alpha1
                 kind: RedisShardedSet
                 metadata: {name: orders}
                 spec:
                   shards: 1
-                  template: {replicas: 3, durability: Quorum, terminationGracePeriodSeconds: 3, %s}
-                """.formatted(UserSet.SHORT_LIVED))
-                .inNamespace(CLUSTER.namespace())
-                .create();
+                  template: {replicas: 3, durability: Quorum, terminationGracePeriodSeconds: 3}
+                """).inNamespace(CLUSTER.namespace()).create();
         retrying().untilAsserted(() -> assertRunning(1));
 
         try (RedisClusterClient client = retrying().until(this::connect, Objects::nonNull)) {

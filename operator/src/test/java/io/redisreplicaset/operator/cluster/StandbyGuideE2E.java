@@ -11,10 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs the commands of `docs/standby-cluster.md`, with two namespaces for the two clusters.
 final class StandbyGuideE2E {
     @RegisterExtension
-    static final KubernetesCluster EAST = new KubernetesCluster();
+    static final KubernetesCluster EAST = KubernetesCluster.withShortLivedNodes();
 
     @RegisterExtension
-    static final KubernetesCluster WEST = new KubernetesCluster();
+    static final KubernetesCluster WEST = KubernetesCluster.withShortLivedNodes();
 
     @Test
     void the_writes_move_west_and_back(@TempDir Path directory) throws IOException, InterruptedException {

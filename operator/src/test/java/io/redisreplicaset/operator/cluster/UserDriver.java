@@ -128,7 +128,6 @@ final class UserDriver {
                 "auth: {secretRef: {name: " + SHARED + "}}",
                 "persistence: " + (hasVolumes ? "{enabled: true, size: 1Gi}" : "{enabled: false}"),
                 "backup: {archive: {intervalSeconds: 1}, " + STORE + "}",
-                UserSet.SHORT_LIVED,
                 more));
     }
 

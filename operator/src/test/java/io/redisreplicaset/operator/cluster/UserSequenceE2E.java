@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// must have the keys and the role that the manual promises, and its status must say where they came from.
 final class UserSequenceE2E {
     @RegisterExtension
-    static final KubernetesCluster CLUSTER = new KubernetesCluster();
+    static final KubernetesCluster CLUSTER = KubernetesCluster.withShortLivedNodes();
 
     private static final int LONG_SEEDS = 50;
 

@@ -15,7 +15,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.LocalPortForward;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.readiness.Readiness;
-import io.redisreplicaset.operator.ShortLivedJvm;
 import io.redisreplicaset.operator.api.DataNodeStatus;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
@@ -49,10 +48,6 @@ public final class UserSet {
 
     /// For waits while pods start: faster polling would take their CPU time.
     static final Duration SLOW_POLL = Duration.ofMillis(500);
-
-    /// A spec field for tests that start many pods. The other tests cover the image's own JVM options.
-    static final String SHORT_LIVED =
-            "podTemplate: {env: [{name: JAVA_TOOL_OPTIONS, value: '" + ShortLivedJvm.OPTIONS + "'}]}";
 
     private static final int MAX_SWITCHOVER_TRIES = 3;
     private static final String SWITCHOVER = "redisreplicaset.io/switchover-to";
