@@ -8,7 +8,7 @@ import java.util.Set;
 ///
 /// @param floorMillis the earliest time that must stay restorable
 /// @param needed the bases from which the times since then are restored
-/// @param firstNumber the segments before this one are older than the floor, whatever their labels say
+/// @param firstNumber segments with a lower number have expired, regardless of their labels
 /// @param outlived the bases in those segments
 public record Expiry(long floorMillis, Set<Base> needed, long firstNumber, Set<Base> outlived) {
     /// Files outlast the window that showed them by this long, so that a running restore can finish. It also covers

@@ -31,6 +31,11 @@ public final class RestoreReport {
         return Optional.ofNullable(status.origin()).filter(OriginStatus::isRestore);
     }
 
+    /// Whether a `Restored` condition shows a restore that is neither completed nor skipped.
+    public static boolean isUnderWay(SetCondition restored) {
+        return !restored.holds() && !restored.reason().equals(Reason.RESTORE_SKIPPED.word());
+    }
+
     static SetCondition condition(HasMetadata set, Reason reason, String message, Instant now) {
         return SetCondition.of(
                 ConditionType.RESTORED,

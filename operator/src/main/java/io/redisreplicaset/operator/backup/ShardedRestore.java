@@ -141,7 +141,7 @@ public record ShardedRestore(RedisShardedSet set, List<RedisReplicaSet> shards, 
         return choice().isPresent()
                 || set.getStatus()
                         .condition(ConditionType.RESTORED)
-                        .filter(ShardedRestore::isUnderWay)
+                        .filter(RestoreReport::isUnderWay)
                         .isPresent();
     }
 
@@ -149,11 +149,7 @@ public record ShardedRestore(RedisShardedSet set, List<RedisReplicaSet> shards, 
     private boolean isChecking() {
         return shards.stream()
                 .flatMap(shard -> shard.getStatus().condition(ConditionType.RESTORED).stream())
-                .anyMatch(ShardedRestore::isUnderWay);
-    }
-
-    private static boolean isUnderWay(SetCondition restored) {
-        return !restored.holds() && !restored.reason().equals(Reason.RESTORE_SKIPPED.word());
+                .anyMatch(RestoreReport::isUnderWay);
     }
 
     /// Returns the `Restored` condition, or empty if the stored one, or its absence, stays.

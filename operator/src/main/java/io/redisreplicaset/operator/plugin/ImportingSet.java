@@ -28,7 +28,6 @@ record ImportingSet(
         @Nullable Phase phase,
         @Nullable String phaseReason,
         @Nullable SourceStatus source,
-        Optional<OriginStatus> origin,
         Optional<String> wantedSource,
         SetStatus status) {
 
@@ -46,7 +45,6 @@ record ImportingSet(
                 status.phase(),
                 status.phaseReason(),
                 status.source(),
-                Optional.ofNullable(status.origin()),
                 address(set.getSpec().source()),
                 status);
     }
@@ -60,13 +58,16 @@ record ImportingSet(
                 status.phase(),
                 status.phaseReason(),
                 source,
-                Optional.ofNullable(status.origin()),
                 address(set.getSpec().source()),
                 status);
     }
 
     private static Optional<String> address(@Nullable SourceSpec source) {
         return Optional.ofNullable(source).map(SourceSpec::address);
+    }
+
+    Optional<OriginStatus> origin() {
+        return Optional.ofNullable(status.origin());
     }
 
     boolean isIn(SourceState... anyOf) {

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 
-/// What a replica set's status remembers of its imports and cut-overs. The data nodes' record takes precedence, but it
+/// The imports and cut-overs that a replica set's status records. The data nodes' record takes precedence, but it
 /// is lost with the data, and older releases keep none.
 ///
 /// @param state the last reported state; empty if the set takes part in no import

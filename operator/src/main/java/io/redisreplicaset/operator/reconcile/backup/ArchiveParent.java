@@ -5,14 +5,11 @@ import io.redisreplicaset.operator.api.BootstrapSpec;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.OriginKind;
 import io.redisreplicaset.operator.api.OriginStatus;
-import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
-import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.RedisShardedSet;
-import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.api.SetStatus;
+import io.redisreplicaset.operator.backup.RestoreReport;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// The archive that a set was restored from, which its own archive records when it begins.
 ///
@@ -23,21 +20,14 @@ record ArchiveParent(Optional<String> path, boolean isPending) {
             case RedisReplicaSet single -> single.getSpec().bootstrap();
             case RedisShardedSet sharded -> sharded.getSpec().bootstrap();
         };
-        Optional<OriginStatus> origin = Optional.ofNullable(origin(stored));
+        Optional<OriginStatus> origin = Optional.ofNullable(stored.origin());
         boolean isRestoring = bootstrap != null
                 && bootstrap.fromArchive() != null
                 && stored.condition(ConditionType.RESTORED)
-                        .filter(own -> !own.holds() && !own.reason().equals(Reason.RESTORE_SKIPPED.word()))
+                        .filter(RestoreReport::isUnderWay)
                         .isPresent();
         return new ArchiveParent(
                 origin.filter(its -> its.kind() == OriginKind.ARCHIVE).map(OriginStatus::from),
                 isRestoring && origin.isEmpty());
-    }
-
-    private static @Nullable OriginStatus origin(SetStatus stored) {
-        if (stored instanceof RedisReplicaSetStatus single) {
-            return single.origin();
-        }
-        return stored instanceof RedisShardedSetStatus sharded ? sharded.origin() : null;
     }
 }
