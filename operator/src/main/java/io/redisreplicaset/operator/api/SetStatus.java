@@ -11,8 +11,10 @@ public interface SetStatus {
     @Nullable
     ArchiveStatus archive();
 
-    @Nullable
-    OriginStatus origin();
+    /// Has a default, so that implementations for release 0.4.0 still compile.
+    default @Nullable OriginStatus origin() {
+        return null;
+    }
 
     default Optional<SetCondition> condition(ConditionType type) {
         return conditions().stream().filter(each -> each.type() == type).findFirst();
