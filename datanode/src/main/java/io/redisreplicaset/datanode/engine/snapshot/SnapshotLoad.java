@@ -158,7 +158,8 @@ public final class SnapshotLoad {
                     && reader.offset() < enough
                     && env.clock().nanos() - deadline < 0
                     && step()) {
-                if (!isClearing && !fitsInMemory()) {
+                // Once the load has ended, the lower limit for commands applies, which its data may exceed.
+                if (state == State.LOADING && !isClearing && !fitsInMemory()) {
                     failForMemory();
                 }
             }
@@ -242,7 +243,6 @@ public final class SnapshotLoad {
         if (progress == RdbReader.Progress.OVER) {
             filler.begin();
             isRead = true;
-            finishSome();
         }
         return true;
     }
@@ -286,6 +286,9 @@ public final class SnapshotLoad {
     public long nanosUntilNextRun(long nowNanos) {
         if (state != State.LOADING) {
             return Long.MAX_VALUE;
+        }
+        if (isRead) {
+            return 0;
         }
         if (isClearing || !needsInput) {
             return Math.max(0, lastKeyNanos + keyDelayNanos() - nowNanos);

@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class SnapshotReloadTest {
     @TempDir
@@ -115,6 +117,26 @@ final class SnapshotReloadTest {
         keyspace.clear();
 
         reload.reload(false, true, false);
+
+        assertThat(node.digest()).isEqualTo(saved);
+    }
+
+    /// A script or transaction can grow the data set that far.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_snapshot_above_the_ceiling_for_commands_loads(boolean isAside) {
+        MemoryBudget budget = MemoryBudget.ofStore(32L << 20);
+        fillTo(budget.ceilingBytes() + (1 << 19));
+        disk.snapshots.saveNow();
+        String saved = node.digest();
+        node.core.dataset().keyspace().clear();
+        node.core.memoryLimits().use().budget(budget);
+        node.core
+                .memoryLimits()
+                .reservations()
+                .connect(() -> false, node.core.dataset().loadProgress()::isUnderWay);
+
+        reload.reload(false, isAside, false);
 
         assertThat(node.digest()).isEqualTo(saved);
     }
