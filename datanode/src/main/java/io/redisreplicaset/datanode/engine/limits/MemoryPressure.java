@@ -309,13 +309,22 @@ public final class MemoryPressure {
         if (isFree(bytes)) {
             return true;
         }
-        while (use.freeBytes() < bytes && keyspace.hasPendingLazyFree() && !memory.hasSnapshot()) {
-            keyspace.lazyFreeStepDuringCommand();
+        while (use.freeBytes() < bytes && !memory.hasSnapshot() && lazyFreeStep()) {
+            // during a snapshot, freed memory would stay in use
         }
         if (use.freeBytes() < bytes) {
             use.process().shrink(isForced);
         }
         return isFree(bytes);
+    }
+
+    /// Frees part of the deleted keys and values, and returns whether there were any.
+    boolean lazyFreeStep() {
+        boolean isPending = keyspace.hasPendingLazyFree();
+        if (isPending) {
+            keyspace.lazyFreeStepDuringCommand();
+        }
+        return isPending;
     }
 
     private boolean endSnapshotFor(long bytes) {

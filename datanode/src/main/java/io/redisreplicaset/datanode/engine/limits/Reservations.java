@@ -112,10 +112,17 @@ public final class Reservations implements BufferMemory, Memory.Guard {
                 moreBytes);
     }
 
+    /// Deleted keys count until they are freed, so this frees them before it refuses.
     private boolean fitsBelow(long ceilingBytes, long moreBytes) {
-        return memory.compactedBytes() + moreBytes <= Math.min(ceilingBytes, use.readableBytes())
-                || isApplying.getAsBoolean()
-                || isLoading.getAsBoolean();
+        while (memory.compactedBytes() + moreBytes > Math.min(ceilingBytes, use.readableBytes())) {
+            if (isApplying.getAsBoolean() || isLoading.getAsBoolean()) {
+                return true;
+            }
+            if (moreBytes > ceilingBytes || !pressure.lazyFreeStep()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// Any script or transaction that has begun may add this much. Workers can then drain a queue that a large script

@@ -217,8 +217,12 @@ final class DebugCommands {
                 continue;
             }
             byte[] text = ("value:" + i).getBytes(StandardCharsets.US_ASCII);
+            long bytes = (long) key.length + Math.max(size, text.length);
             if (replicates) {
-                budget.takeChanges(1, (long) SET_FRAME_BYTES + key.length + Math.max(size, text.length));
+                budget.takeChanges(1, SET_FRAME_BYTES + bytes);
+            }
+            if (!in.node().keyspace().prepare(bytes, 2)) {
+                throw ErrorReply.memoryRefused();
             }
             byte[] value = size == 0 ? text : java.util.Arrays.copyOf(text, size);
             database.strings().set(key, value, StoredKey.NO_EXPIRY);
