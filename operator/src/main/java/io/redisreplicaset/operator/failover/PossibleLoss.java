@@ -20,6 +20,13 @@ record PossibleLoss(String how, boolean isReplicated) {
                 winner + " may lack the last writes of the previous master, which replicated asynchronously", false);
     }
 
+    static PossibleLoss ofUnknownMode(String winner) {
+        return new PossibleLoss(
+                winner + " may lack the last writes of the previous master if it ran Async, which the status no longer"
+                        + " shows. If it ran Quorum or QuorumFsync, nothing is lost",
+                false);
+    }
+
     /// The same report without the critical alert. See [StoppedFollowers].
     PossibleLoss asUnlikely() {
         return new PossibleLoss(how + ". That is unlikely: they followed it until their pods were deleted", false);

@@ -16,13 +16,20 @@ import java.util.Set;
 /// @param preferred the node that wins a tie
 /// @param lastTarget the winner of the last election that had one, if this operator saw it
 /// @param mayBeAsync see [ClusterView#mayHaveAsyncWrites]
+/// @param hadUnknownMaster see [ClusterView#hadUnknownMaster]
 /// @param stopped see [StoppedFollowers]
-record WinnerChoice(Optional<Voter> preferred, Optional<Voter> lastTarget, boolean mayBeAsync, Set<Voter> stopped) {
+record WinnerChoice(
+        Optional<Voter> preferred,
+        Optional<Voter> lastTarget,
+        boolean mayBeAsync,
+        boolean hadUnknownMaster,
+        Set<Voter> stopped) {
     WinnerChoice(ClusterView view, OutageMemory outage, Optional<Voter> preferred) {
         this(
                 preferred,
                 outage.lastTarget(view.record()),
                 view.mayHaveAsyncWrites(),
+                view.hadUnknownMaster(),
                 outage.followers().stopped());
     }
 
@@ -74,10 +81,21 @@ record WinnerChoice(Optional<Voter> preferred, Optional<Voter> lastTarget, boole
                         + winner.position().inWords(),
                 writers.lossWithSuccessor()
                         .map(loss -> writers.seemsToLoseNothing(winner, stopped) ? loss.asUnlikely() : loss)
-                        .or(() -> mayLackWrites ? possibleLoss(winner, all) : Optional.empty()),
+                        .or(() -> mayLackWrites ? possibleLoss(winner, all) : lossInUnknownMode(winner, writers)),
                 uncovered.stream()
                         .filter(voter -> !all.voters().containsKey(voter.nodeId()) && !view.isGone(voter))
                         .toList());
+    }
+
+    /// An unknown master may have been the last data node to run `Async`. Nothing suggests that, so the election
+    /// reports it but does not wait for that master.
+    private Optional<PossibleLoss> lossInUnknownMode(Candidate winner, LastWriters writers) {
+        boolean isPossible = hadUnknownMaster
+                && !writers.view().intent().followsSource()
+                && !writers.notCoveredBy(winner, lastTarget).isEmpty();
+        return isPossible
+                ? Optional.of(PossibleLoss.ofUnknownMode(winner.voter().name()))
+                : Optional.empty();
     }
 
     /// Describes what an `Async` winner may lack. A set that follows a source has acknowledged no writes itself.

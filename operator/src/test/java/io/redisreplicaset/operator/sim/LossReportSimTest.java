@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.Durability;
+import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.sim.Rules.Rule;
 import io.redisreplicaset.operator.topology.model.DataLoss;
@@ -99,6 +100,39 @@ final class LossReportSimTest {
 
         at.until(() -> record(at).lastDataLoss().isPresent());
         assertThat(record(at).replicatedLossEpoch()).isZero();
+    }
+
+    @Test
+    void the_last_writes_of_an_async_master_are_reported_if_the_status_is_lost_and_all_others_run_quorum() {
+        Schedule at = new Schedule(SimSettings.of(3, Durability.ASYNC), Mutation.NONE).started();
+        at.immediatelyWhen(
+                () -> at.isAt(FailoverStage.PAUSING),
+                at.coordinator("alpha")::crash,
+                () -> at.sim().changeIntent(intent -> IntentChange.durability(intent, Durability.QUORUM)));
+        at.writeWithout("n-0", "n-1", "n-2");
+        at.cut("n-0", "alpha");
+
+        at.sim().store().forget();
+        at.coordinator("alpha").begin();
+
+        at.until(() -> record(at).master().isPresent());
+        assertThat(record(at).lastDataLoss().orElseThrow().how()).contains("if it ran Async");
+        assertThat(record(at).replicatedLossEpoch()).isZero();
+    }
+
+    @Test
+    void a_quorum_set_that_is_recreated_with_all_its_volumes_reports_nothing() {
+        Schedule at = new Schedule(SimSettings.of(3, Durability.QUORUM), Mutation.NONE).started();
+        at.writeWithout("n-0");
+        at.coordinator("alpha").crash();
+        at.sim().intent().names().forEach(at.sim().cluster()::delete);
+        at.until(() -> at.sim().cluster().pods().isEmpty());
+
+        at.sim().store().forget();
+        at.coordinator("alpha").begin();
+
+        at.awaitConvergence();
+        assertThat(record(at).lastDataLoss()).isEmpty();
     }
 
     @Test

@@ -69,6 +69,9 @@ final class Rules {
     private final Map<String, Long> intactHistoryOf = new HashMap<>();
     private final Depositions depositions;
     private final SavedCopies savedCopies = new SavedCopies();
+    /// Whether the record was lost or restored, and has not named the latest master with committed voters since.
+    private boolean isModeForgotten;
+
     private int answers;
     private int messages;
     private int promotions;
@@ -164,8 +167,13 @@ final class Rules {
         holdsAllExposed(node.name(), epoch, held);
     }
 
+    void recordIsReplaced() {
+        isModeForgotten = true;
+    }
+
     /// A lost record takes its reports with it, also those that it still owed for self-elected `Async` masters.
     void recordIsLost() {
+        recordIsReplaced();
         heldBySelfElected.forEach((epoch, held) -> {
             if (asyncEpochs.contains(epoch)) {
                 giveUp(Rule.EVERY_LOSS_IS_REPORTED, epoch, held);
@@ -410,6 +418,8 @@ final class Rules {
         if (!after.lastDataLoss().equals(before.lastDataLoss())) {
             reported(after.lastDataLoss().orElseThrow(), before, after);
         }
+        isModeForgotten &= after.unfinished().isPresent()
+                || writerOf.keySet().stream().anyMatch(epoch -> epoch > after.masterEpoch());
         Optional.ofNullable(heldBySelfElected.get(after.masterEpoch()))
                 .ifPresent(held -> holdsAllExposed("the adopted node", after.masterEpoch(), held));
     }
@@ -432,7 +442,7 @@ final class Rules {
     }
 
     /// In the quorum modes a loss takes an approval that the report names, or the loss of every disk; under a permit,
-    /// of a majority of them.
+    /// of a majority of them. Without the record, a coordinator cannot rule out an `Async` master.
     private boolean isAllowed(DataLoss loss, SetRecord record) {
         long disks = sim.cluster().pods().stream()
                 .filter(pod -> record.isVoter(pod.disk().nodeId()))
@@ -445,6 +455,7 @@ final class Rules {
                 || (loss.how().startsWith("acceptDataLossAfterSeconds")
                         && sim.intent().acceptDataLossAfter().isPresent())
                 || hasNoDisk
+                || (isModeForgotten && loss.replicatedLossEpoch() != loss.epoch())
                 || (sim.hasUsedAsync() && (isAsyncRule || loss.replicatedLossEpoch() != loss.epoch()));
     }
 }

@@ -39,6 +39,7 @@ final class Store {
 
     /// Overwrites the record, as if the status had been restored from a backup.
     void restore(SetRecord old) {
+        sim.rules().recordIsReplaced();
         record = old.withVersion("v" + ++version);
         sim.trace().add("-", "RESTORES", "the record of epoch", old.epoch());
         sim.show(record);

@@ -118,13 +118,17 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
     /// Whether a master may have acknowledged writes that no replica has, so that a failover may lose them. A master
     /// that the record does not know may have run the mode of the spec or of any data node.
     public boolean mayHaveAsyncWrites() {
-        boolean hadUnknownMaster = record.hasUnknownPredecessor() || anyStatus(this::hasUnrecordedMarker);
         return !record.durability().orElse(intent.durability()).waitsForQuorum()
                 || record.unreplicated().mayBeAsync()
                 || hadAsyncFirstTarget()
-                || (hadUnknownMaster
+                || (hadUnknownMaster()
                         && (!intent.durability().waitsForQuorum()
                                 || anyStatus(status -> status.durability().equals(Optional.of(Durability.ASYNC)))));
+    }
+
+    /// Whether the data comes from a master that the record does not know, and whose mode is therefore unproven.
+    public boolean hadUnknownMaster() {
+        return record.hasUnknownPredecessor() || anyStatus(this::hasUnrecordedMarker);
     }
 
     /// A record that had no mode yet gets that of its target, unless it is `Async`. The spec may have changed since.
