@@ -64,6 +64,11 @@ final class DataCeilingTest {
     }
 
     @Test
+    void debug_populate_reserves_the_heap_for_a_large_value() {
+        assertThat(client.send("DEBUG POPULATE 1 new " + 20 * MIB)).startsWith("-OOM there is no memory for the");
+    }
+
+    @Test
     void debug_populate_stops_at_the_ceiling() {
         assertThat(client.send("DEBUG POPULATE 3500 new 8000")).startsWith("-OOM");
         assertThat(keyspace.memory().usedBytes()).isLessThan(BUDGET.loadBytes());

@@ -220,11 +220,13 @@ final class DebugCommands {
             long bytes = (long) key.length + Math.max(size, text.length);
             if (replicates) {
                 budget.takeChanges(1, SET_FRAME_BYTES + bytes);
+            } else {
+                new HeapBudget(in).take(bytes); // the previous value is garbage
             }
+            byte[] value = size == 0 ? text : java.util.Arrays.copyOf(text, size);
             if (!in.node().keyspace().prepare(bytes, 2)) {
                 throw ErrorReply.memoryRefused();
             }
-            byte[] value = size == 0 ? text : java.util.Arrays.copyOf(text, size);
             database.strings().set(key, value, StoredKey.NO_EXPIRY);
             in.touched(key);
             if (replicates) {
