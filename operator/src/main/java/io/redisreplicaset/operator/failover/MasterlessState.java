@@ -12,9 +12,11 @@ import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.LastFailover;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.Observation;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.plan.TopologyPlanner;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -128,8 +130,7 @@ final class MasterlessState {
     }
 
     FailoverStep bootstrap() {
-        boolean bootstrapWaitOver =
-                !lastArrival().plus(Deadlines.BOOTSTRAP_TIMEOUT).isAfter(view.now());
+        boolean bootstrapWaitOver = !lastArrival().plus(bootstrapTimeout()).isAfter(view.now());
         ElectionResult forecast =
                 forecast(Election.bootstrap(view, memory.outage(), Optional.empty(), bootstrapWaitOver));
         return switch (forecast) {
@@ -157,6 +158,15 @@ final class MasterlessState {
                                         0)
                                 .begin(view, memory, List.of());
         };
+    }
+
+    /// An election on an earlier set's data needs every vote to rule out a loss, so a load is worth waiting for.
+    private Duration bootstrapTimeout() {
+        boolean isAnyLoading = view.wantedNodes().stream()
+                .anyMatch(node -> node.status() instanceof Observation.Unknown<NodeStatus> unknown
+                        && !unknown.progress().isEmpty()
+                        && !unknown.isLoadBlocked());
+        return isAnyLoading && view.hadUnknownMaster() ? Deadlines.BOOTSTRAP_LOADING : Deadlines.BOOTSTRAP_TIMEOUT;
     }
 
     /// Returns when the last data node appeared, which starts the timeout for the first election. With a custom

@@ -90,8 +90,13 @@ record WinnerChoice(
     /// An unknown master may have been the last data node to run `Async`. Nothing suggests that, so the election
     /// reports it but does not wait for that master.
     private Optional<PossibleLoss> lossInUnknownMode(Candidate winner, LastWriters writers) {
+        ClusterView view = writers.view();
+        // The record has the mode of its last target, and whatever that target lacked was reported when it won.
+        boolean continuesLastTarget = LatestMarker.unknownTo(view).isEmpty()
+                && winner.status().historyEpoch() == view.record().targetedEpoch();
         boolean isPossible = hadUnknownMaster
-                && !writers.view().intent().followsSource()
+                && !continuesLastTarget
+                && !view.intent().followsSource()
                 && !writers.notCoveredBy(winner, lastTarget).isEmpty();
         return isPossible
                 ? Optional.of(PossibleLoss.ofUnknownMode(winner.voter().name()))

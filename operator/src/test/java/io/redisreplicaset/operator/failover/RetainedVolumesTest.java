@@ -90,6 +90,30 @@ final class RetainedVolumesTest {
     }
 
     @Test
+    void bootstrap_waits_longer_for_a_voter_that_is_loading_its_data() {
+        SetFixture set = createdAgain(3, 3).with(2, NodeFixture::silent);
+        set.node(2).whySilent = "LOADING 50 % of the data is loaded";
+        set.node(2).seenSince = SetFixture.NOW.minus(Deadlines.BOOTSTRAP_TIMEOUT);
+        CoordinatorState memory = CoordinatorState.fresh("alpha", SetFixture.NOW.minus(Deadlines.BOOTSTRAP_LOADING));
+
+        assertThat(StepUnderTest.of(set, memory).saved()).isEmpty();
+
+        for (int i = 0; i < 3; i++) {
+            set.node(i).seenSince = memory.watchingSince();
+        }
+        assertThat(StepUnderTest.of(set, memory).saved()).isPresent();
+    }
+
+    @Test
+    void bootstrap_does_not_wait_longer_for_a_voter_whose_data_does_not_fit() {
+        SetFixture set = createdAgain(3, 3).with(2, NodeFixture::silent);
+        set.node(2).whySilent = "LOADING the data needs about 202.0 MB, and this node has 160.0 MB for it";
+        set.node(2).seenSince = SetFixture.NOW.minus(Deadlines.BOOTSTRAP_TIMEOUT);
+
+        assertThat(StepUnderTest.of(set).saved()).isPresent();
+    }
+
+    @Test
     void a_crash_looping_node_does_not_restart_the_bootstrap_timeout() {
         SetFixture set = createdAgain(3, 3).with(2, node -> node.crashLooping("no such value"));
         set.node(2).seenSince = SetFixture.NOW.minusSeconds(1);

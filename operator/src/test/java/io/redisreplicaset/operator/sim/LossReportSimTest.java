@@ -120,16 +120,38 @@ final class LossReportSimTest {
         assertThat(record(at).replicatedLossEpoch()).isZero();
     }
 
-    @Test
-    void a_quorum_set_that_is_recreated_with_all_its_volumes_reports_nothing() {
+    /// A `Quorum` set whose pods have stopped, and whose status is lost.
+    private static Schedule deleted() {
         Schedule at = new Schedule(SimSettings.of(3, Durability.QUORUM), Mutation.NONE).started();
         at.writeWithout("n-0");
         at.coordinator("alpha").crash();
         at.sim().intent().names().forEach(at.sim().cluster()::delete);
         at.until(() -> at.sim().cluster().pods().isEmpty());
-
         at.sim().store().forget();
+        return at;
+    }
+
+    @Test
+    void a_quorum_set_that_is_recreated_with_all_its_volumes_reports_nothing() {
+        Schedule at = deleted();
+
         at.coordinator("alpha").begin();
+
+        at.awaitConvergence();
+        assertThat(record(at).lastDataLoss()).isEmpty();
+    }
+
+    @Test
+    void a_recreated_quorum_set_reports_nothing_if_its_first_master_fails_after_replicating_its_marker() {
+        Schedule at = deleted();
+        Coordinator alpha = at.coordinator("alpha");
+        at.immediatelyWhen(() -> record(at).master().isPresent(), alpha::crash, alpha::begin);
+        String master = record(at).master().orElseThrow().node().name();
+        at.advance(5_000);
+        assertThat(record(at).hasUnknownPredecessor()).isTrue();
+
+        at.loseDisk(master);
+        alpha.begin();
 
         at.awaitConvergence();
         assertThat(record(at).lastDataLoss()).isEmpty();

@@ -37,6 +37,9 @@ public final class Deadlines {
     /// How long bootstrap waits for all data nodes before it proceeds with a majority.
     public static final Duration BOOTSTRAP_TIMEOUT = Duration.ofSeconds(15);
 
+    /// Replaces [#BOOTSTRAP_TIMEOUT] while a data node loads the data of an earlier set.
+    public static final Duration BOOTSTRAP_LOADING = Duration.ofMinutes(5);
+
     /// How long a data node may take to answer after a hibernation before the set counts as blocked.
     public static final Duration WAKING = Duration.ofMinutes(5);
 
