@@ -89,6 +89,6 @@ record Electorate(ClusterView view, List<ObservedNode> nodes, Optional<Voter> re
     }
 
     private boolean canPromise(NodeStatus status) {
-        return status.canPromise() && !view.busyNodes().cannotPromise(status);
+        return view.busyNodes().canVote(status);
     }
 }

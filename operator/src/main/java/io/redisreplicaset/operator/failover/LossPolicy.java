@@ -9,7 +9,6 @@ import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.Reachability;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,14 +25,9 @@ record LossPolicy(ClusterView view, Map<String, Candidate> promisers) {
 
     /// Assumes that every data node votes that is able to.
     static LossPolicy forecast(ClusterView view) {
-        Map<String, Candidate> able = new HashMap<>();
-        for (ObservedNode node : view.observed().nodes()) {
-            memberStatus(view, node)
-                    .filter(status -> status.canPromise() && !view.busyNodes().cannotPromise(status))
-                    .ifPresent(status -> able.put(
-                            status.nodeId(), Candidate.of(view, node, status).onceFenced(view)));
-        }
-        return new LossPolicy(view, able);
+        Electorate everyone = new Electorate(view, view.observed().nodes(), Optional.empty());
+        return new LossPolicy(
+                view, everyone.expected(node -> memberStatus(view, node).isPresent()));
     }
 
     private static Optional<NodeStatus> memberStatus(ClusterView view, ObservedNode node) {

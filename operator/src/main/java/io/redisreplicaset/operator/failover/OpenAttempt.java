@@ -169,11 +169,9 @@ final class OpenAttempt {
     }
 
     private FailoverStep fenceFirst(ObservedNode master, Election election) {
-        boolean canPromise = view.fresh(master)
-                        .filter(status ->
-                                status.canPromise() && !view.busyNodes().cannotPromise(status))
-                        .isPresent()
-                && !master.hasRefused("FENCE", attempt.epoch());
+        boolean canPromise =
+                view.fresh(master).filter(view.busyNodes()::canVote).isPresent()
+                        && !master.hasRefused("FENCE", attempt.epoch());
         if (canPromise) {
             List<Action> actions = new ArrayList<>(unlabelledMaster());
             if (mayBeAsked(master)) {

@@ -55,6 +55,11 @@ public record BusyNodes(ClusterView view) {
         return status.activity().work() == Activity.Work.COMMAND && isBusy(status);
     }
 
+    /// Whether neither its disk nor a long command keeps the data node from voting.
+    public boolean canVote(NodeStatus status) {
+        return status.canPromise() && !cannotPromise(status);
+    }
+
     public boolean masterIsBusy() {
         return view.servingMaster().filter(this::isBusy).isPresent();
     }
