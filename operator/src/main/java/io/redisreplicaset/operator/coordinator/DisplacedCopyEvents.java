@@ -3,26 +3,32 @@ package io.redisreplicaset.operator.coordinator;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.DataLoss;
-import io.redisreplicaset.operator.topology.model.ReplicationReport;
 import io.redisreplicaset.operator.topology.model.ReplicationReport.DisplacedCopy;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/// Names the files in which a data node has kept writes that the set may have lost. Pure.
+/// Names the files in which a data node has kept writes that the set may have lost.
 ///
 /// A data node also keeps its files if it merely cannot prove that the master has their writes. So a file is named
 /// only if the set has recorded a loss after its last write. An AOF that had no manifest is always named: the user must
 /// know of it before approving a loss.
 final class DisplacedCopyEvents {
-    private DisplacedCopyEvents() {}
+    /// The copies of each data node that this operator process has named, and that still exist.
+    private final Map<String, List<DisplacedCopy>> named = new HashMap<>();
 
-    /// @param before [ReplicationReport#NONE] for the first report that this operator process sees
-    static List<Action.Emit> between(
-            ReplicationReport before, ReplicationReport after, String node, Optional<DataLoss> lastLoss) {
+    /// Returns an Event for each copy that is not named yet. After a self-election, the loss is recorded later than the
+    /// copy appears.
+    List<Action.Emit> observe(String node, List<DisplacedCopy> copies, Optional<DataLoss> lastLoss) {
         long lossEpoch = lastLoss.map(DataLoss::epoch).orElse(0L);
-        return after.displaced().stream()
-                .filter(copy -> !before.displaced().contains(copy))
+        List<DisplacedCopy> before = named.getOrDefault(node, List.of());
+        List<DisplacedCopy> relevant = copies.stream()
                 .filter(copy -> hadNoManifest(copy) || copy.epoch() < lossEpoch)
+                .toList();
+        named.put(node, relevant);
+        return relevant.stream()
+                .filter(copy -> !before.contains(copy))
                 .map(copy -> Action.emit(Reason.DISPLACED_DATA_KEPT, message(node, copy), node))
                 .toList();
     }

@@ -9,7 +9,6 @@ import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.ObservedSet;
-import io.redisreplicaset.operator.topology.model.ReplicationReport;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.model.StopFacts;
@@ -66,6 +65,7 @@ public final class SetCoordinator implements AutoCloseable {
     private CoordinatorState memory;
     private SetRecord record;
     private final Map<String, LastSeen> lastSeen = new HashMap<>();
+    private final DisplacedCopyEvents displacedCopies = new DisplacedCopyEvents();
     private @Nullable SetIntent lastIntent;
     private volatile @Nullable ClusterView lastView;
     private List<Obstacle> reportedFailures = List.of();
@@ -309,13 +309,10 @@ public final class SetCoordinator implements AutoCloseable {
                     ReplicationEvents.between(before.status(), known, node.name(), view.observed())
                             .forEach(emit);
                 }
-                ReplicationReport earlier = before == null
-                        ? ReplicationReport.NONE
-                        : before.status().replication();
-                DisplacedCopyEvents.between(
-                                earlier,
-                                known.replication(),
+                displacedCopies
+                        .observe(
                                 node.name(),
+                                known.replication().displaced(),
                                 view.record().lastDataLoss())
                         .forEach(emit);
             });
