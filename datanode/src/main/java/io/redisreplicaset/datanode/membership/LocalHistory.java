@@ -7,6 +7,7 @@ import java.util.Optional;
 /// Tracks how up to date this node's data is: its epoch and replication offset. Also tracks whether the node may have
 /// lost writes that it acknowledged.
 final class LocalHistory {
+    private final Optional<DataPosition> loadedPosition;
     private Optional<HistoryMarker> marker;
     private long offset;
     private Intactness intactness;
@@ -25,6 +26,7 @@ final class LocalHistory {
     LocalHistory(LoadedHistory loaded, boolean isIntact, long promisedEpochAtBoot) {
         marker = loaded.marker();
         offset = loaded.offset();
+        loadedPosition = marker.map(last -> DataPosition.of(last, offset));
         intactness = new Intactness(isIntact, promisedEpochAtBoot, Long.MIN_VALUE);
     }
 
@@ -60,6 +62,11 @@ final class LocalHistory {
     /// The position of the data, or else the one that it had when it was discarded.
     Optional<DataPosition> lastPosition() {
         return marker.map(last -> DataPosition.of(last, offset)).or(() -> discarded);
+    }
+
+    /// Whether this process started at `position`, and so does not know the mode in which that data was written.
+    boolean wasLoadedAt(DataPosition position) {
+        return loadedPosition.equals(Optional.of(position));
     }
 
     /// Whether this node's data provably has every write up to `other`.

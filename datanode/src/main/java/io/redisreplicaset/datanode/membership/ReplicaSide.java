@@ -196,9 +196,11 @@ public final class ReplicaSide {
     /// Whether the data of the last full sync may lack acknowledged writes that this node had at `replaced`.
     ///
     /// An accepted loss dismisses every voter whose data it did not consider. So in the quorum modes, a node that
-    /// is still a voter gives up only writes that were never acknowledged.
+    /// is still a voter gives up only writes that were never acknowledged. That does not hold for data that it has
+    /// only loaded, because the previous process may have run `Async`.
     public boolean mayLackAckedWritesOf(DataPosition replaced) {
         boolean wasOutvotedSafely = node.config.holdsReplies()
+                && !node.history.wasLoadedAt(replaced)
                 && replaced.rootEpoch() == node.history.rootEpoch()
                 && node.history.voters().contains(node.nodeId());
         return !wasOutvotedSafely && !contains(replaced);

@@ -127,6 +127,17 @@ final class DiscardedHistoryTest {
     }
 
     @Test
+    void data_that_a_quorum_process_has_only_loaded_may_have_been_acknowledged_in_async_mode() {
+        NodeUnderTest restarted = NodeUnderTest.restarted(
+                replicaAt(150).disk, new LoadedHistory(Optional.of(THIRD), Optional.of(REPLID), 150, false));
+        DataPosition old = restarted.node.replica().lastPosition().orElseThrow();
+
+        restarted.execute(restarted.node.replica().markerApplied(new HistoryMarker(SET, 4, THREE_VOTERS, 2, 1), 140));
+
+        assertThat(restarted.node.replica().mayLackAckedWritesOf(old)).isTrue();
+    }
+
+    @Test
     void the_masters_ancestry_proves_which_writes_of_an_earlier_epoch_a_full_sync_has() {
         NodeUnderTest replica = replicaAt(150);
         replica.execute(replica.node.replica().markerApplied(new HistoryMarker(SET, 4, THREE_VOTERS, 2, 1), 400));
