@@ -20,7 +20,8 @@ import java.util.Optional;
 /// 3. is not stuck in a long command, then one that is not cut off, and then one whose replication has not stalled;
 /// 4. is not going out of service, which would force another change of master;
 /// 5. was requested as the new master;
-/// 6. is not running a script, and then one that uses the spec's durability mode;
+/// 6. has no mismatched data, then one that is not running a script, and then one that uses the spec's
+///    durability mode;
 /// 7. has the lower `replica-priority`, with 0 last;
 /// 8. has the lower ordinal.
 ///
@@ -39,6 +40,7 @@ final class CandidateOrder implements Comparator<CandidateOrder.Candidate> {
             boolean isBusy,
             boolean isCutOff,
             boolean isStalled,
+            boolean isMismatched,
             boolean runsOtherMode) {
 
         static Candidate of(ClusterView view, ObservedNode node, NodeStatus status) {
@@ -49,6 +51,7 @@ final class CandidateOrder implements Comparator<CandidateOrder.Candidate> {
                     view.busyNodes().isBusy(status),
                     new PeerLinks(view).isCutOff(node.name()),
                     view.busyNodes().isStalled(status),
+                    view.intent().isMismatched(node.name()),
                     status.durability()
                             .filter(mode -> mode != view.intent().durability())
                             .isPresent());
@@ -64,7 +67,8 @@ final class CandidateOrder implements Comparator<CandidateOrder.Candidate> {
         Candidate onceFenced(ClusterView view) {
             boolean isFreed = status.activity().work() == Activity.Work.KILLABLE_SCRIPT
                     && !view.busyNodes().isOverdue(status);
-            return new Candidate(voter, status, isLeaving, isBusy && !isFreed, isCutOff, isStalled, runsOtherMode);
+            return new Candidate(
+                    voter, status, isLeaving, isBusy && !isFreed, isCutOff, isStalled, isMismatched, runsOtherMode);
         }
 
         /// Whether the node is running a script. Other short delays, such as a GC pause, do not lower its rank.
@@ -96,6 +100,7 @@ final class CandidateOrder implements Comparator<CandidateOrder.Candidate> {
                 .thenComparing(Candidate::isStalled)
                 .thenComparing(Candidate::isLeaving)
                 .thenComparing(candidate -> !preferred.equals(Optional.of(candidate.voter())))
+                .thenComparing(Candidate::isMismatched)
                 .thenComparing(Candidate::runsScript)
                 .thenComparing(Candidate::runsOtherMode)
                 .thenComparingLong(candidate -> candidate.status().priorityRank())

@@ -1,5 +1,8 @@
 package io.redisreplicaset.operator.verify;
 
+import io.redisreplicaset.operator.api.OriginKind;
+import io.redisreplicaset.operator.api.OriginStatus;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.VerificationResult;
 import io.redisreplicaset.operator.api.VerificationStatus;
 import io.redisreplicaset.operator.api.VerifiedNodeStatus;
@@ -16,7 +19,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Compares the digests of one verification, and decides which members are mismatched.
 ///
@@ -27,6 +29,10 @@ public final class Comparison {
     private final Measurement.Taken taken;
     private final List<VoterStatus> known;
     private final Computed ofMaster;
+
+    /// Each member computes its own expiry times from the relative TTLs of a source older than Redis 7.0.
+    private final boolean mayHaveOwnExpiries;
+
     private final SortedMap<String, Computed> compared = new TreeMap<>();
 
     /// Why each of the other members was not compared.
@@ -35,13 +41,14 @@ public final class Comparison {
     private record Finding(
             VerificationResult result, String message, List<VerifiedNodeStatus> nodes, List<VoterStatus> mismatched) {}
 
-    private Comparison(Measurement.Taken taken, List<VoterStatus> known) {
+    private Comparison(Measurement.Taken taken, List<VoterStatus> known, boolean mayHaveOwnExpiries) {
         if (!(taken.digests().get(taken.master()) instanceof Computed master)) {
             throw new IllegalStateException("a measurement without the digest of the master " + taken.master());
         }
         this.taken = taken;
         this.known = known;
         this.ofMaster = master;
+        this.mayHaveOwnExpiries = mayHaveOwnExpiries;
         taken.digests().forEach((name, digest) -> {
             switch (digest) {
                 case Computed computed when computed.format() == master.format() -> compared.put(name, computed);
@@ -51,14 +58,15 @@ public final class Comparison {
         });
     }
 
-    /// Returns the record that follows `last`.
+    /// Returns the record that follows the one in `stored`.
     ///
     /// @param request the [VerifyRequest] that was answered; empty for a scheduled verification
     public static VerificationStatus record(
-            @Nullable VerificationStatus last, Optional<String> request, Measurement measurement, Instant now) {
+            RedisReplicaSetStatus stored, Optional<String> request, Measurement measurement, Instant now) {
+        VerificationStatus last = stored.verification();
         List<VoterStatus> known = last == null ? List.of() : last.mismatched();
         Finding found = switch (measurement) {
-            case Measurement.Taken taken -> new Comparison(taken, known).finding();
+            case Measurement.Taken taken -> new Comparison(taken, known, hasImported(stored)).finding();
             case Measurement.Failed failed ->
                 new Finding(VerificationResult.INCONCLUSIVE, "Nothing was compared: " + failed.why(), List.of(), known);
         };
@@ -73,10 +81,16 @@ public final class Comparison {
                 found.mismatched());
     }
 
+    private static boolean hasImported(RedisReplicaSetStatus stored) {
+        OriginStatus origin = stored.origin();
+        OriginKind kind = origin == null ? null : origin.kind();
+        return stored.source() != null || kind == OriginKind.IMPORT || kind == OriginKind.CUT_OVER;
+    }
+
     private Finding finding() {
         String reference = reference();
-        List<String> agreeing = names(digest -> digest.data().equals(reference));
-        List<String> differing = names(digest -> !digest.data().equals(reference));
+        List<String> agreeing = names(digest -> data(digest).equals(reference));
+        List<String> differing = names(digest -> !data(digest).equals(reference));
         List<String> otherExpiries = names(digest -> !digest.expiries().equals(ofMaster.expiries()));
         String at = " at offset " + taken.offset();
         List<String> sentences = new ArrayList<>();
@@ -85,6 +99,9 @@ public final class Comparison {
             result = VerificationResult.MISMATCH;
             sentences.add("The data of " + String.join(", ", differing) + " differs from that of "
                     + String.join(", ", agreeing) + at);
+            if (names(digest -> !digest.data().equals(ofMaster.data())).isEmpty()) {
+                sentences.add("Only expiry times differ");
+            }
             if (differing.stream().map(this::data).anyMatch(this::isMajority)) {
                 sentences.add("The majority does not count, because it has the data of a mismatched data node");
             } else if (!isMajority(reference)) {
@@ -109,7 +126,7 @@ public final class Comparison {
     }
 
     private boolean isMajority(String data) {
-        return 2 * names(digest -> digest.data().equals(data)).size() > compared.size();
+        return 2 * names(digest -> data(digest).equals(data)).size() > compared.size();
     }
 
     private List<VoterStatus> mismatched(List<String> agreeing, List<String> differing) {
@@ -126,7 +143,7 @@ public final class Comparison {
     /// Whether the member is known to be mismatched, or may have copied a mismatched master in a full sync.
     private boolean isSuspect(String name) {
         return isKnownMismatched(name)
-                || (isKnownMismatched(taken.master()) && data(name).equals(ofMaster.data()));
+                || (isKnownMismatched(taken.master()) && data(name).equals(data(ofMaster)));
     }
 
     private boolean isKnownMismatched(String name) {
@@ -138,7 +155,12 @@ public final class Comparison {
     }
 
     private String data(String name) {
-        return Objects.requireNonNull(compared.get(name)).data();
+        return data(Objects.requireNonNull(compared.get(name)));
+    }
+
+    /// All that must be equal on every member.
+    private String data(Computed digest) {
+        return mayHaveOwnExpiries ? digest.data() : digest.data() + " " + digest.expiries();
     }
 
     private List<String> names(Predicate<Computed> matches) {

@@ -26,7 +26,11 @@ public sealed interface Measurement {
     }
 
     private boolean differs() {
-        return computed().stream().map(NodeDigest.Computed::data).distinct().count() > 1;
+        return computed().stream()
+                        .map(digest -> List.of(digest.data(), digest.expiries()))
+                        .distinct()
+                        .count()
+                > 1;
     }
 
     private List<NodeDigest.Computed> computed() {

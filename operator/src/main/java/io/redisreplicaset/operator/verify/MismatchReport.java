@@ -61,17 +61,6 @@ public final class MismatchReport {
                         .allMatch(node -> view.intent().wants(node.name()));
     }
 
-    /// Why the master cannot be scaled away, if only mismatched members would remain.
-    public static Optional<String> blockedScaleDown(RedisReplicaSetStatus status, ClusterView view) {
-        return view.record()
-                .master()
-                .map(master -> master.node().name())
-                .filter(master -> !view.intent().wants(master)
-                        && mismatchedNodes(status).containsAll(view.intent().names()))
-                .map(master -> "The scale-down cannot remove the master " + master + ", because only mismatched data"
-                        + " nodes would remain. Raise spec.replicas again, and follow the condition DataMismatch");
-    }
-
     /// The reason of the Event for a result; null stands for one of a later release.
     public static Reason reason(@Nullable VerificationResult result) {
         return switch (result) {
@@ -102,7 +91,8 @@ public final class MismatchReport {
                 master != null && nodes.contains(master)
                         ? "Mismatched: " + names + ". That includes the master, so replace no replica yet: its full"
                                 + " sync would copy the master's data. Inspect both sides and choose one. To keep the"
-                                + " replicas' data, promote one that is not listed, then replace " + names
+                                + " replicas' data, verify again, promote one that is then not listed, and replace the"
+                                + " listed ones"
                         : "Mismatched, and kept from planned promotion: " + names + ". Inspect the data first, because"
                                 + " replacing a member discards its copy. Then delete the PVC and the pod of one at a"
                                 + " time, and verify again");

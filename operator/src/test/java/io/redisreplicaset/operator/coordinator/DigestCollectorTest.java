@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.VerificationResult;
 import io.redisreplicaset.operator.api.VerificationStatus;
 import io.redisreplicaset.operator.node.RespReply;
@@ -65,7 +66,10 @@ final class DigestCollectorTest implements DigestCollector.Io {
 
     private VerificationStatus verify(SetFixture set) throws InterruptedException {
         return Comparison.record(
-                null, Optional.empty(), new DigestCollector(set.view(), () -> now, this).collect(), now);
+                RedisReplicaSetStatus.empty(),
+                Optional.empty(),
+                new DigestCollector(set.view(), () -> now, this).collect(),
+                now);
     }
 
     @ParameterizedTest

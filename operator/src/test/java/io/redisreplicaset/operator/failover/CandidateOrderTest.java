@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.failover.CandidateOrder.Candidate;
 import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Voter;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +46,15 @@ final class CandidateOrderTest {
         set.node(2).priority = 10;
 
         assertThat(best(Optional.of(set.voter(1)))).isEqualTo("cache-1");
+    }
+
+    @Test
+    void a_node_with_mismatched_data_loses_a_tie_unless_it_is_the_preferred_target() {
+        set.mismatched = Set.of("cache-0");
+        set.node(0).priority = 10;
+
+        assertThat(best()).isEqualTo("cache-1");
+        assertThat(best(Optional.of(set.voter(0)))).isEqualTo("cache-0");
     }
 
     @Test

@@ -68,6 +68,7 @@ public final class SetFixture {
     public int maxFanOut = 2;
     public RolloutGates rolloutGates = RolloutGates.DEFAULT;
     public Set<String> fenced = Set.of();
+    public Set<String> mismatched = Set.of();
     public boolean hibernated;
     public RestartLimits restartLimits = RestartLimits.DEFAULT;
     public Set<String> losingVolume = Set.of();
@@ -240,7 +241,7 @@ public final class SetFixture {
                 allowDataLoss,
                 acceptDataLossAfter,
                 hasOwnConfig,
-                new MaintenanceIntent(maxFanOut, rolloutGates, fenced, hibernated, spread, restartLimits),
+                new MaintenanceIntent(maxFanOut, rolloutGates, fenced, hibernated, spread, restartLimits, mismatched),
                 isRestored,
                 isShard,
                 followsSource,

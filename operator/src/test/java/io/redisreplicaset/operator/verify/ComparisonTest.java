@@ -3,13 +3,14 @@ package io.redisreplicaset.operator.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.OriginKind;
+import io.redisreplicaset.operator.api.OriginStatus;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.api.VerificationResult;
 import io.redisreplicaset.operator.api.VerificationStatus;
 import io.redisreplicaset.operator.api.VoterStatus;
 import io.redisreplicaset.operator.topology.SetFixture;
-import io.redisreplicaset.operator.topology.model.MasterRecord;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -22,7 +23,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// A verification is written as one letter per member, the master first. A letter stands for its data, `?` for no
 /// digest, `F` for another format, and `T` for the data `a` with other expiry times.
 final class ComparisonTest {
+    private static RedisReplicaSetStatus statusWith(@Nullable VerificationStatus last) {
+        return RedisReplicaSetStatus.empty().toBuilder().verification(last).build();
+    }
+
     private static VerificationStatus verified(@Nullable VerificationStatus last, String letters) {
+        return verifiedIn(statusWith(last), letters);
+    }
+
+    private static VerificationStatus verifiedIn(RedisReplicaSetStatus stored, String letters) {
         Map<String, NodeDigest> digests = new HashMap<>();
         for (int i = 0; i < letters.length(); i++) {
             String disk = SetFixture.disk(i);
@@ -36,7 +45,7 @@ final class ComparisonTest {
                     });
         }
         return Comparison.record(
-                last, Optional.empty(), new Measurement.Taken("cache-0", 100, digests), SetFixture.NOW);
+                stored, Optional.empty(), new Measurement.Taken("cache-0", 100, digests), SetFixture.NOW);
     }
 
     private static SetCondition condition(VerificationStatus record, SetFixture set) {
@@ -58,7 +67,8 @@ final class ComparisonTest {
             aa?       | INCONCLUSIVE | []                 | cache-2 was not compared: it does not answer
             a?        | INCONCLUSIVE | []                 | cache-1 was not compared
             aaF       | INCONCLUSIVE | []                 | its release computes another digest
-            aaT       | INCONCLUSIVE | []                 | expiry times on cache-2 differ
+            aaT       | MISMATCH     | [cache-2]          | Only expiry times differ
+            Taa       | MISMATCH     | [cache-0]          | Only expiry times differ
             aab aaa   | EQUAL        | []                 | the same
             aab aa?   | INCONCLUSIVE | [cache-2]          | not compared
             aab a?a   | INCONCLUSIVE | []                 | not compared
@@ -87,8 +97,9 @@ final class ComparisonTest {
         VerificationStatus before = verified(verified(null, "aaa"), "aab");
         Measurement failed = Measurement.Failed.lasting("the master changed");
 
-        VerificationStatus asked = Comparison.record(before, Optional.of("request"), failed, SetFixture.NOW);
-        VerificationStatus scheduled = Comparison.record(asked, Optional.empty(), failed, SetFixture.NOW);
+        VerificationStatus asked =
+                Comparison.record(statusWith(before), Optional.of("request"), failed, SetFixture.NOW);
+        VerificationStatus scheduled = Comparison.record(statusWith(asked), Optional.empty(), failed, SetFixture.NOW);
 
         assertThat(scheduled.result()).isEqualTo(VerificationResult.INCONCLUSIVE);
         assertThat(scheduled.mismatched()).isEqualTo(before.mismatched());
@@ -119,18 +130,15 @@ final class ComparisonTest {
     }
 
     @Test
-    void a_scale_down_that_would_leave_only_mismatched_members_is_reported() {
-        RedisReplicaSetStatus status = RedisReplicaSetStatus.empty().toBuilder()
-                .verification(verified(null, "abb"))
-                .build();
-        SetFixture set = SetFixture.running(3);
-        set.record(record -> record.withMaster(new MasterRecord(set.voter(2), 2), 1));
+    void other_expiry_times_are_no_mismatch_after_an_import() {
+        var origin = new OriginStatus(OriginKind.CUT_OVER, "old-redis:6379", "", null, null, "", "");
 
-        set.replicas = 2;
-        assertThat(MismatchReport.blockedScaleDown(status, set.view())).isEmpty();
-        set.replicas = 1;
-        assertThat(MismatchReport.blockedScaleDown(status, set.view()).orElseThrow())
-                .contains("cannot remove the master cache-2");
+        VerificationStatus record =
+                verifiedIn(statusWith(null).toBuilder().origin(origin).build(), "aaT");
+
+        assertThat(record.result()).isEqualTo(VerificationResult.INCONCLUSIVE);
+        assertThat(record.mismatched()).isEmpty();
+        assertThat(record.message()).contains("expiry times on cache-2 differ");
     }
 
     @Test
@@ -138,6 +146,7 @@ final class ComparisonTest {
         SetFixture set = SetFixture.running(3);
 
         assertThat(condition(verified(null, "aab"), set).message()).contains("delete the PVC and the pod");
-        assertThat(condition(verified(null, "abb"), set).message()).contains("replace no replica yet");
+        assertThat(condition(verified(null, "abb"), set).message())
+                .contains("replace no replica yet", "verify again, promote");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.VerificationSpec;
 import io.redisreplicaset.operator.api.VerificationStatus;
 import io.redisreplicaset.operator.topology.SetFixture;
@@ -32,8 +33,8 @@ final class VerifyScheduleTest {
     @Test
     void a_scheduled_time_is_used_once_even_if_the_result_was_inconclusive() {
         Instant finished = Instant.parse("2026-05-09T04:00:00.200Z");
-        VerificationStatus last =
-                Comparison.record(null, Optional.empty(), Measurement.Failed.lasting("no replica"), finished);
+        VerificationStatus last = Comparison.record(
+                RedisReplicaSetStatus.empty(), Optional.empty(), Measurement.Failed.lasting("no replica"), finished);
 
         assertThat(daily.isDue(set, last, finished.plusSeconds(1))).isFalse();
         assertThat(daily.isDue(set, last, Instant.parse("2026-05-10T04:00:00Z")))

@@ -17,7 +17,6 @@ import io.redisreplicaset.operator.verify.VerifySchedule;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Verifies a set when its annotation or `spec.verification.schedule` asks for it, and puts the result in the status.
@@ -59,7 +58,7 @@ public final class VerifyCommand {
 
     /// Starts a verification that is due, or evaluates the one that has ended.
     ///
-    /// @return obstacles: an invalid schedule, or a scale-down that a mismatch blocks
+    /// @return an obstacle if the schedule is invalid
     public List<Obstacle> reconcile(RedisReplicaSet set, RedisReplicaSetStatus stored, ClusterView view) {
         schedule = schedule.updated(set.getSpec().verification());
         Job present = job;
@@ -71,10 +70,7 @@ public final class VerifyCommand {
                         set, stored.verification(), view, env.wallClock().instant())) {
             begin(new Job(request, view.record().masterEpoch()), view);
         }
-        return Stream.of(schedule.problem(), MismatchReport.blockedScaleDown(stored, view))
-                .flatMap(Optional::stream)
-                .map(Obstacle::other)
-                .toList();
+        return schedule.problem().map(Obstacle::other).stream().toList();
     }
 
     private void begin(Job fresh, ClusterView view) {
@@ -101,7 +97,7 @@ public final class VerifyCommand {
         }
         if (measurement != null && present.record == null) {
             present.record = Comparison.record(
-                    stored.verification(),
+                    stored,
                     present.request,
                     measurement,
                     env.wallClock().instant().truncatedTo(ChronoUnit.MILLIS));

@@ -123,6 +123,11 @@ public record SetIntent(
         return maintenance.fencedNodes().contains(name);
     }
 
+    /// Whether a verification has found that the data node's data differs.
+    public boolean isMismatched(String name) {
+        return maintenance.mismatchedNodes().contains(name);
+    }
+
     /// Whether a deleted and re-created data node gets its disk back.
     public boolean persistent() {
         return disks.outliveNodes();

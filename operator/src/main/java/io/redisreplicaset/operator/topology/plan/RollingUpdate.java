@@ -53,7 +53,7 @@ final class RollingUpdate {
             return emitting(Reason.ROLLING_UPDATE_HALTED, name + " is not replaced while it is in fenced-nodes", name);
         }
         return new StopCheck(view)
-                .ofReplica()
+                .ofUpdate()
                 .map(objection -> deferred(objection, master))
                 .or(() -> nextReplica(view).map(node -> replaceReplica(view, node)))
                 .orElseGet(() -> replaceMaster(view, master));
@@ -80,6 +80,7 @@ final class RollingUpdate {
     static Optional<ObservedNode> nextReplica(ClusterView view) {
         return outdated(view).stream()
                 .filter(_ -> pace(view).hold().isEmpty())
+                .filter(_ -> new StopCheck(view).ofUpdate().isEmpty())
                 .filter(node -> !view.record().isMaster(node.name()))
                 .filter(node -> !view.intent().fences(node.name()))
                 .findFirst();

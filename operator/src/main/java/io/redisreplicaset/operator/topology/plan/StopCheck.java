@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 ///
 /// | stop | afterwards the data is in |
 /// |---|---|
-/// | [#ofReplica] | the master's memory |
-/// | [#ofSurplus] | a remaining data node with a working volume |
+/// | [#ofUpdate] | the memory of a master that is not mismatched |
+/// | [#ofSurplus] | a remaining data node that is not mismatched, and one with a working volume |
 /// | [#ofBroken] | the master's memory, or the data node's own volume |
 /// | [#ofAll] | the volumes of the master and of a majority |
 ///
@@ -66,21 +66,34 @@ public final class StopCheck {
     }
 
     /// Checks the replacement of a replica, or the switchover that makes the master one.
-    Optional<Objection> ofReplica() {
-        return memoryShortage().map(StopCheck::halt);
+    Optional<Objection> ofUpdate() {
+        return memoryShortage().or(this::mismatchedMaster).map(StopCheck::halt);
+    }
+
+    private Optional<String> mismatchedMaster() {
+        return view.record()
+                .master()
+                .map(master -> master.node().name())
+                .filter(view.intent()::isMismatched)
+                .map(master -> "the master " + master + " is mismatched, and a replaced replica would copy its data."
+                        + " Follow the condition DataMismatch");
     }
 
     /// Checks the replacement of a data node that cannot serve.
     Optional<Objection> ofBroken(ObservedNode node) {
         return view.servingMaster().isPresent()
-                ? ofReplica()
+                ? memoryShortage().map(StopCheck::halt)
                 : lostVolume(node)
                         .filter(_ -> node.address().isPresent() && !CanaryStart.isNew(view))
                         .map(StopCheck::halt);
     }
 
-    /// Checks the removal of the data nodes that are scaled away. It objects if no remaining one has a working volume.
+    /// Checks the removal of the data nodes that are scaled away.
     Optional<Objection> ofSurplus() {
+        if (view.intent().names().stream().allMatch(view.intent()::isMismatched)) {
+            return Optional.of(halt("only mismatched data nodes would remain. Raise spec.replicas again, and follow"
+                    + " the condition DataMismatch"));
+        }
         List<ObservedNode> remaining =
                 view.wantedNodes().stream().filter(this::holdsData).toList();
         List<String> faults =

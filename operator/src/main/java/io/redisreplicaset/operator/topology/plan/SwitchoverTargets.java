@@ -31,7 +31,7 @@ public final class SwitchoverTargets {
         return view.record().config().voters().stream()
                 .filter(voter -> !view.record().isMaster(voter.name()))
                 .filter(voter -> view.intent().isInService(voter.name()) || isStopgap(view, voter))
-                .filter(voter -> !isMismatched(view, voter) || isUrgent(view))
+                .filter(voter -> !view.intent().isMismatched(voter.name()) || isUrgent(view))
                 .filter(voter -> view.observed()
                         .disk(voter)
                         .filter(node -> !node.deleting())
@@ -44,10 +44,6 @@ public final class SwitchoverTargets {
                         .isPresent())
                 .filter(voter -> !links.isCutOff(voter.name()) || isMasterCutOff)
                 .toList();
-    }
-
-    private static boolean isMismatched(ClusterView view, Voter voter) {
-        return view.intent().maintenance().mismatchedNodes().contains(voter.name());
     }
 
     private static boolean isStopgap(ClusterView view, Voter voter) {
@@ -81,7 +77,7 @@ public final class SwitchoverTargets {
         return all(view).stream()
                 .min(Comparator.comparing((Voter voter) -> new PeerLinks(view).isCutOff(voter.name()))
                         .thenComparing(voter -> !view.fresh(voter).orElseThrow().hasHealthyDisk())
-                        .thenComparing(voter -> isMismatched(view, voter))
+                        .thenComparing(voter -> view.intent().isMismatched(voter.name()))
                         .thenComparing(voter -> !view.isSynced(view.fresh(voter).orElseThrow()))
                         .thenComparing(isUrgent(view) ? preference : INDIFFERENT)
                         .thenComparing(voter -> !view.intent().isInService(voter.name()))

@@ -212,7 +212,9 @@ final class Upstreams {
         // minutes, along with every replica below it.
         Optional<NodeStatus> status = view.fresh(candidate)
                 .filter(known -> known.role() == NodeRole.REPLICA && !known.hasFailedToApply())
-                .filter(known -> !view.busyNodes().isBusyOrStalled(known));
+                .filter(known -> !view.busyNodes().isBusyOrStalled(known))
+                // A full sync would spread mismatched data.
+                .filter(_ -> !view.intent().isMismatched(candidate.name()));
         if (status.isEmpty() || !isInService(candidate) || candidate.address().isEmpty() || isCutOff(candidate)) {
             return false;
         }

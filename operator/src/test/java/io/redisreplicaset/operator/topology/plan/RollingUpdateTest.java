@@ -53,6 +53,19 @@ final class RollingUpdateTest {
     }
 
     @Test
+    void an_update_replaces_no_replica_until_a_mismatched_master_is_dealt_with() {
+        SetFixture set = updating(3);
+        set.mismatched = Set.of("cache-0");
+
+        assertThat(deleted(set)).isEmpty();
+        assertThat(events(plan(set))).containsExactly(Reason.ROLLING_UPDATE_HALTED);
+        assertThat(RollingUpdate.nextReplica(set.view())).isEmpty();
+
+        set.mismatched = Set.of("cache-1");
+        assertThat(deleted(set)).containsExactly("cache-2");
+    }
+
+    @Test
     void an_up_to_date_set_needs_no_action() {
         assertThat(plan(SetFixture.running(3)).actions()).isEmpty();
     }

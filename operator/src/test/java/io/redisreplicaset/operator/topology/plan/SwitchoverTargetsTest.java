@@ -6,9 +6,8 @@ import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Activity;
 import io.redisreplicaset.operator.topology.model.ClusterView;
-import io.redisreplicaset.operator.topology.model.SetIntent;
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -27,9 +26,8 @@ final class SwitchoverTargetsTest {
     }
 
     private static ClusterView withMismatch(SetFixture set, String node) {
-        ClusterView view = set.view();
-        SetIntent intent = view.intent().with(view.intent().maintenance().withMismatchedNodes(List.of(node)));
-        return new ClusterView(view.record(), view.observed(), intent, view.now());
+        set.mismatched = Set.of(node);
+        return set.view();
     }
 
     @Test

@@ -51,6 +51,14 @@ final class UpstreamsTest {
     }
 
     @Test
+    void a_replica_with_mismatched_data_feeds_no_other() {
+        SetFixture set = chainOfFour();
+        set.mismatched = Set.of("cache-2");
+
+        assertThat(upstreams(set)).containsEntry("cache-3", "cache-1");
+    }
+
+    @Test
     void a_chain_starts_at_the_master_regardless_of_its_ordinal() {
         SetFixture set = chainOfFour()
                 .record(record -> record.withMaster(new MasterRecord(new Voter("disk-2", "cache-2"), 1), 1));
