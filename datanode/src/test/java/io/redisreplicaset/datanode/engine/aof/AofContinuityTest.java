@@ -95,6 +95,19 @@ final class AofContinuityTest {
         assertMemberExits("INCR would run twice");
     }
 
+    @Test
+    void a_member_exits_if_a_later_base_has_no_position() throws IOException {
+        byte[] withoutPosition =
+                Files.readAllBytes(AofNode.standalone(directory).part("1.base.rdb"));
+        AofNode first = AofNode.member(directory);
+        first.ask("SET a " + "v".repeat(5_000));
+        first.ask("BGREWRITEAOF");
+
+        Files.write(first.part("2.base.rdb"), withoutPosition);
+
+        assertMemberExits("the base has no position");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"2.base.rdb", "2.incr.aof"})
     void a_member_exits_if_the_manifest_omits_an_earlier_file(String name) throws IOException {
