@@ -12,6 +12,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.api.SetStatus;
+import io.redisreplicaset.operator.api.VerificationStatus;
 import io.redisreplicaset.operator.resource.NodeReadiness;
 import io.redisreplicaset.operator.text.Table;
 import io.redisreplicaset.operator.topology.model.LastFailover;
@@ -56,6 +57,9 @@ final class StatusText {
         notes.addAll(origin(status));
         Optional.ofNullable(status.lastFailover()).map(StatusText::lastChange).ifPresent(notes::add);
         Optional.ofNullable(status.lastDataLoss()).map(StatusText::lastLoss).ifPresent(notes::add);
+        Optional.ofNullable(status.verification())
+                .map(StatusText::lastVerification)
+                .ifPresent(notes::add);
         notes.addAll(ReplicationText.lines(status));
         if (!notes.isEmpty()) {
             lines.add("");
@@ -86,6 +90,10 @@ final class StatusText {
 
     static String lastLoss(LastDataLossStatus loss) {
         return "Last data loss, at " + loss.at().truncatedTo(ChronoUnit.SECONDS) + ": " + loss.how();
+    }
+
+    private static String lastVerification(VerificationStatus last) {
+        return "Last verification, at " + last.finishedAt().truncatedTo(ChronoUnit.SECONDS) + ": " + last.message();
     }
 
     /// Returns a line for each condition that needs attention.

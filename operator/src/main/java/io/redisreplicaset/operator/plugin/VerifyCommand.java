@@ -1,11 +1,12 @@
 package io.redisreplicaset.operator.plugin;
 
+import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.api.VerificationResult;
 import io.redisreplicaset.operator.api.VerificationStatus;
 import io.redisreplicaset.operator.api.VerifiedNodeStatus;
 import io.redisreplicaset.operator.text.Table;
-import io.redisreplicaset.operator.verify.MismatchReport;
 import io.redisreplicaset.operator.verify.VerifyRequest;
 import java.time.Duration;
 import java.time.Instant;
@@ -107,7 +108,11 @@ final class VerifyCommand extends PluginCommand {
                             record.nodes().stream().map(VerifyCommand::row).toList())
                     .forEach(this::print);
         }
-        MismatchReport.advice(set.getStatus()).ifPresent(this::print);
+        set.getStatus()
+                .condition(ConditionType.DATA_MISMATCH)
+                .filter(SetCondition::holds)
+                .map(SetCondition::message)
+                .ifPresent(this::print);
         if (record.result() == VerificationResult.EQUAL) {
             return 0;
         }

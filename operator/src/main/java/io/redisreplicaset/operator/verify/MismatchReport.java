@@ -19,16 +19,20 @@ public final class MismatchReport {
 
     private MismatchReport() {}
 
-    /// Returns the status with this record and its condition. A member that has another disk or was scaled away is no
-    /// longer mismatched, nor is the only member that remains.
+    /// Returns the status with this record and its condition. A member that has another disk is no longer
+    /// mismatched, nor is the only member that remains. One that was scaled away stays in the record, because its
+    /// PVC may return.
     public static RedisReplicaSetStatus describe(
             RedisReplicaSetStatus status, VerificationStatus record, ClusterView view) {
-        RedisReplicaSetStatus next = status.toBuilder()
-                .verification(record.withMismatched(record.mismatched().stream()
-                        .filter(node -> exists(node, view) && !hasOneMember(view))
-                        .toList()))
-                .build();
-        Optional<String> advice = advice(next);
+        List<VoterStatus> disks = record.mismatched().stream()
+                .filter(node -> !view.isGone(new Voter(node.nodeId(), node.name())))
+                .filter(node -> !(isMember(node, view) && hasOneMember(view)))
+                .toList();
+        List<String> members = disks.stream()
+                .filter(node -> isMember(node, view))
+                .map(VoterStatus::name)
+                .toList();
+        Optional<String> advice = advice(members, status.master());
         String reason = reason(record.result()).word();
         String message = record.message();
         if (advice.isPresent()) {
@@ -38,7 +42,8 @@ public final class MismatchReport {
             reason = REPLACED;
             message = "The data nodes that differed have been replaced or removed. Verify the set again";
         }
-        return next.toBuilder()
+        return status.toBuilder()
+                .verification(record.withMismatched(disks))
                 .condition(SetCondition.of(
                         ConditionType.DATA_MISMATCH,
                         advice.isPresent(),
@@ -49,10 +54,9 @@ public final class MismatchReport {
                 .build();
     }
 
-    private static boolean exists(VoterStatus node, ClusterView view) {
-        return !view.isGone(new Voter(node.nodeId(), node.name()))
-                && (view.intent().wants(node.name())
-                        || view.observed().node(node.name()).isPresent());
+    private static boolean isMember(VoterStatus node, ClusterView view) {
+        return view.intent().wants(node.name())
+                || view.observed().node(node.name()).isPresent();
     }
 
     private static boolean hasOneMember(ClusterView view) {
@@ -80,13 +84,11 @@ public final class MismatchReport {
     }
 
     /// What to do about the mismatched members; empty if there are none.
-    public static Optional<String> advice(RedisReplicaSetStatus status) {
-        List<String> nodes = mismatchedNodes(status);
+    private static Optional<String> advice(List<String> nodes, @Nullable String master) {
         if (nodes.isEmpty()) {
             return Optional.empty();
         }
         String names = String.join(", ", nodes);
-        String master = status.master();
         return Optional.of(
                 master != null && nodes.contains(master)
                         ? "Mismatched: " + names + ". That includes the master, so replace no replica yet: its full"

@@ -56,6 +56,14 @@ final class StatusTextTest {
     }
 
     @Test
+    void prints_the_last_verification() {
+        String status = "{phase: Running, verification: {result: Equal, message: the same keys,"
+                + " finishedAt: '2026-12-30T10:00:00.250Z'}}";
+
+        assertThat(text(status, Map.of())).contains("Last verification, at 2026-12-30T10:00:00Z: the same keys");
+    }
+
+    @Test
     void reports_that_no_operator_has_reconciled_the_set() {
         assertThat(text("{}", Map.of())).contains("no operator has reconciled it");
     }

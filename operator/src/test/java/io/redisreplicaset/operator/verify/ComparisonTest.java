@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A verification is written as one letter per member, the master first. A letter stands for its data, `?` for no
 /// digest, `F` for another format, and `T` for the data `a` with other expiry times.
@@ -117,6 +118,21 @@ final class ComparisonTest {
         assertThat(condition(record, SetFixture.running(3).with(2, node -> node.disk = "f".repeat(40)))
                         .reason())
                 .isEqualTo("MismatchedNodesReplaced");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void a_member_that_returns_from_a_scale_down_on_its_volume_is_still_mismatched(int scaledTo) {
+        RedisReplicaSetStatus scaled = MismatchReport.describe(
+                statusWith(null),
+                verified(null, "aab"),
+                SetFixture.running(scaledTo).view());
+        assertThat(scaled.holds(ConditionType.DATA_MISMATCH)).isFalse();
+
+        VerificationStatus later = verifiedIn(scaled, "a".repeat(scaledTo));
+
+        assertThat(condition(later, SetFixture.running(scaledTo)).holds()).isFalse();
+        assertThat(condition(later, SetFixture.running(3)).message()).contains("kept from planned promotion: cache-2");
     }
 
     @Test

@@ -128,6 +128,12 @@ public record SetIntent(
         return maintenance.mismatchedNodes().contains(name);
     }
 
+    /// Whether a scale-down to the desired data nodes would leave only mismatched data.
+    public boolean wantsOnlyMismatched() {
+        return !maintenance.mismatchedNodes().isEmpty()
+                && maintenance.mismatchedNodes().containsAll(names());
+    }
+
     /// Whether a deleted and re-created data node gets its disk back.
     public boolean persistent() {
         return disks.outliveNodes();

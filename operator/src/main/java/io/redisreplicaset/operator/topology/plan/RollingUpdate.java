@@ -171,7 +171,7 @@ final class RollingUpdate {
             return replaceOnlyNode(view, master);
         }
         if (!othersServe || SwitchoverTargets.best(view).isEmpty()) {
-            if (othersServe && !view.intent().maintenance().mismatchedNodes().isEmpty()) {
+            if (othersServe && view.intent().names().stream().anyMatch(view.intent()::isMismatched)) {
                 String why = "no replica can take over from " + master.name() + "; see the condition DataMismatch";
                 return emitting(Reason.ROLLING_UPDATE_HALTED, why, master.name());
             }

@@ -90,7 +90,7 @@ public final class StopCheck {
 
     /// Checks the removal of the data nodes that are scaled away.
     Optional<Objection> ofSurplus() {
-        if (view.intent().names().stream().allMatch(view.intent()::isMismatched)) {
+        if (view.intent().wantsOnlyMismatched()) {
             return Optional.of(halt("only mismatched data nodes would remain. Raise spec.replicas again, and follow"
                     + " the condition DataMismatch"));
         }

@@ -137,7 +137,7 @@ final class VoterPlan {
     /// desired nodes have responded, because it could be any of them.
     private static boolean isScaledAway(ClusterView view, Voter voter) {
         return voter.isNamed()
-                ? !view.intent().wants(voter.name())
+                ? !view.intent().wants(voter.name()) && !view.intent().wantsOnlyMismatched()
                 : view.intent().names().stream()
                         .allMatch(name -> view.fresh(name).isPresent());
     }

@@ -23,6 +23,9 @@ final class MismatchedScaleDownTest {
 
         assertThat(objection.needsUser()).isTrue();
         assertThat(objection.why()).contains("only mismatched data nodes would remain");
+        assertThat(VoterPlan.nextChange(set.view()))
+                .as("the others stay voters, and so ready")
+                .isEmpty();
     }
 
     @Test
