@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 /// @param user empty for the default user
 /// @param password empty for none
 /// @param selfId the [Successor] id that all shards of a sharded set share
+/// @param selfUid the UID of a replica set's resource, which a copy of its volumes does not share
 /// @param selfName what the source calls this set in messages
 public record SourceAccess(
         String token,
@@ -24,10 +25,11 @@ public record SourceAccess(
         String password,
         Optional<Tls> tls,
         Optional<String> selfId,
+        Optional<String> selfUid,
         Optional<String> selfName) {
     /// Creates the settings of a client that is no set.
     public SourceAccess(String token, String host, int port, String user, String password, Optional<Tls> tls) {
-        this(token, host, port, user, password, tls, Optional.empty(), Optional.empty());
+        this(token, host, port, user, password, tls, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /// The TLS settings for connecting to the external Redis server being imported.
@@ -71,6 +73,7 @@ public record SourceAccess(
                 field.apply("password"),
                 tls,
                 Optional.ofNullable(values.get("self-id")).map(Successor::requireId),
+                Optional.ofNullable(values.get("self-uid")).map(Successor::requireId),
                 Optional.ofNullable(values.get("self-name")).map(Successor::requireName));
     }
 

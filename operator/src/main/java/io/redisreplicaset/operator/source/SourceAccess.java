@@ -102,12 +102,19 @@ public sealed interface SourceAccess {
     ///
     /// @param id the ID that all shards of a sharded set share; empty if the data node chooses one
     default SourceAccess onBehalfOf(@Nullable String namespace, String name, Optional<String> id) {
-        if (!(this instanceof Known(String token, String text))) {
-            return this;
-        }
-        String named = text + "\n" + line("self-name", namespace == null ? name : namespace + "/" + name);
-        return new Known(
-                token, id.map(shared -> named + "\n" + line("self-id", shared)).orElse(named));
+        SourceAccess named = with("self-name", namespace == null ? name : namespace + "/" + name);
+        return id.map(shared -> named.with("self-id", shared)).orElse(named);
+    }
+
+    /// Adds the UID of a replica set, so that a copy of its volumes cannot take its source's yield for its own.
+    default SourceAccess ofResource(String uid) {
+        return with("self-uid", uid);
+    }
+
+    private SourceAccess with(String name, String value) {
+        return this instanceof Known(String token, String text)
+                ? new Known(token, text + "\n" + line(name, value))
+                : this;
     }
 
     private static String line(String name, String value) {

@@ -20,6 +20,9 @@ import java.util.function.Supplier;
 /// and is read only in that stage. It can't while the master relays, because replicas count every byte up to the next
 /// marker as the source's.
 final class HandoverJournal {
+    /// The part of a UID that fits a [Successor] id beside the longest set id and an import id.
+    private static final int UID_CHARS = 18;
+
     private final Environment env;
     private final HandoverRecords records;
     private final SourcePorts.Member member;
@@ -74,7 +77,11 @@ final class HandoverJournal {
     ImportIdentity identity(SourceAccess access, boolean hasSentUnnamedYield) {
         SourceSide side = member.side();
         boolean isShard = env.settings().getLong(Directives.REPLICASET_SHARD) >= 0;
-        String ownId = side.setId() + current().map(known -> "." + known.id()).orElse("");
+        String ownId = side.setId()
+                + current().map(known -> "." + known.id()).orElse("")
+                + access.selfUid()
+                        .map(uid -> "." + uid.substring(0, Math.min(uid.length(), UID_CHARS)))
+                        .orElse("");
         String name = access.selfName().orElseGet(side::setName);
         Optional<String> id = access.selfId().or(() -> Optional.of(ownId).filter(_ -> !isShard));
         return new ImportIdentity(id.map(present -> new Successor(present, name)), isShard || hasSentUnnamedYield);

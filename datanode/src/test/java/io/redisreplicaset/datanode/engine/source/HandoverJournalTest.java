@@ -69,6 +69,18 @@ final class HandoverJournalTest {
     }
 
     @Test
+    void a_copy_of_the_volumes_in_another_resource_has_another_identity() {
+        source.link(ImportUnderTest.ACCESS + "\nself-uid 0a0a0a0a-1111");
+        String identity = identityOf(master);
+
+        source.link(ImportUnderTest.ACCESS + "\nself-uid 0b0b0b0b-1111");
+        assertThat(identityOf(master)).isNotEqualTo(identity);
+
+        source.link(ImportUnderTest.ACCESS + "\nself-uid 0a0a0a0a-1111");
+        assertThat(identityOf(master)).isEqualTo(identity);
+    }
+
+    @Test
     void a_new_import_has_a_new_identity_and_no_result() {
         String identity = identityOf(master);
         source.sourceCommand("FORCE " + dataName());

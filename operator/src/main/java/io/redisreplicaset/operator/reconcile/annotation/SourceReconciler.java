@@ -94,7 +94,8 @@ public final class SourceReconciler {
         ObjectMeta metadata = set.getMetadata();
         ShardSpec shard = set.getSpec().shard();
         if (shard == null) {
-            return access.onBehalfOf(metadata.getNamespace(), metadata.getName(), Optional.empty());
+            return access.onBehalfOf(metadata.getNamespace(), metadata.getName(), Optional.empty())
+                    .ofResource(metadata.getUid());
         }
         Optional<String> uid = metadata.getOwnerReferences().stream()
                 .filter(owner -> owner.getKind().equals(HasMetadata.getKind(RedisShardedSet.class)))
