@@ -118,7 +118,8 @@ public enum Reason {
     SOURCE_FAILING(
             "SourceFailing",
             Severity.WARNING,
-            "Replication from the source fails and is being retried, or the source is closed."),
+            "Replication from the source fails and is being retried, or the source is closed. A link that has worked may"
+                    + " fail for 15 s without it."),
     SOURCE_REFUSED(
             "SourceRefused",
             Severity.WARNING,

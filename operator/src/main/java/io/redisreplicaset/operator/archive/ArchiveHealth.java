@@ -142,6 +142,10 @@ public record ArchiveHealth(ArchiveStatus status, String reason, String message,
                 return new ArchiveHealth(status, RESUMING, state(status) + "the archiver is starting", report);
             }
         }
+        if (reason.equals(LAGGING)
+                && status.end().filter(end -> hasImportedSince(end, before)).isPresent()) {
+            return new ArchiveHealth(status, RESUMING, message, report);
+        }
         boolean lacksOnlyCuts = !isCurrent()
                 && report.filter(known -> known.error().startsWith(ArchiveReport.NO_CUT))
                         .isPresent();

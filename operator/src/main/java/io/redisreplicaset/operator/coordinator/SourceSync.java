@@ -2,12 +2,12 @@ package io.redisreplicaset.operator.coordinator;
 
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
-import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.RespReply;
 import io.redisreplicaset.operator.source.DesiredSource;
 import io.redisreplicaset.operator.source.SavedCutover;
 import io.redisreplicaset.operator.source.SourceAccess;
+import io.redisreplicaset.operator.source.SourceEvents;
 import io.redisreplicaset.operator.source.SourceMemory;
 import io.redisreplicaset.operator.source.SourcePlan;
 import io.redisreplicaset.operator.source.SourcePlanner;
@@ -38,8 +38,8 @@ public final class SourceSync {
 
     private final SetRuntime runtime;
     private final InstantSource clock;
+    private final SourceEvents events = new SourceEvents();
     private Optional<Refused> refused = Optional.empty();
-    private Optional<Action.Emit> lastEmitted = Optional.empty();
 
     /// A command to the master that failed and will be retried.
     ///
@@ -93,7 +93,9 @@ public final class SourceSync {
         Optional<SourceStatusReport> statusReport = SourceStatusReport.of(
                         planner, refused.map(Refused::why).orElse(""))
                 .map(ofSet -> isShard ? ofSet.ofShard(memory) : ofSet);
-        statusReport.ifPresent(present -> emitIfChanged(present, before));
+        statusReport
+                .flatMap(present -> events.next(before, desired, present, view.now()))
+                .ifPresent(runtime::emit);
         return new Result(describe(statusReport, before, memory, view.now(), generation), usedUp);
     }
 
@@ -114,17 +116,6 @@ public final class SourceSync {
                             .withoutCondition(ConditionType.SOURCE_LINKED)
                             .build());
         };
-    }
-
-    /// Emits an Event if replication from the external server has changed state, or is failing with a new error.
-    private void emitIfChanged(SourceStatusReport statusReport, SourceMemory before) {
-        boolean isNew = !before.state().equals(Optional.of(statusReport.state()));
-        Optional<Action.Emit> event =
-                SourceStatusReport.event(before.state().orElse(null), statusReport.state(), statusReport.message());
-        if (isNew || (statusReport.state() == SourceState.FAILING && !event.equals(lastEmitted))) {
-            event.ifPresent(runtime::emit);
-            lastEmitted = event;
-        }
     }
 
     private Optional<String> execute(SourcePlan plan, ClusterView view) {

@@ -43,7 +43,9 @@ record CutoverRequest(ImportingSet before, CutoverMode mode) {
                                 origin.from(), before.wantedSource().orElse("")))
                 .map(origin -> "Nothing was done now, because the set was cut over earlier"
                         + (origin.time() == null ? "" : ", at " + origin.time())
-                        + ", and has imported nothing since. " + before.sourceMessage());
+                        + ", and has imported nothing since. "
+                        + (origin.warning().isEmpty() ? "" : origin.warning() + " ")
+                        + "The source was not checked now");
     }
 
     /// Returns the value of the annotation `cutover`. Fails if the request cannot run now, because it would stay

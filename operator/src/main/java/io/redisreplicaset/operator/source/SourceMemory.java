@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.topology.model.WriteFence;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// The imports and cut-overs that a replica set's status records. The data nodes' record takes precedence, but it
 /// is lost with the data, and older releases keep none.
@@ -90,20 +91,26 @@ public record SourceMemory(Optional<SourceState> state, Optional<String> success
                         .or(() -> linkedSource(desired, report))
                         .map(from -> withOrigin(SourceOrigin.imported(from)))
                         .orElse(this);
-            case CUT_OVER -> report.isSettled() && !wasInUse() ? afterCutover(report, now) : this;
+            case CUT_OVER ->
+                report.isSettled() && !wasInUse() ? afterCutover(report, expectsCutover(desired) ? now : null) : this;
             case YIELDED -> new SourceMemory(state, successorOf(report), origin);
         };
     }
 
-    private SourceMemory afterCutover(SourceReport report, Instant now) {
+    /// Whether a cut-over that the master reports is new. If not, its record came with restored or retained volumes.
+    boolean expectsCutover(DesiredSource desired) {
+        return needsCutover() || desired.cutover().isPresent();
+    }
+
+    private SourceMemory afterCutover(SourceReport report, @Nullable Instant time) {
         // A set that is reopened by force keeps its data, and so its origin.
         if (successor.isPresent() && recordedSource(report).isEmpty()) {
             return this;
         }
         return recordedSource(report)
                 .or(this::importedFrom)
-                .map(from ->
-                        withOrigin(SourceOrigin.cutOver(from, report.record().position(), CutoverMode.of(report), now)))
+                .map(from -> withOrigin(
+                        SourceOrigin.cutOver(from, report.record().position(), CutoverMode.of(report), time)))
                 .orElseGet(() ->
                         new SourceMemory(state, successor, origin.filter(last -> last.kind() != OriginKind.CUT_OVER)));
     }

@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.api.OriginStatus;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Writes and reads `status.origin` for imports and cut-overs.
 public final class SourceOrigin {
@@ -15,12 +16,14 @@ public final class SourceOrigin {
     }
 
     /// @param mode empty if it is unknown
-    public static OriginStatus cutOver(String address, String position, Optional<CutoverMode> mode, Instant now) {
+    /// @param time null if it is unknown
+    public static OriginStatus cutOver(
+            String address, String position, Optional<CutoverMode> mode, @Nullable Instant time) {
         return new OriginStatus(
                 OriginKind.CUT_OVER,
                 address,
                 position,
-                now.truncatedTo(ChronoUnit.SECONDS),
+                time == null ? null : time.truncatedTo(ChronoUnit.SECONDS),
                 null,
                 mode.map(CutoverMode::warning).orElse(""));
     }

@@ -157,6 +157,19 @@ final class ArchiveHealthTest {
     }
 
     @Test
+    void the_long_save_of_an_imported_base_is_no_warning_but_an_error_is() {
+        poll(10, measured(0L, 100, -1, "", window(0, 10)));
+        stored = stored.toBuilder()
+                .condition(SetCondition.of(ConditionType.SOURCE_LINKED, true, "Any", "", START.plusSeconds(20), 1))
+                .build();
+
+        assertThat(poll(100, measured(90L, 190, -1, "", window(0, 10)))).isEmpty();
+        assertThat(condition().reason()).isEqualTo("ArchiveResuming");
+        assertThat(poll(110, measured(100L, 200, -1, "no route", window(0, 10))))
+                .containsOnlyKeys(Reason.ARCHIVE_FAILING);
+    }
+
+    @Test
     void the_gap_of_an_import_is_normal_although_the_cut_over_came_before_the_poll() {
         poll(10, measured(0L, 100, -1, "", window(0, 10)));
         stored = stored.toBuilder()

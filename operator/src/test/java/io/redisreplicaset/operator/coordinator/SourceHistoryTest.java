@@ -123,6 +123,17 @@ final class SourceHistoryTest {
     }
 
     @Test
+    void a_cutover_that_came_with_the_volumes_gets_no_time() throws StatusMap.MissingField {
+        source = Optional.of("west");
+        reconcile(cutOverFrom("west"));
+        assertThat(status.origin()).returns("west:6379", OriginStatus::from).returns(null, OriginStatus::time);
+
+        follow("north");
+        reconcile(cutOverFrom("north"));
+        assertThat(status.origin()).returns(Instant.EPOCH, OriginStatus::time);
+    }
+
+    @Test
     void a_forced_cutover_names_the_source_of_the_data_and_not_the_one_in_the_spec() throws StatusMap.MissingField {
         keepsRecord = false;
         follow("west");

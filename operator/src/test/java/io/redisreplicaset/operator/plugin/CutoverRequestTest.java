@@ -51,7 +51,9 @@ final class CutoverRequestTest {
         OriginStatus origin = cutOver("east:6379", mode);
 
         assertThat(new CutoverRequest(set(SourceState.CUT_OVER, origin), mode).doneEarlier())
-                .hasValueSatisfying(message -> assertThat(message).contains("earlier, at 1970-01-01T00:00:00Z"));
+                .hasValueSatisfying(message -> assertThat(message)
+                        .contains("earlier, at 1970-01-01T00:00:00Z")
+                        .endsWith("The source was not checked now"));
         assertThat(new CutoverRequest(set(SourceState.CUT_OVER, null), mode).doneEarlier())
                 .isEmpty();
         assertThat(new CutoverRequest(set(SourceState.YIELDED, origin), mode).doneEarlier())

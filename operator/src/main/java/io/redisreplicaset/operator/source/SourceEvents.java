@@ -1,0 +1,36 @@
+package io.redisreplicaset.operator.source;
+
+import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.topology.model.Action;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/// Chooses the Event for each report of a replica set's import: one for a new state, and one for each new error.
+public final class SourceEvents {
+    /// How long a link that has worked may fail without a Warning. A switchover of the source breaks it briefly.
+    static final Duration RECONNECT_GRACE = Duration.ofSeconds(15);
+
+    private Optional<Action.Emit> lastEmitted = Optional.empty();
+    private Instant quietUntil = Instant.MIN;
+
+    /// @param before the stored status
+    public Optional<Action.Emit> next(
+            SourceMemory before, DesiredSource desired, SourceStatusReport report, Instant now) {
+        SourceState last = before.state().orElse(null);
+        if (last == SourceState.FOLLOWING) {
+            quietUntil = now.plus(RECONNECT_GRACE);
+        }
+        boolean isFailing = report.state() == SourceState.FAILING;
+        boolean isOldCutover = report.state() == SourceState.CUT_OVER && !before.expectsCutover(desired);
+        if (isOldCutover || (isFailing && now.isBefore(quietUntil))) {
+            return Optional.empty();
+        }
+        Optional<Action.Emit> event = SourceStatusReport.event(last, report.state(), report.message());
+        if (last == report.state() && (!isFailing || event.equals(lastEmitted))) {
+            return Optional.empty();
+        }
+        lastEmitted = event;
+        return event;
+    }
+}
