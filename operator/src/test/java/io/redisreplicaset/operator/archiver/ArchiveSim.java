@@ -93,7 +93,7 @@ final class ArchiveSim {
     void run() throws IOException, InterruptedException {
         runFor(MINUTE, false);
         if (random.nextBoolean()) {
-            bucket.loseReplies();
+            bucket.loseReplies(0.05);
         }
         runFor(20 * MINUTE, true);
         // The other clocks may still be wrong.

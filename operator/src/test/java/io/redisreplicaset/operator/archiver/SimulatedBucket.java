@@ -14,7 +14,6 @@ import java.util.random.RandomGenerator;
 /// One archive in a [FaultyStore], for the simulations. The bucket may be write-once, and its listings unsorted.
 public final class SimulatedBucket {
     private static final String PATH = "shop/cache/archive-1";
-    private static final double LOST_REPLIES = 0.05;
 
     private final RandomGenerator random;
     private final FaultyStore store;
@@ -62,9 +61,9 @@ public final class SimulatedBucket {
         store.isDown = isDown;
     }
 
-    /// Makes some writes and deletions succeed, but fail for the caller.
-    public void loseReplies() {
-        store.lostReplies = LOST_REPLIES;
+    /// Makes this share of the writes and deletions succeed, but fail for the caller.
+    public void loseReplies(double share) {
+        store.lostReplies = share;
     }
 
     /// Deletes or truncates a random base or segment, and returns whether there was one.

@@ -140,6 +140,13 @@ final class LastingFaultSimTest {
         return words(text).stream().map(Integer::valueOf).toList();
     }
 
+    /// Runs one seed, and throws if it fails.
+    static void run(long seed) {
+        failureOfSeed(seed).ifPresent(why -> {
+            throw new AssertionError(why);
+        });
+    }
+
     private static Optional<String> failureOfSeed(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         LastingFault fault = LastingFault.drawn(random);

@@ -198,9 +198,12 @@ final class LossReportSimTest {
 
     @Test
     void no_seed_loses_a_write_without_a_report() {
-        LongStream.range(FIRST, FIRST + SEEDS)
-                .parallel()
-                .forEach(seed -> UnreplicatedFaults.run(seed, Mutation.NONE).run());
+        LongStream.range(FIRST, FIRST + SEEDS).parallel().forEach(LossReportSimTest::run);
+    }
+
+    /// Runs one seed, and throws if it fails.
+    static void run(long seed) {
+        UnreplicatedFaults.run(seed, Mutation.NONE).run();
     }
 
     @Test

@@ -14,11 +14,16 @@ final class OperatorOutageSimTest {
 
     private record Result(Optional<SimRun.Failure> failure, int selfElections) {}
 
-    private static Result run(long seed) {
+    /// Runs one seed, and returns its number of self-elections.
+    static int run(long seed) {
         SimRun run = SimRun.withSelfElection(seed, Mutation.NONE);
+        run.run();
+        return run.sim().rules().selfElections();
+    }
+
+    private static Result resultOf(long seed) {
         try {
-            run.run();
-            return new Result(Optional.empty(), run.sim().rules().selfElections());
+            return new Result(Optional.empty(), run(seed));
         } catch (SimRun.Failure failure) {
             return new Result(Optional.of(failure), 0);
         }
@@ -28,7 +33,7 @@ final class OperatorOutageSimTest {
     void no_seed_violates_an_invariant_and_a_majority_recovers_without_an_operator() {
         List<Result> results = LongStream.range(FIRST, FIRST + SEEDS)
                 .parallel()
-                .mapToObj(OperatorOutageSimTest::run)
+                .mapToObj(OperatorOutageSimTest::resultOf)
                 .toList();
         long elections = results.stream().mapToLong(Result::selfElections).sum();
 

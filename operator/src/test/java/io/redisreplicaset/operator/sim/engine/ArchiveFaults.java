@@ -13,6 +13,9 @@ final class ArchiveFaults {
     /// An archiver cannot notice a jump that is shorter than its own outage, so these are longer than any run.
     private static final List<Duration> JUMPS = List.of(Duration.ofHours(1), Duration.ofDays(1), Duration.ofDays(365));
 
+    /// High, because a run has few uploads, and a kill of the archiver ends what a lost reply has caused.
+    private static final double LOST_REPLIES = 0.4;
+
     private final World world;
     private final Timeline time;
     private final SimCluster cluster;
@@ -33,7 +36,7 @@ final class ArchiveFaults {
 
     void start() {
         if (time.oneIn(2)) {
-            bucket.loseReplies();
+            bucket.loseReplies(LOST_REPLIES);
         }
         next();
     }

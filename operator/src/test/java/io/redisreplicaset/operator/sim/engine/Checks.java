@@ -12,6 +12,7 @@ final class Checks {
     private final SimCluster cluster;
     private final History history;
     private final Probe probe;
+    private Optional<LonelyWrite> lonelyWrite = Optional.empty();
 
     Checks(World world, SimCluster cluster, History history) {
         this.world = world;
@@ -28,6 +29,8 @@ final class Checks {
         clients.forEach(client -> client.pause(true));
         probe.await("the members' replication offsets differ", this::verifyDigests);
         probe.await("the set has not stayed healthy", () -> probe.verify(history, cluster) && cluster.isHealthy());
+        lonelyWrite.ifPresent(write -> write.verify(cluster));
+        lonelyWrite = Optional.empty();
         cluster.recovered();
         clients.forEach(client -> client.pause(false));
         world.trace().add("checks", "converged", history.acknowledgements() + " writes, " + time.events() + " events");
@@ -45,6 +48,11 @@ final class Checks {
     void awaitSave(Pod pod) {
         probe.await(pod.name() + " has not saved", () -> Probe.isOk(probe.ask(pod.address(Pod.PORT), "SAVE")));
         history.saved();
+    }
+
+    /// Makes a master that is cut off save a write, which the next recovery must account for.
+    void saveLonelyWrite(Pod master) {
+        lonelyWrite = LonelyWrite.save(world, master, cluster.record().masterEpoch(), history.newElement());
     }
 
     /// Members that stay at the same offset of the same replication stream must have the same data.

@@ -53,6 +53,9 @@ final class EngineSimTest {
             Map.entry("old data dropped before a full sync", scenario -> isTight(scenario) && !scenario.appendOnly()),
             Map.entry("restart to reload", EngineSimTest::isTightAndAsync),
             Map.entry(Rounds.VOLUME_LOSS_DURING_LOAD, EngineSimTest::isTightAndAsync),
+            Map.entry(
+                    LonelyWrite.KEPT,
+                    scenario -> scenario.limits() == Limits.AMPLE && scenario.durability() == Durability.ASYNC),
             Map.entry("replica behind on the disk backlog", scenario -> scenario.diskBacklogBytes() > 0),
             Map.entry("throttled writes", scenario -> scenario.limits() == Limits.SMALL_BUFFERS),
             Map.entry("write during a lasting fault", _ -> true));

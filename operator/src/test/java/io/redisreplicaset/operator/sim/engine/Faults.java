@@ -105,8 +105,12 @@ final class Faults {
         if (time.oneIn(2)) {
             inject("freeze", pod, pod::freeze);
         } else {
-            inject("partition", pod, () -> isolate(pod));
+            partition(pod);
         }
+    }
+
+    void partition(Pod pod) {
+        inject("partition", pod, () -> isolate(pod));
     }
 
     void cutOneWay(Pod pod) {

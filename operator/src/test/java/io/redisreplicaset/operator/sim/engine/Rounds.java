@@ -56,7 +56,10 @@ final class Rounds {
 
     private List<Runnable> aimedRounds() {
         return switch (world.scenario().limits()) {
-            case AMPLE -> List.of(faults::overlap);
+            case AMPLE ->
+                world.scenario().durability() == Durability.ASYNC
+                        ? List.of(faults::overlap, this::deposeSavedMaster)
+                        : List.of(faults::overlap);
             case TIGHT_MEMORY -> List.of(this::interruptSync, this::interruptSync, this::squeeze);
             case SMALL_BUFFERS -> List.of(this::outrunReplica);
         };
@@ -114,6 +117,21 @@ final class Rounds {
             faults.slowDisk(replica);
         }
         time.runFor(time.between(2 * SECOND, 5 * SECOND));
+    }
+
+    /// An `Async` master that is cut off acknowledges and saves a write, and the others go on without it.
+    private void deposeSavedMaster() {
+        Pod master = cluster.master();
+        faults.partition(master);
+        checks.saveLonelyWrite(master);
+        if (time.oneIn(2)) {
+            faults.holdDown(master, Pod.Crash.KILL);
+        }
+        if (world.scenario().selfElection() && time.oneIn(2)) {
+            faults.killOperator();
+        }
+        time.runFor(REACTION_NANOS);
+        checks.awaitWrite(cluster.others(master));
     }
 
     /// A member runs out of memory during a burst.

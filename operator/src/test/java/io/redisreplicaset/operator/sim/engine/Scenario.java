@@ -59,7 +59,7 @@ record Scenario(
                 MEMBERS,
                 durability,
                 time.oneIn(4) ? TopologyType.CHAIN : TopologyType.STAR,
-                durability.waitsForQuorum() && time.oneIn(3),
+                time.oneIn(3),
                 durability == Durability.QUORUM_FSYNC || time.oneIn(3),
                 limits,
                 isTight || time.oneIn(2) ? 16L * KIB : MIB,

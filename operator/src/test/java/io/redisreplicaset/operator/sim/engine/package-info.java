@@ -9,7 +9,7 @@
 /// | [SetsSimTest], [SetsSim] | run the seeds of sets that follow each other; one such run and its user |
 /// | [SetsFaults], [SetsChecks], [SetWriter] | that run's faults; its checks; its load |
 /// | [SimSourceSync], [SourceResource] | the code around the `SourcePlanner`; a set's `spec.source` and its status |
-/// | [Probe] | the client of the checks |
+/// | [Probe], [LonelyWrite] | the client of the checks; the check of a lost `Async` write |
 /// | [World], [Timeline], [Trace] | a run's shared state; virtual time and the random generator; the event log |
 /// | [SimCluster], [Pod], [SimProcess] | Kubernetes; a member; one run of its data node |
 /// | [SimCoordinator], [SimLink] | the code around the `FailoverMachine`; its connection to a data node |

@@ -1,0 +1,59 @@
+package io.redisreplicaset.operator.sim.reverted;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Searches the seeds from 1 on, and prints the first that finds each fault. `-Dsim.fault=<text>` selects the faults
+/// whose description has that text.
+final class RevertedFixIT {
+    static Stream<RevertedFix> fixes() {
+        return Stream.of(RevertedFix.OF_ONE_SET, RevertedFix.OF_SEVERAL_SETS)
+                .flatMap(List::stream)
+                .filter(fix -> fix.fault().contains(System.getProperty("sim.fault", "")));
+    }
+
+    @Test
+    void every_edit_still_matches_its_source_file() throws IOException {
+        for (SourceEdit edit : fixes().flatMap(fix -> fix.edits().stream()).toList()) {
+            String source = Files.readString(edit.file());
+
+            assertThat(edit.applyTo(source)).isNotEqualTo(source);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("fixes")
+    @Tag("long")
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void random_seeds_find_the_fault(RevertedFix fix, @TempDir Path classes, @TempDir Path volumes)
+            throws IOException, ReflectiveOperationException {
+        try (URLClassLoader faulty = EditedProgram.load(fix.edits(), classes)) {
+            for (long seed = 1; seed <= fix.simulation().maxSeeds(); seed++) {
+                Optional<String> failure = fix.simulation().failure(faulty, seed, volumes);
+                if (failure.isPresent()) {
+                    System.out.println("simulation: seed " + seed + " finds that " + fix + ": " + failure.get());
+                    assertThat(failure.get()).containsPattern(fix.symptom());
+                    assertThat(fix.simulation().failure(getClass().getClassLoader(), seed, volumes))
+                            .as("the same seed with the fix")
+                            .isEmpty();
+                    return;
+                }
+            }
+        }
+        throw new AssertionError("none of " + fix.simulation().maxSeeds() + " seeds finds that " + fix);
+    }
+}
