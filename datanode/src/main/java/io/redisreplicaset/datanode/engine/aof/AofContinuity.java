@@ -14,20 +14,23 @@ import java.util.Optional;
 ///   new base        repl-offset 700
 ///   new increment   #RRS-AT:700 …      the opening record, before any command
 /// ```
-/// A member has no position yet when it writes its first base, so the increment after it opens near offset 0. A
-/// standalone server may have none at any rewrite, and later begins one under a new replication ID. Such a base, and a
-/// base of commands, cannot be compared with anything.
+/// A member has no position yet when it writes its first base. A standalone server may have none at any rewrite, and
+/// later begins one under a new replication ID. Such a base, and a base of commands, cannot be compared with anything.
+///
+/// If a member's increment opens far into the stream after an RDB without a position, that RDB may be another server's.
+/// It may also be the member's own after an aborted full sync. So the files load, but prove no position.
 final class AofContinuity {
-    /// A first increment opens beyond offset 0 only by its master's epoch marker and other entries that no AOF stores.
+    /// A first increment opens beyond offset 0 only by an epoch marker and other entries that no AOF stores.
     private static final long MAX_FIRST_OFFSET = 4_096;
 
     private Optional<AofCommitRecord> last = Optional.empty();
     private boolean hasCommandsAfterLast;
     private Optional<String> emptiedBase = Optional.empty();
 
-    /// The highest offset at which a member's next file may open if no earlier one has a position.
-    private long maxUnprovenOffset = -1;
+    /// Whether the previous file is a base, or an AOF of Redis before 7.0.
+    private boolean followsBase;
 
+    private boolean followsRdbWithoutPosition;
     private boolean hasGap;
 
     /// Adds a file that was read to its end.
@@ -40,30 +43,27 @@ final class AofContinuity {
                 .map(name -> "expected a snapshot in " + name + ", got an empty file")
                 .or(() -> read.openingCommit().filter(this::isGapBefore).map(this::describeGap));
         hasGap |= gap.isPresent();
+        hasGap |= followsRdbWithoutPosition
+                && read.openingCommit()
+                        .filter(opening -> !opening.marker().isEmpty() && opening.offset() > MAX_FIRST_OFFSET)
+                        .isPresent();
         // A base of commands is empty if there was no data, but an RDB never is.
         if (part.bytes() == 0 && part.isNamedAsRdbBase()) {
             emptiedBase = Optional.of(part.name());
         }
-        maxUnprovenOffset = maxUnprovenOffsetAfter(part);
+        followsBase = !part.isNamedAsIncrement();
+        followsRdbWithoutPosition = part.isNamedAsRdbBase() && own.isEmpty();
         hasCommandsAfterLast = read.hasUncommittedCommands() || (own.isEmpty() && hasCommandsAfterLast);
         // An opening record is fsynced before the manifest lists its file. A file without one may have lost writes.
         last = own.or(() -> last.map(AofContinuity::withoutAllAcks));
         return gap;
     }
 
-    private static long maxUnprovenOffsetAfter(AofPart part) {
-        if (part.isNamedAsIncrement()) {
-            return -1;
-        }
-        // Any other file is a base of commands, or an AOF of Redis before 7.0.
-        return part.isNamedAsRdbBase() ? MAX_FIRST_OFFSET : Long.MAX_VALUE;
-    }
-
     private boolean isGapBefore(AofCommitRecord opening) {
         boolean isOfSet = !opening.marker().isEmpty();
         AofCommitRecord before = last.orElse(null);
         if (before == null) {
-            return isOfSet && opening.offset() > maxUnprovenOffset;
+            return isOfSet && !followsBase;
         }
         if (before.replicationId().equals(opening.replicationId())) {
             return hasCommandsAfterLast || opening.offset() != before.offset();

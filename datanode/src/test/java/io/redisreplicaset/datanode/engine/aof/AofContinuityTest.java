@@ -96,7 +96,7 @@ final class AofContinuityTest {
     }
 
     @Test
-    void a_member_exits_if_a_later_base_has_no_position() throws IOException {
+    void a_member_claims_no_position_if_a_later_base_has_none() throws IOException {
         byte[] withoutPosition =
                 Files.readAllBytes(AofNode.standalone(directory).part("1.base.rdb"));
         AofNode first = AofNode.member(directory);
@@ -105,7 +105,11 @@ final class AofContinuityTest {
 
         Files.write(first.part("2.base.rdb"), withoutPosition);
 
-        assertMemberExits("the base has no position");
+        AofNode again = AofNode.member(directory);
+        assertThat(again.hasExited).isFalse();
+        assertThat(again.loaded.position()).isEmpty();
+        assertThat(again.loaded.marker()).isEmpty();
+        assertThat(again.start.isKnownComplete()).isFalse();
     }
 
     @ParameterizedTest
