@@ -11,14 +11,17 @@ import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `kubectl rrs verify` at full size, with real data nodes. `-Dverify.keys` and `-Dverify.runs` scale it down.
 @Tag("long")
+@Timeout(value = 30, unit = TimeUnit.MINUTES)
 final class VerifyIT {
     private static final int KEYS = Integer.getInteger("verify.keys", 10_000_000);
     private static final int RUNS = Integer.getInteger("verify.runs", 100);
