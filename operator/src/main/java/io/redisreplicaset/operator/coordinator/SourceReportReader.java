@@ -44,6 +44,7 @@ final class SourceReportReader {
     private static SourceRecord record(StatusMap map) throws StatusMap.MissingField {
         return new SourceRecord(
                 map.flag("canPromoteYielded", false),
+                map.text("importId", ""),
                 map.text("importedFrom", ""),
                 map.text("cutoverDone", ""),
                 map.has("cutoverReplid") ? map.text("cutoverReplid") + ":" + map.integer("cutoverOffset", 0) : "",

@@ -80,7 +80,7 @@ public final class SourceSync {
                             status -> statusReport.describe(status, before, view.now(), generation), Optional.empty()))
                     .orElse(Result.NOTHING);
         }
-        SourceReport report = SavedCutover.report(view, master.get(), before);
+        SourceReport report = SavedCutover.report(view, master.get(), desired, before);
         SourceMemory memory = before.after(desired, report, view.now());
         boolean isShard = master.get().shard().isPresent();
         SourcePlanner planner = new SourcePlanner(

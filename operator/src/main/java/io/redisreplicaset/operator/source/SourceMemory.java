@@ -82,6 +82,26 @@ public record SourceMemory(Optional<SourceState> state, Optional<String> success
                         .isPresent();
     }
 
+    /// Returns the master's report, without its cut-over if that is an earlier one than the set is waiting for. A
+    /// restart from data that was saved before the current import brings such a record back.
+    public SourceReport withoutEarlierCutover(DesiredSource desired, SourceReport report) {
+        return report.stage() == SourceReport.Stage.CUT_OVER
+                        && !wasInUse()
+                        && expectsCutover(desired)
+                        && isLastCutover(report)
+                ? report.withoutImport()
+                : report;
+    }
+
+    private String lastCutoverId() {
+        return origin.map(OriginStatus::lastCutoverId).orElse("");
+    }
+
+    private boolean isLastCutover(SourceReport report) {
+        return !lastCutoverId().isEmpty()
+                && lastCutoverId().equals(report.record().importId());
+    }
+
     /// Returns the successor and origin to store after the master's report. `state` remains the previous one.
     public SourceMemory after(DesiredSource desired, SourceReport report, Instant now) {
         return switch (report.stage()) {
@@ -89,10 +109,12 @@ public record SourceMemory(Optional<SourceState> state, Optional<String> success
             case FOLLOWING, TORN ->
                 recordedSource(report)
                         .or(() -> linkedSource(desired, report))
-                        .map(from -> withOrigin(SourceOrigin.imported(from)))
+                        .map(from -> duringImport(from, report))
                         .orElse(this);
             case CUT_OVER ->
-                report.isSettled() && !wasInUse() ? afterCutover(report, expectsCutover(desired) ? now : null) : this;
+                report.isSettled() && !wasInUse() && !isLastCutover(report)
+                        ? afterCutover(report, expectsCutover(desired) ? now : null)
+                        : this;
             case YIELDED -> new SourceMemory(state, successorOf(report), origin);
         };
     }
@@ -102,6 +124,11 @@ public record SourceMemory(Optional<SourceState> state, Optional<String> success
         return needsCutover() || desired.cutover().isPresent();
     }
 
+    /// A set that is back in the import of its last cut-over has lost that cut-over, and may complete it again.
+    private SourceMemory duringImport(String from, SourceReport report) {
+        return withOrigin(SourceOrigin.imported(from).withLastCutoverId(isLastCutover(report) ? "" : lastCutoverId()));
+    }
+
     private SourceMemory afterCutover(SourceReport report, @Nullable Instant time) {
         // A set that is reopened by force keeps its data, and so its origin.
         if (successor.isPresent() && recordedSource(report).isEmpty()) {
@@ -109,8 +136,9 @@ public record SourceMemory(Optional<SourceState> state, Optional<String> success
         }
         return recordedSource(report)
                 .or(this::importedFrom)
-                .map(from -> withOrigin(
-                        SourceOrigin.cutOver(from, report.record().position(), CutoverMode.of(report), time)))
+                .map(from ->
+                        withOrigin(SourceOrigin.cutOver(from, report.record().position(), CutoverMode.of(report), time)
+                                .withLastCutoverId(report.record().importId())))
                 .orElseGet(() ->
                         new SourceMemory(state, successor, origin.filter(last -> last.kind() != OriginKind.CUT_OVER)));
     }

@@ -316,7 +316,7 @@ final class ImportPlannerTest {
 
     private static ImportShard with(ImportShard shard, Stage stage, String successor, SourceOutlook outlook) {
         SourceReport old = shard.report();
-        var record = new SourceRecord(true, "", "", "", successor);
+        var record = new SourceRecord(true, "", "", "", "", successor);
         var report = new SourceReport(
                 stage,
                 true,

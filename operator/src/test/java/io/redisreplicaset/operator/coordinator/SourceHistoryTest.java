@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.OriginKind;
 import io.redisreplicaset.operator.api.OriginStatus;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
@@ -42,12 +43,12 @@ final class SourceHistoryTest {
 
     /// @param fields the master's status fields, as `name=value;…`
     private SourcePlan reconcile(String fields) throws StatusMap.MissingField {
-        SourceReport report = SourceReportReader.read(statusMap(fields));
         var desired = new DesiredSource(
                 source.map(host -> new DesiredSource.Source(host + ":6379", new SourceAccess.Known(host, ""))),
                 cutover,
                 Optional.empty());
         SourceMemory before = SourceMemory.of(status);
+        SourceReport report = before.withoutEarlierCutover(desired, SourceReportReader.read(statusMap(fields)));
         SourceMemory memory = before.after(desired, report, Instant.EPOCH);
         var planner = new SourcePlanner(desired, report, memory, isEmpty);
         status = SourceSync.describe(SourceStatusReport.of(planner, ""), before, memory, Instant.EPOCH, 1)
@@ -98,6 +99,20 @@ final class SourceHistoryTest {
                 + (keepsRecord
                         ? ";cutoverDone=safe;cutoverReplid=f0;cutoverOffset=7;importedFrom=" + host + ":6379"
                         : "");
+    }
+
+    private static String importOf(String importId) {
+        return LINKED_TO + "west;importedFrom=west:6379;importId=" + importId;
+    }
+
+    private String cutOverOf(String importId) {
+        return cutOverFrom("west") + ";importId=" + importId;
+    }
+
+    private void importAndCutOver(String importId) throws StatusMap.MissingField {
+        source = Optional.of("west");
+        reconcile(importOf(importId));
+        reconcile(cutOverOf(importId));
     }
 
     @ParameterizedTest
@@ -260,6 +275,58 @@ final class SourceHistoryTest {
         cutover = Optional.of("safe");
 
         assertThat(fence()).isEqualTo(WriteFence.AFTER_DATA_LOSS);
+    }
+
+    @Test
+    void a_standby_that_restarts_with_its_previous_cutover_is_closed_and_completes_no_request()
+            throws StatusMap.MissingField {
+        importAndCutOver("one");
+        reconcile(importOf("two"));
+        cutover = Optional.of("safe");
+
+        assertThat(reconcile(cutOverOf("one"))).isEqualTo(order("CLOSE", "-", "-"));
+
+        assertThat(condition()).startsWith("Diverged");
+        assertThat(status.origin()).returns(OriginKind.IMPORT, OriginStatus::kind);
+        assertThat(((SourcePlan.Withdraw) reconcile("sourceStage=yielded")).event())
+                .isPresent();
+    }
+
+    @Test
+    void a_request_fails_if_a_restart_undoes_the_import_before_its_first_full_sync() throws StatusMap.MissingField {
+        importAndCutOver("one");
+        OriginStatus origin = status.origin();
+        reconcile("sourceStage=awaiting");
+        cutover = Optional.of("safe");
+
+        assertThat(((SourcePlan.Withdraw) reconcile(cutOverOf("one"))).event()).isPresent();
+
+        assertThat(condition()).startsWith("HoldsData");
+        assertThat(status.origin()).isEqualTo(origin);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"two", "one"})
+    void the_cutover_of_the_import_that_the_set_was_last_seen_to_run_completes(String importId)
+            throws StatusMap.MissingField {
+        importAndCutOver("one");
+        reconcile(importOf(importId));
+        cutover = Optional.of("safe");
+
+        assertThat(reconcile(cutOverOf(importId)))
+                .isEqualTo(new SourcePlan.Withdraw(DesiredSource.CUTOVER, Optional.empty()));
+        assertThat(condition()).startsWith("CutOver");
+    }
+
+    @Test
+    void a_cutover_keeps_its_time_if_a_restart_undoes_the_end_of_its_stage() throws StatusMap.MissingField {
+        importAndCutOver("one");
+        source = Optional.empty();
+        reconcile("");
+
+        assertThat(reconcile(cutOverOf("one"))).isEqualTo(order("END"));
+
+        assertThat(status.origin()).returns(Instant.EPOCH, OriginStatus::time);
     }
 
     @Test

@@ -25,7 +25,7 @@ final class ClosedPromotionTest {
         set.writeFence = fence;
         for (int i = 0; i < 3; i++) {
             set.node(i).promised(EPOCH).source =
-                    SourceReport.withoutStage(new SourceRecord(isSupported, "", "", "", ""));
+                    SourceReport.withoutStage(new SourceRecord(isSupported, "", "", "", "", ""));
         }
         set.record =
                 set.record.withAttempt(Optional.of(set.attempt(EPOCH, FailoverKind.FAILOVER, FailoverStage.FENCING)));

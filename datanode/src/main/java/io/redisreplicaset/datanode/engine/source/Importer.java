@@ -255,7 +255,11 @@ public final class Importer implements EventLoopTask {
                         session.filter(_ -> stage.needsSource())
                                 .map(SourceSession::seen)
                                 .orElse(SourceReport.Seen.NOTHING),
-                        new SourceReport.Done(importedFrom(), result(), journal.successor()),
+                        new SourceReport.Done(
+                                journal.current().map(ImportRecord::id).orElse(""),
+                                importedFrom(),
+                                result(),
+                                journal.successor()),
                         dataset.keyspace().size(),
                         commitObstacle()));
     }

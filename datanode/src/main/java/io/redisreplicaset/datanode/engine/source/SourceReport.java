@@ -59,8 +59,13 @@ public record SourceReport(
 
     /// This set's import, cut-over and yield, from the records that are kept with its data.
     ///
+    /// @param importId see [ImportRecord#id]; empty if there is no record
     /// @param importedFrom the source's address; empty if unknown
-    public record Done(String importedFrom, Optional<ImportRecord.Result> cutover, Optional<Successor> successor) {}
+    public record Done(
+            String importId,
+            String importedFrom,
+            Optional<ImportRecord.Result> cutover,
+            Optional<Successor> successor) {}
 
     public void write(MapWriter fields) {
         text(fields, "sourceStage", stage.word());
@@ -80,6 +85,7 @@ public record SourceReport(
         seen.ownFence().ifPresent(value -> fields.integer("sourceFence", value));
         fields.integer("heldKeys", heldKeys);
         commitObstacle.ifPresent(why -> text(fields, "commitObstacle", why));
+        textUnlessEmpty(fields, "importId", done.importId());
         textUnlessEmpty(fields, "importedFrom", done.importedFrom());
         done.cutover().ifPresent(result -> text(fields, "cutoverDone", result.kind()));
         done.cutover().flatMap(ImportRecord.Result::position).ifPresent(position -> {

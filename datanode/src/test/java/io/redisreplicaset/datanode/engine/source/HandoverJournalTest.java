@@ -110,7 +110,9 @@ final class HandoverJournalTest {
         if (followsFirst) {
             links.follow(second, master, 1);
         }
-        assertThat(takeOverFromSet()).matches("REPLICASET YIELD set-1\\.[0-9a-f]{40} cache");
+        String importId = master.status("importId");
+        assertThat(importId).matches("[0-9a-f]{40}");
+        assertThat(takeOverFromSet()).isEqualTo("REPLICASET YIELD set-1." + importId + " cache");
         if (!followsFirst) {
             links.follow(second, master, 1);
         }
@@ -119,6 +121,7 @@ final class HandoverJournalTest {
         second.promote(2);
 
         assertThat(second.status("importedFrom")).isEqualTo("source.example:6380");
+        assertThat(second.status("importId")).isEqualTo(importId);
         assertThat(second.status("cutoverDone")).isEqualTo("safe");
         assertThat(second.status("cutoverReplid")).isEqualTo(source.id);
         assertThat(second.status("cutoverOffset")).isEqualTo(Long.toString(source.offset));

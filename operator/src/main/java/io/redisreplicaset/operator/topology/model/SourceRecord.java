@@ -4,11 +4,13 @@ package io.redisreplicaset.operator.topology.model;
 ///
 /// @param isKept whether the data node's release keeps this record, and so can also close a set on the operator's
 ///     order. Data nodes of every role report it
+/// @param importId new for each import, and for each cut-over without one
 /// @param importedFrom the address from which the data came
 /// @param cutover how the set took over the writes: `safe`, `unfenced` or `forced`
 /// @param position the source's replication ID and offset at that cut-over
 /// @param successor the name of the set to which it has yielded
-public record SourceRecord(boolean isKept, String importedFrom, String cutover, String position, String successor) {
+public record SourceRecord(
+        boolean isKept, String importId, String importedFrom, String cutover, String position, String successor) {
     /// For a release that keeps no record.
-    public static final SourceRecord NONE = new SourceRecord(false, "", "", "", "");
+    public static final SourceRecord NONE = new SourceRecord(false, "", "", "", "", "");
 }

@@ -29,8 +29,17 @@ public record SourceReport(
     public static final SourceReport NONE = withoutStage(SourceRecord.NONE);
 
     public static SourceReport withoutStage(SourceRecord record) {
+        return withoutStage(record, "", SourceOutlook.NONE);
+    }
+
+    private static SourceReport withoutStage(SourceRecord record, String dataName, SourceOutlook outlook) {
         return new SourceReport(
-                Stage.NONE, false, "", Link.NONE, "", 0, Cutover.NONE, "", "", "", false, record, SourceOutlook.NONE);
+                Stage.NONE, false, "", Link.NONE, "", 0, Cutover.NONE, "", "", dataName, false, record, outlook);
+    }
+
+    /// The report of a master that has the same data, but no record of an import.
+    public SourceReport withoutImport() {
+        return withoutStage(new SourceRecord(record.isKept(), "", "", "", "", ""), dataName, outlook);
     }
 
     public SourceReport withSettled(boolean settled) {

@@ -54,7 +54,7 @@ final class SimSourceSync {
             SourceStatusReport.withoutMaster(desired, before).ifPresent(report -> store(report, before, view));
             return;
         }
-        SourceReport report = SavedCutover.report(view, master.get(), before);
+        SourceReport report = SavedCutover.report(view, master.get(), desired, before);
         SourceMemory memory = before.after(desired, report, view.now());
         var planner = new SourcePlanner(
                 desired, report, memory, master.get().history().empty());
