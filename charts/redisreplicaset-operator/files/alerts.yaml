@@ -30,6 +30,7 @@ groups:
         expr: |
           rrs_operator_set_data_mismatch == 1
           unless on (namespace, set) rrs_operator_set_hibernated == 1
+        for: 5m
         labels: {severity: critical}
         annotations:
           summary: "The data nodes of {{ $labels.namespace }}/{{ $labels.set }} have different data."

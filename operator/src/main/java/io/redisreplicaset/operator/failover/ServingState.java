@@ -94,7 +94,8 @@ final class ServingState {
             // because it may fix the node that is in the way.
             actions.addAll(TopologyPlanner.update(view, master).actions());
         }
-        if (possible.isEmpty() && !view.recordedMasterIsLatest()) {
+        if (possible.isEmpty()
+                && (!view.recordedMasterIsLatest() || view.intent().wantsOnlyMismatched())) {
             actions.addAll(TopologyPlanner.recallVoters(view));
         }
         requests.stream()

@@ -66,7 +66,7 @@ public final class Comparison {
         VerificationStatus last = stored.verification();
         List<VoterStatus> known = last == null ? List.of() : last.mismatched();
         Finding found = switch (measurement) {
-            case Measurement.Taken taken -> new Comparison(taken, known, hasImported(stored)).finding();
+            case Measurement.Taken taken -> new Comparison(taken, known, mayHaveImported(stored)).finding();
             case Measurement.Failed failed ->
                 new Finding(VerificationResult.INCONCLUSIVE, "Nothing was compared: " + failed.why(), List.of(), known);
         };
@@ -81,7 +81,13 @@ public final class Comparison {
                 found.mismatched());
     }
 
-    private static boolean hasImported(RedisReplicaSetStatus stored) {
+    /// Neither release 0.4.0 nor a set that was re-created on its volumes has a record of an import. So only an
+    /// earlier verification with equal expiry times rules one out.
+    private static boolean mayHaveImported(RedisReplicaSetStatus stored) {
+        VerificationStatus last = stored.verification();
+        if (last == null || last.lastEqualAt() == null) {
+            return true;
+        }
         OriginStatus origin = stored.origin();
         OriginKind kind = origin == null ? null : origin.kind();
         return stored.source() != null || kind == OriginKind.IMPORT || kind == OriginKind.CUT_OVER;

@@ -26,7 +26,9 @@ public final class MismatchReport {
             RedisReplicaSetStatus status, VerificationStatus record, ClusterView view) {
         List<VoterStatus> disks = record.mismatched().stream()
                 .filter(node -> !view.isGone(new Voter(node.nodeId(), node.name())))
-                .filter(node -> !(isMember(node, view) && hasOneMember(view)))
+                .filter(node -> isMember(node, view)
+                        ? !hasOneMember(view)
+                        : view.intent().persistent())
                 .toList();
         List<String> members = disks.stream()
                 .filter(node -> isMember(node, view))

@@ -68,8 +68,9 @@ final class ComparisonTest {
             aa?       | INCONCLUSIVE | []                 | cache-2 was not compared: it does not answer
             a?        | INCONCLUSIVE | []                 | cache-1 was not compared
             aaF       | INCONCLUSIVE | []                 | its release computes another digest
-            aaT       | MISMATCH     | [cache-2]          | Only expiry times differ
-            Taa       | MISMATCH     | [cache-0]          | Only expiry times differ
+            aaT       | INCONCLUSIVE | []                 | expiry times on cache-2 differ
+            aaa aaT   | MISMATCH     | [cache-2]          | Only expiry times differ
+            aaa Taa   | MISMATCH     | [cache-0]          | Only expiry times differ
             aab aaa   | EQUAL        | []                 | the same
             aab aa?   | INCONCLUSIVE | [cache-2]          | not compared
             aab a?a   | INCONCLUSIVE | []                 | not compared
@@ -136,6 +137,16 @@ final class ComparisonTest {
     }
 
     @Test
+    void a_member_without_a_volume_is_forgotten_once_it_is_scaled_away() {
+        SetFixture set = SetFixture.running(2);
+        set.persistent = false;
+
+        RedisReplicaSetStatus scaled = MismatchReport.describe(statusWith(null), verified(null, "aab"), set.view());
+
+        assertThat(MismatchReport.mismatchedNodes(scaled)).isEmpty();
+    }
+
+    @Test
     void the_only_member_that_remains_is_not_mismatched() {
         VerificationStatus record = verified(null, "abb");
         SetFixture shrinking = SetFixture.running(3);
@@ -149,8 +160,8 @@ final class ComparisonTest {
     void other_expiry_times_are_no_mismatch_after_an_import() {
         var origin = new OriginStatus(OriginKind.CUT_OVER, "old-redis:6379", "", null, null, "", "");
 
-        VerificationStatus record =
-                verifiedIn(statusWith(null).toBuilder().origin(origin).build(), "aaT");
+        VerificationStatus record = verifiedIn(
+                statusWith(verified(null, "aaa")).toBuilder().origin(origin).build(), "aaT");
 
         assertThat(record.result()).isEqualTo(VerificationResult.INCONCLUSIVE);
         assertThat(record.mismatched()).isEmpty();
