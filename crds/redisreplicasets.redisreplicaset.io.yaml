@@ -3144,6 +3144,10 @@ spec:
                 description: "The image that the set runs, also used for re-created pods. The default image of a newer operator replaces it by a rolling update."
                 maxLength: 512
                 type: string
+              lastCutoverId:
+                description: "ID of the set's last cut-over, so that a data node that restarts with that record completes no later request."
+                maxLength: 40
+                type: string
               lastDataLoss:
                 description: "The last time that the set continued after losing data, for example by allow-data-loss or because a cache lost all its disks."
                 properties:
@@ -3345,10 +3349,6 @@ spec:
                     - Backup
                     - CutOver
                     - Import
-                    type: string
-                  lastCutoverId:
-                    description: "ID of the set's last cut-over. It remains during the next import, so that a data node that restarts with the earlier data does not seem to have completed that import."
-                    maxLength: 40
                     type: string
                   position:
                     description: "The data's position in the original replication stream, as replication-id:offset."

@@ -3711,10 +3711,6 @@ spec:
                     - CutOver
                     - Import
                     type: string
-                  lastCutoverId:
-                    description: "ID of the set's last cut-over. It remains during the next import, so that a data node that restarts with the earlier data does not seem to have completed that import."
-                    maxLength: 40
-                    type: string
                   position:
                     description: "The data's position in the original replication stream, as replication-id:offset."
                     maxLength: 64

@@ -43,34 +43,15 @@ public record OriginStatus(
 
         @JsonPropertyDescription("For a restore, the spec.bootstrap that was carried out, in words.")
         @Size(max = MAX_TEXT_CHARS)
-        String request,
-
-        @JsonPropertyDescription("ID of the set's last cut-over. It remains during the next import, so that a data "
-                + "node that restarts with the earlier data does not seem to have completed that import.")
-        @Size(max = MAX_ID_CHARS)
-        String lastCutoverId) {
+        String request) {
     static final int MAX_TEXT_CHARS = 2_048;
     static final int MAX_POSITION_CHARS = 64;
-    static final int MAX_ID_CHARS = 40;
 
     public OriginStatus {
         from = MessageText.abbreviate(from, MAX_TEXT_CHARS);
         position = Absent.orEmpty(position, MAX_POSITION_CHARS);
         warning = MessageText.abbreviate(warning, MAX_TEXT_CHARS);
         request = MessageText.abbreviate(request, MAX_TEXT_CHARS);
-        lastCutoverId = Absent.orEmpty(lastCutoverId, MAX_ID_CHARS);
-    }
-
-    /// The origin of a set that has had no cut-over.
-    public OriginStatus(
-            @Nullable OriginKind kind,
-            String from,
-            String position,
-            @Nullable Instant time,
-            @Nullable Long keys,
-            String warning,
-            String request) {
-        this(kind, from, position, time, keys, warning, request, "");
     }
 
     /// An origin that no `spec.bootstrap` asked for.
@@ -90,17 +71,12 @@ public record OriginStatus(
     }
 
     public OriginStatus withKeys(long count) {
-        return new OriginStatus(kind, from, position, time, count, warning, request, lastCutoverId);
-    }
-
-    public OriginStatus withLastCutoverId(String id) {
-        return new OriginStatus(kind, from, position, time, keys, warning, request, id);
+        return new OriginStatus(kind, from, position, time, count, warning, request);
     }
 
     /// Returns a copy with one more sentence in its warning.
     public OriginStatus withWarning(String sentence) {
-        return new OriginStatus(
-                kind, from, position, time, keys, (warning + " " + sentence).strip(), request, lastCutoverId);
+        return new OriginStatus(kind, from, position, time, keys, (warning + " " + sentence).strip(), request);
     }
 
     /// Describes the origin without its position and warning, such as "Restored from the backup a.rdb as of

@@ -151,13 +151,20 @@ public record RedisReplicaSetStatus(
         VerificationStatus verification,
 
         @JsonPropertyDescription("The last restore, import or cut-over that gave the set its data.") @Nullable
-        OriginStatus origin)
+        OriginStatus origin,
+
+        @JsonPropertyDescription("ID of the set's last cut-over, so that a data node that restarts with that record"
+                + " completes no later request.")
+        @Size(max = MAX_CUTOVER_ID_CHARS)
+        @Nullable
+        String lastCutoverId)
         implements SetStatus {
 
     /// The limit of `status.nodes`: twice the maximum replica count, because nodes being removed are listed too.
     static final int MAX_NODES = 2 * Bounds.MAX_REPLICAS;
 
     static final int MAX_CONDITIONS = 32;
+    static final int MAX_CUTOVER_ID_CHARS = 40;
     public static final int MAX_PHASE_REASON_CHARS = 1_024;
 
     public RedisReplicaSetStatus {
@@ -372,7 +379,7 @@ public record RedisReplicaSetStatus(
                 null);
     }
 
-    /// Convenience constructor for a status without `origin`.
+    /// Convenience constructor for a status without `origin` and `lastCutoverId`.
     public RedisReplicaSetStatus(
             long observedGeneration,
             @Nullable Phase phase,
@@ -445,6 +452,7 @@ public record RedisReplicaSetStatus(
                 restoredTo,
                 unreplicatedWrites,
                 verification,
+                null,
                 null);
     }
 

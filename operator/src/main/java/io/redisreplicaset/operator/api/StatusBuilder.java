@@ -38,6 +38,7 @@ public final class StatusBuilder {
     private @Nullable ArchiveStatus archive;
     private @Nullable Instant restoredTo;
     private @Nullable OriginStatus origin;
+    private @Nullable String lastCutoverId;
     private @Nullable VerificationStatus verification;
     private int updatedReplicas;
     private List<DataNodeStatus> nodes = List.of();
@@ -78,6 +79,7 @@ public final class StatusBuilder {
         archive = from.archive();
         restoredTo = from.restoredTo();
         origin = from.origin();
+        lastCutoverId = from.lastCutoverId();
         verification = from.verification();
         updatedReplicas = from.updatedReplicas();
         nodes = from.nodes();
@@ -126,6 +128,11 @@ public final class StatusBuilder {
 
     public StatusBuilder origin(@Nullable OriginStatus value) {
         origin = value;
+        return this;
+    }
+
+    public StatusBuilder lastCutoverId(@Nullable String value) {
+        lastCutoverId = value;
         return this;
     }
 
@@ -312,6 +319,7 @@ public final class StatusBuilder {
                 restoredTo,
                 unreplicatedWrites,
                 verification,
-                origin);
+                origin,
+                lastCutoverId);
     }
 }

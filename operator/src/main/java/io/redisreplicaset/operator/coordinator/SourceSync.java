@@ -80,7 +80,7 @@ public final class SourceSync {
                             status -> statusReport.describe(status, before, view.now(), generation), Optional.empty()))
                     .orElse(Result.NOTHING);
         }
-        SourceReport report = SavedCutover.report(view, master.get(), desired, before);
+        SourceReport report = SavedCutover.report(view, master.get(), before);
         SourceMemory memory = before.after(desired, report, view.now());
         boolean isShard = master.get().shard().isPresent();
         SourcePlanner planner = new SourcePlanner(
@@ -107,9 +107,13 @@ public final class SourceSync {
             Instant now,
             long generation) {
         return stored -> {
-            RedisReplicaSetStatus status = after.origin().equals(before.origin())
-                    ? stored
-                    : stored.toBuilder().origin(after.origin().orElse(null)).build();
+            RedisReplicaSetStatus status = stored.toBuilder()
+                    .origin(
+                            after.origin().equals(before.origin())
+                                    ? stored.origin()
+                                    : after.origin().orElse(null))
+                    .lastCutoverId(after.lastCutoverId().orElse(null))
+                    .build();
             return report.map(present -> present.describe(status, after, now, generation))
                     .orElseGet(() -> status.toBuilder()
                             .source(null)

@@ -21,6 +21,7 @@ import io.redisreplicaset.operator.sharding.SlotLayout;
 import io.redisreplicaset.operator.sharding.SlotRanges;
 import io.redisreplicaset.operator.source.DesiredSource;
 import io.redisreplicaset.operator.source.SourceAccess;
+import io.redisreplicaset.operator.source.SourceMemory;
 import io.redisreplicaset.operator.source.SourceStatusReport;
 import io.redisreplicaset.operator.topology.model.SourceReport;
 import java.io.IOException;
@@ -125,10 +126,11 @@ final class ClusterImport implements AutoCloseable {
     private static Optional<ImportShard> observe(ShardedSetSnapshot set, RuntimeShard shard) {
         SourceStatus status = shard.resource().getStatus().source();
         SourceState state = status == null ? null : status.state();
+        SourceMemory memory = SourceMemory.of(shard.resource().getStatus());
         return shard.master()
                 .flatMap(master -> set.report(shard)
                         .map(report -> new ImportShard(
-                                master.status().source(),
+                                memory.withoutEarlierCutover(master.status().source()),
                                 state == SourceState.HOLDS_DATA
                                         || (state == SourceState.DIVERGED
                                                 && !master.status()

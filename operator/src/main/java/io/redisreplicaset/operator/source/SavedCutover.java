@@ -13,8 +13,8 @@ public final class SavedCutover {
     /// Returns the master's report, in which a cut-over is settled only once it is saved.
     ///
     /// @param before the stored status. A reported cut-over stays settled while voters are down
-    public static SourceReport report(ClusterView view, NodeStatus master, DesiredSource desired, SourceMemory before) {
-        SourceReport report = before.withoutEarlierCutover(desired, master.source());
+    public static SourceReport report(ClusterView view, NodeStatus master, SourceMemory before) {
+        SourceReport report = before.withoutEarlierCutover(master.source());
         if (report.stage() != SourceReport.Stage.CUT_OVER) {
             return report;
         }

@@ -18,7 +18,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param state the last reported state; empty if the set takes part in no import
 /// @param successor the set to which it has yielded. It outlasts a forced reopening, and ends with the next import
-public record SourceMemory(Optional<SourceState> state, Optional<String> successor, Optional<OriginStatus> origin) {
+/// @param lastCutoverId the import id of the last cut-over that was reported
+public record SourceMemory(
+        Optional<SourceState> state,
+        Optional<String> successor,
+        Optional<OriginStatus> origin,
+        Optional<String> lastCutoverId) {
     private static final Set<SourceState> IN_USE = Set.of(SourceState.HOLDS_DATA, SourceState.CUT_OVER);
     private static final Set<SourceState> AFTER_FULL_SYNC =
             Set.of(SourceState.FOLLOWING, SourceState.SOURCE_CLOSED, SourceState.DIVERGED, SourceState.DETACHED);
@@ -30,7 +35,8 @@ public record SourceMemory(Optional<SourceState> state, Optional<String> success
                 state,
                 source.map(SourceStatus::successor)
                         .or(() -> state.filter(SourceState.YIELDED::equals).map(_ -> SourceStatus.UNKNOWN_SUCCESSOR)),
-                Optional.ofNullable(status.origin()));
+                Optional.ofNullable(status.origin()),
+                Optional.ofNullable(status.lastCutoverId()));
     }
 
     /// Whether the set was last reported to have data of its own. This stays true even if it is empty right now, like
@@ -82,51 +88,52 @@ public record SourceMemory(Optional<SourceState> state, Optional<String> success
                         .isPresent();
     }
 
-    /// Returns the master's report, without its cut-over if that is an earlier one than the set is waiting for. A
-    /// restart from data that was saved before the current import brings such a record back.
-    public SourceReport withoutEarlierCutover(DesiredSource desired, SourceReport report) {
+    /// Returns the master's report, in which a cut-over that the set has left behind does not count. A restart from
+    /// older data brings such a record back. A set that must be closed then has lost its stage, and for any
+    /// other the cut-over never settles.
+    public SourceReport withoutEarlierCutover(SourceReport report) {
+        if (wasInUse() || !repeatsCutover(report)) {
+            return report;
+        }
+        return needsCutover() ? report.withoutImport() : report.withSettled(false);
+    }
+
+    /// @param report the result of [#withoutEarlierCutover]
+    boolean isEarlierCutover(SourceReport report) {
+        return !wasInUse() && !report.isSettled() && repeatsCutover(report);
+    }
+
+    private boolean repeatsCutover(SourceReport report) {
         return report.stage() == SourceReport.Stage.CUT_OVER
-                        && !wasInUse()
-                        && expectsCutover(desired)
-                        && isLastCutover(report)
-                ? report.withoutImport()
-                : report;
+                && lastCutoverId.equals(Optional.of(report.record().importId()));
     }
 
-    private String lastCutoverId() {
-        return origin.map(OriginStatus::lastCutoverId).orElse("");
-    }
-
-    private boolean isLastCutover(SourceReport report) {
-        return !lastCutoverId().isEmpty()
-                && lastCutoverId().equals(report.record().importId());
-    }
-
-    /// Returns the successor and origin to store after the master's report. `state` remains the previous one.
+    /// Returns what to store after the master's report. `state` remains the previous one.
     public SourceMemory after(DesiredSource desired, SourceReport report, Instant now) {
+        String importId = report.record().importId();
         return switch (report.stage()) {
-            case NONE, AWAITING -> new SourceMemory(state, successor.filter(_ -> needsCutover()), origin);
+            case NONE, AWAITING -> with(successor.filter(_ -> needsCutover()), origin);
+            // A set that is back in the import of its last cut-over has lost that cut-over, and may complete it again.
             case FOLLOWING, TORN ->
                 recordedSource(report)
                         .or(() -> linkedSource(desired, report))
-                        .map(from -> duringImport(from, report))
-                        .orElse(this);
-            case CUT_OVER ->
-                report.isSettled() && !wasInUse() && !isLastCutover(report)
-                        ? afterCutover(report, expectsCutover(desired) ? now : null)
-                        : this;
-            case YIELDED -> new SourceMemory(state, successorOf(report), origin);
+                        .map(from -> withOrigin(SourceOrigin.imported(from)))
+                        .orElse(this)
+                        .withLastCutoverId(lastCutoverId.filter(id -> !id.equals(importId)));
+            case CUT_OVER -> {
+                if (!report.isSettled()) {
+                    yield this;
+                }
+                SourceMemory next = wasInUse() ? this : afterCutover(report, expectsCutover(desired) ? now : null);
+                yield importId.isEmpty() ? next : next.withLastCutoverId(Optional.of(importId));
+            }
+            case YIELDED -> with(successorOf(report), origin);
         };
     }
 
     /// Whether a cut-over that the master reports is new. If not, its record came with restored or retained volumes.
     boolean expectsCutover(DesiredSource desired) {
         return needsCutover() || desired.cutover().isPresent();
-    }
-
-    /// A set that is back in the import of its last cut-over has lost that cut-over, and may complete it again.
-    private SourceMemory duringImport(String from, SourceReport report) {
-        return withOrigin(SourceOrigin.imported(from).withLastCutoverId(isLastCutover(report) ? "" : lastCutoverId()));
     }
 
     private SourceMemory afterCutover(SourceReport report, @Nullable Instant time) {
@@ -136,11 +143,9 @@ public record SourceMemory(Optional<SourceState> state, Optional<String> success
         }
         return recordedSource(report)
                 .or(this::importedFrom)
-                .map(from ->
-                        withOrigin(SourceOrigin.cutOver(from, report.record().position(), CutoverMode.of(report), time)
-                                .withLastCutoverId(report.record().importId())))
-                .orElseGet(() ->
-                        new SourceMemory(state, successor, origin.filter(last -> last.kind() != OriginKind.CUT_OVER)));
+                .map(from -> withOrigin(
+                        SourceOrigin.cutOver(from, report.record().position(), CutoverMode.of(report), time)))
+                .orElseGet(() -> with(successor, origin.filter(last -> last.kind() != OriginKind.CUT_OVER)));
     }
 
     /// Whether the master's stage is `yielded` only because the operator has closed a standby that lost data.
@@ -162,7 +167,15 @@ public record SourceMemory(Optional<SourceState> state, Optional<String> success
     }
 
     private SourceMemory withOrigin(OriginStatus next) {
-        return new SourceMemory(state, Optional.empty(), Optional.of(next));
+        return with(Optional.empty(), Optional.of(next));
+    }
+
+    private SourceMemory with(Optional<String> nextSuccessor, Optional<OriginStatus> nextOrigin) {
+        return new SourceMemory(state, nextSuccessor, nextOrigin, lastCutoverId);
+    }
+
+    private SourceMemory withLastCutoverId(Optional<String> id) {
+        return new SourceMemory(state, successor, origin, id);
     }
 
     private static Optional<String> recordedSource(SourceReport report) {

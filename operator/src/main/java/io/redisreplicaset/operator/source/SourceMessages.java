@@ -33,7 +33,10 @@ final class SourceMessages {
             case AWAITING ->
                 source.map(this::following).or(() -> Optional.of(closed()).filter(_ -> memory.needsCutover()));
             case FOLLOWING, TORN -> Optional.of(source.map(this::following).orElseGet(this::detached));
-            case CUT_OVER -> Optional.of(cutOver());
+            case CUT_OVER ->
+                memory.isEarlierCutover(report)
+                        ? source.map(known -> connecting(known, refusal))
+                        : Optional.of(cutOver());
             case YIELDED ->
                 Optional.of(memory.successor().isEmpty() && !memory.isClosedStandby(report) ? yielding() : closed());
         };

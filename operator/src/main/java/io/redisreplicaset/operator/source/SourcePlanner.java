@@ -63,6 +63,9 @@ public record SourcePlanner(DesiredSource desired, SourceReport report, SourceMe
 
     /// Makes the master's record agree with the status again after a data loss.
     private Optional<SourcePlan> restoreFence() {
+        if (memory.isEarlierCutover(report)) {
+            return Optional.of(Order.of("END"));
+        }
         Optional<String> successor = memory.successor().filter(name -> !name.equals(SourceStatus.UNKNOWN_SUCCESSOR));
         boolean hasLostSuccessor =
                 report.stage() == Stage.YIELDED && report.record().successor().isEmpty() && successor.isPresent();

@@ -48,7 +48,7 @@ final class SourceHistoryTest {
                 cutover,
                 Optional.empty());
         SourceMemory before = SourceMemory.of(status);
-        SourceReport report = before.withoutEarlierCutover(desired, SourceReportReader.read(statusMap(fields)));
+        SourceReport report = before.withoutEarlierCutover(SourceReportReader.read(statusMap(fields)));
         SourceMemory memory = before.after(desired, report, Instant.EPOCH);
         var planner = new SourcePlanner(desired, report, memory, isEmpty);
         status = SourceSync.describe(SourceStatusReport.of(planner, ""), before, memory, Instant.EPOCH, 1)
@@ -299,10 +299,26 @@ final class SourceHistoryTest {
         reconcile("sourceStage=awaiting");
         cutover = Optional.of("safe");
 
-        assertThat(((SourcePlan.Withdraw) reconcile(cutOverOf("one"))).event()).isPresent();
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(reconcile(cutOverOf("one"))).isEqualTo(order("END"));
+            assertThat(condition()).startsWith("Connecting");
+        }
 
+        assertThat(((SourcePlan.Withdraw) reconcile("")).event()).isPresent();
         assertThat(condition()).startsWith("HoldsData");
         assertThat(status.origin()).isEqualTo(origin);
+    }
+
+    @Test
+    void the_record_of_a_forced_reopening_completes_no_later_request() throws StatusMap.MissingField {
+        String reopened = "sourceStage=cut-over;cutoverDone=forced;importId=one";
+        reconcile("sourceStage=yielded;successorName=shop/west");
+        reconcile(reopened);
+        source = Optional.of("west");
+        reconcile(importOf("two"));
+        cutover = Optional.of("safe");
+
+        assertThat(reconcile(reopened)).isEqualTo(order("CLOSE", "-", "-"));
     }
 
     @ParameterizedTest
@@ -326,6 +342,7 @@ final class SourceHistoryTest {
 
         assertThat(reconcile(cutOverOf("one"))).isEqualTo(order("END"));
 
+        assertThat(status.source()).isNull();
         assertThat(status.origin()).returns(Instant.EPOCH, OriginStatus::time);
     }
 

@@ -16,7 +16,7 @@ final class SourceEventsTest {
     private Optional<String> cutover = Optional.empty();
 
     private Optional<Reason> report(long seconds, SourceState state, String message) {
-        var before = new SourceMemory(stored, Optional.empty(), Optional.empty());
+        var before = new SourceMemory(stored, Optional.empty(), Optional.empty(), Optional.empty());
         stored = Optional.of(state);
         return events.next(
                         before,

@@ -246,8 +246,9 @@ final class SourcePlannerTest {
     void a_set_that_held_data_or_was_cut_over_counts_as_previously_used() {
         assertThat(SourceMemory.of(RedisReplicaSetStatus.empty()).wasInUse()).isFalse();
         assertThat(SourceState.values())
-                .filteredOn(
-                        state -> new SourceMemory(Optional.of(state), Optional.empty(), Optional.empty()).wasInUse())
+                .filteredOn(state -> new SourceMemory(
+                                Optional.of(state), Optional.empty(), Optional.empty(), Optional.empty())
+                        .wasInUse())
                 .containsExactlyInAnyOrder(SourceState.HOLDS_DATA, SourceState.CUT_OVER);
     }
 }

@@ -54,7 +54,7 @@ final class SimSourceSync {
             SourceStatusReport.withoutMaster(desired, before).ifPresent(report -> store(report, before, view));
             return;
         }
-        SourceReport report = SavedCutover.report(view, master.get(), desired, before);
+        SourceReport report = SavedCutover.report(view, master.get(), before);
         SourceMemory memory = before.after(desired, report, view.now());
         var planner = new SourcePlanner(
                 desired, report, memory, master.get().history().empty());
@@ -66,6 +66,7 @@ final class SimSourceSync {
     private void store(SourceStatusReport report, SourceMemory memory, ClusterView view) {
         RedisReplicaSetStatus status = resource.status().toBuilder()
                 .origin(memory.origin().orElse(null))
+                .lastCutoverId(memory.lastCutoverId().orElse(null))
                 .build();
         resource.store(report.describe(status, memory, view.now(), 1), report.message());
     }
