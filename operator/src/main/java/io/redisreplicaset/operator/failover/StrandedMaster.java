@@ -60,6 +60,17 @@ final class StrandedMaster {
                 .isPresent();
     }
 
+    /// Whether a voter reports that the master completes no writes. One that has lost it may remember an earlier role.
+    private boolean isStalled() {
+        return view.record().voters().stream()
+                .flatMap(voter -> view.fresh(voter).stream())
+                .flatMap(status -> status.peer(master).stream())
+                .anyMatch(report -> report.isNotServing()
+                        && report.connected()
+                        && report.heardMillis()
+                                < view.intent().detectionTimeout().toMillis());
+    }
+
     private boolean mayFollow(String voter) {
         return (!links.isLost(master, voter) || mayHaveJustLoaded(voter))
                 && view.fresh(voter).map(status -> !cannotStore(status)).orElseGet(this::silentVotersMayFollow);
@@ -86,10 +97,11 @@ final class StrandedMaster {
                                 && status.promisedEpoch() < view.record().masterEpoch()));
     }
 
-    /// Only the master's status, or else its readiness, shows whether the voters that do not answer follow it.
+    /// Only the master's status, or else its readiness, shows whether the voters that do not answer follow it. One
+    /// that hears a stalled master may replicate from a relay that does not, and the operator cannot repoint it.
     private boolean silentVotersMayFollow() {
         return view.servingMaster()
-                .map(status -> status.writes().committedEpoch() == status.epoch()
+                .map(status -> (status.writes().committedEpoch() == status.epoch() && !isStalled())
                         || !view.durability().waitsForQuorum()
                         || !isOlderThan(Deadlines.VOTER_COMMIT_TIMEOUT))
                 .orElseGet(() -> view.observed()

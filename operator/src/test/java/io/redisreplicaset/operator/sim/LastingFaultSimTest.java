@@ -132,6 +132,11 @@ final class LastingFaultSimTest {
         assertThat(failureOfSeed(4400565)).isEmpty();
     }
 
+    @Test
+    void a_stalled_master_is_not_kept_by_a_hidden_voter_behind_a_relay_that_is_cut_off() {
+        assertThat(failureOfSeed(30085865)).isEmpty();
+    }
+
     private static List<String> words(String text) {
         return text.equals("-") ? List.of() : List.of(text.split(" "));
     }
