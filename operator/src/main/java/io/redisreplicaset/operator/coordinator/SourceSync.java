@@ -107,6 +107,10 @@ public final class SourceSync {
             Instant now,
             long generation) {
         return stored -> {
+            // Another operator has recorded a cut-over since `before` was read, so this report is outdated.
+            if (stored.lastCutoverId() != null && !before.lastCutoverId().equals(Optional.of(stored.lastCutoverId()))) {
+                return stored;
+            }
             RedisReplicaSetStatus status = stored.toBuilder()
                     .origin(
                             after.origin().equals(before.origin())

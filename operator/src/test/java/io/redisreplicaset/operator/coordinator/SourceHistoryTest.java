@@ -7,6 +7,7 @@ import io.redisreplicaset.operator.api.OriginKind;
 import io.redisreplicaset.operator.api.OriginStatus;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.node.RespReply;
 import io.redisreplicaset.operator.node.StatusMap;
 import io.redisreplicaset.operator.source.DesiredSource;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -344,6 +346,18 @@ final class SourceHistoryTest {
 
         assertThat(status.source()).isNull();
         assertThat(status.origin()).returns(Instant.EPOCH, OriginStatus::time);
+    }
+
+    @Test
+    void an_operator_that_is_behind_does_not_overwrite_a_completed_cutover() throws StatusMap.MissingField {
+        follow("west");
+        SourceMemory read = SourceMemory.of(status);
+        var pending = new SourceStatusReport(SourceState.CUTTING_OVER, "It waits", OptionalLong.empty(), "abc");
+        var lateWrite = SourceSync.describe(Optional.of(pending), read, read, Instant.EPOCH, 1);
+
+        reconcile(cutOverOf("one"));
+
+        assertThat(lateWrite.apply(status)).isEqualTo(status);
     }
 
     @Test
