@@ -57,6 +57,7 @@
     <!-- Filled in by JaCoCo; empty where its agent is switched off. -->
     <jacoco.agent/>
     <test.jit.options/>
+    <test.page.options/>
     <test.reports>${project.build.directory}/test-reports</test.reports>
     <!-- Tests name their own servers. This keeps the defaults of the AWS SDK on loopback too. -->
     <test.aws.endpoint>http://127.0.0.1:1</test.aws.endpoint>
@@ -236,7 +237,7 @@
           <version>3.6.1</version>
           <configuration>
             <!-- The collector that both programs use. G1's threads would compete with the other test JVM. -->
-            <argLine>@{jacoco.agent} ${test.jit.options} -XX:+UseSerialGC ${test.jvm.options} -Drrs.test.fork=${surefire.forkNumber}</argLine>
+            <argLine>@{jacoco.agent} ${test.jit.options} ${test.page.options} -XX:+UseSerialGC ${test.jvm.options} -Drrs.test.fork=${surefire.forkNumber}</argLine>
             <reportsDirectory>${test.reports}</reportsDirectory>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
@@ -253,7 +254,7 @@
           <version>3.6.1</version>
           <configuration>
             <!-- These JVMs mostly wait for other processes, and C2 would take half of their CPU time. -->
-            <argLine>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 -XX:ReservedCodeCacheSize=240m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UseSerialGC ${test.jvm.options} -Drrs.test.fork=${surefire.forkNumber}</argLine>
+            <argLine>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 -XX:ReservedCodeCacheSize=240m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${test.page.options} -XX:+UseSerialGC ${test.jvm.options} -Drrs.test.fork=${surefire.forkNumber}</argLine>
             <!-- The same order in every clone. The longest classes, in operator.app, then do not run last and alone. -->
             <runOrder>alphabetical</runOrder>
             <reportsDirectory>${test.reports}</reportsDirectory>

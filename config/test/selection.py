@@ -12,6 +12,7 @@ MODULES = ("datanode", "operator")
 TIER_BY_SUFFIX = {"SimTest": "simulation", "Test": "unit", "IT": "integration", "E2E": "cluster"}
 CLASS_TAG = re.compile(r'^@Tag\("(\w+)"\)', re.MULTILINE)
 LONG_TAG = '@Tag("long")'
+MODEL_PACKAGE = "io/redisreplicaset/operator/sim"
 LONG_TIERS = {"integration": "matrices", "cluster": "node-faults"}  # where each tier's long tests run
 
 
@@ -31,6 +32,11 @@ class TestClass:
     @property
     def name(self) -> str:
         return self.path.rpartition("/")[2]
+
+    @property
+    def runs_model(self) -> bool:
+        """Whether this is a simulation with the fast model of the data node."""
+        return self.path.rpartition("/")[0] == MODEL_PACKAGE
 
     @property
     def surefire_pattern(self) -> str:

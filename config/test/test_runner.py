@@ -144,6 +144,11 @@ class SelectionTest(InDirectory):
             [("DIT", "matrices"), ("EE2E", "node-faults")],
         )
 
+    def test_the_simulations_of_the_engine_are_not_those_of_the_model(self) -> None:
+        model = {each.name for each in selection.find_classes(tiers.PROJECT) if each.runs_model}
+        self.assertIn("FailoverSimTest", model)
+        self.assertNotIn("EngineSimTest", model)
+
     def test_patterns_select_classes_and_methods(self) -> None:
         self.assertEqual(self.select("*IT"), ["p/CIT", "p/DIT"])
         self.assertEqual(self.select("ATest#add*", "ATest#removes"), ["p/ATest#add*+removes"])

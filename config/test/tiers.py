@@ -54,12 +54,12 @@ CONCURRENT_CLASSES = {
     "junit.jupiter.execution.parallel.config.strategy": "fixed",
     "junit.jupiter.execution.parallel.config.fixed.parallelism": "2",
 }
-# C2 costs the unit tests more CPU time than it saves. The simulations need it, but run as fast with shallow inlining,
-# which saves a third of its time.
-JIT_OPTIONS = {
-    "unit": "-XX:TieredStopAtLevel=1",
-    "simulation": "-XX:MaxInlineLevel=5 -XX:InlineSmallCode=800 -XX:FreqInlineSize=100 -XX:LoopOptsCount=5",
-}
+# C2 needs over a minute of CPU time per JVM, which pays off only for thousands of simulated seeds. Those run as fast
+# with shallow inlining, which saves a third of its time.
+C1_OPTIONS = "-XX:TieredStopAtLevel=1"
+C2_OPTIONS = "-XX:MaxInlineLevel=5 -XX:InlineSmallCode=800 -XX:FreqInlineSize=100 -XX:LoopOptsCount=5"
+# Saves a test JVM about 5% of its CPU time. Only the JVMs for Linux know this option.
+HUGE_PAGES = "-XX:+UseTransparentHugePages" if sys.platform == "linux" else ""
 MISSING_TOOL = 3  # the exit code of config/test/tools and scripts, and of the frameworks, guest, model and sizes tests
 COMPAT_MISSING_TOOL = 2
 FRAMEWORKS = "config/clients/frameworks"
@@ -177,7 +177,24 @@ def junit(tier: str, classes: Sequence[TestClass], forks: int | None, maven_opti
                     wanted = 1 if is_exclusive or tier == "cluster" else forks or default_forks(tier, module)
                     count = min(wanted, len(batch))
                     _forget_failures()
-                    step(directory, name, [*_maven_test(batch, count, directory / name), *maven_options])
+                    jit_options = C2_OPTIONS if tier == "simulation" else C1_OPTIONS
+                    step(directory, name, [*_maven_test(batch, count, directory / name, jit_options), *maven_options])
+
+
+def simulations(classes: Sequence[TestClass], maven_options: Sequence[str]) -> None:
+    """Runs the model's simulations in one JVM, so that C2 compiles them once, and the others beside it without C2."""
+    with reporting("simulation") as directory, ThreadPoolExecutor(COMPUTING_JOBS) as pool:
+
+        def run(name: str, batch: Sequence[TestClass], jit_options: str) -> None:
+            if batch:
+                # Surefire deletes its temporary directory at the end, so concurrent runs must not share one.
+                own = [f"-DtempDir=surefire-{name}", *maven_options]
+                step(directory, name, [*_maven_test(batch, 1, directory / name, jit_options), *own])
+
+        model = pool.submit(run, "model", [each for each in classes if each.runs_model], C2_OPTIONS)
+        for module in MODULES:
+            run(module, [each for each in classes if each.module == module and not each.runs_model], C1_OPTIONS)
+        model.result()
 
 
 def _forget_failures() -> None:
@@ -186,11 +203,10 @@ def _forget_failures() -> None:
         summary.unlink()
 
 
-def _maven_test(batch: Sequence[TestClass], forks: int, reports: Path) -> list[str]:
+def _maven_test(batch: Sequence[TestClass], forks: int, reports: Path, jit_options: str) -> list[str]:
     patterns = ",".join(each.surefire_pattern for each in batch)
     if batch[0].tier in IN_PROCESS:
         goals = ["surefire:test", f"-Dtest={patterns}", "-Dsurefire.failIfNoSpecifiedTests=false"]
-        goals.append(f"-Dtest.jit.options={JIT_OPTIONS[batch[0].tier]}")
     else:
         goals = ["failsafe:integration-test", "failsafe:verify", f"-Dit.test={patterns}"]
         goals += ["-Dfailsafe.failIfNoSpecifiedTests=false"]
@@ -201,6 +217,8 @@ def _maven_test(batch: Sequence[TestClass], forks: int, reports: Path) -> list[s
         *("compile", "-Dmaven.main.skip", "-Dmaven.resources.skip", "-Denforcer.skip"),
         *goals,
         f"-DforkCount={forks}",
+        f"-Dtest.jit.options={jit_options}",
+        f"-Dtest.page.options={HUGE_PAGES}",
         f"-Dtest.reports={reports}",
         "-Djunit.jupiter.execution.timeout.testable.method.default=10m",
     ]
