@@ -137,7 +137,7 @@ public enum Reason {
     DISPLACED_DATA_KEPT(
             "DisplacedDataKept",
             Severity.WARNING,
-            "A data node has kept a snapshot or AOF that may hold lost writes, or an AOF that had no manifest."),
+            "A data node has kept a snapshot or AOF that may hold lost writes, or an AOF whose replication offset is unknown."),
     STALE_MASTER_DEMOTED(
             "StaleMasterDemoted", Severity.WARNING, "A node that still thought it was master was demoted."),
     MASTER_UPDATE_WAITING(

@@ -12,7 +12,7 @@ import java.util.Optional;
 /// Names the files in which a data node has kept writes that the set may have lost.
 ///
 /// A data node also keeps its files if it merely cannot prove that the master has their writes. So a file is named
-/// only if the set has recorded a loss after its last write. An AOF that had no manifest is always named: the user must
+/// only if the set has recorded a loss after its last write. An AOF without a position is always named: the user must
 /// know of it before approving a loss.
 final class DisplacedCopyEvents {
     /// The copies of each data node that this operator process has named, and that still exist.
@@ -24,7 +24,7 @@ final class DisplacedCopyEvents {
         long lossEpoch = lastLoss.map(DataLoss::epoch).orElse(0L);
         List<DisplacedCopy> before = named.getOrDefault(node, List.of());
         List<DisplacedCopy> relevant = copies.stream()
-                .filter(copy -> hadNoManifest(copy) || copy.epoch() < lossEpoch)
+                .filter(copy -> hasNoPosition(copy) || copy.epoch() < lossEpoch)
                 .toList();
         named.put(node, relevant);
         return relevant.stream()
@@ -33,14 +33,14 @@ final class DisplacedCopyEvents {
                 .toList();
     }
 
-    private static boolean hadNoManifest(DisplacedCopy copy) {
+    private static boolean hasNoPosition(DisplacedCopy copy) {
         return copy.epoch() == 0;
     }
 
     private static String message(String node, DisplacedCopy copy) {
         return node + " has kept " + copy.name() + " in its data directory, "
-                + (hadNoManifest(copy)
-                        ? "and has not loaded it, because these AOF files had no manifest. If the set lacks data, copy"
+                + (hasNoPosition(copy)
+                        ? "because these AOF files had no manifest or no proven offset. If the set lacks data, copy"
                         : "which may hold lost writes. Copy")
                 + " it elsewhere: it is deleted when its space is needed";
     }

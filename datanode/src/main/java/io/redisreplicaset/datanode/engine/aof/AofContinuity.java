@@ -30,7 +30,10 @@ final class AofContinuity {
     /// Whether the previous file is a base, or an AOF of Redis before 7.0.
     private boolean followsBase;
 
-    private boolean followsRdbWithoutPosition;
+    /// The name of the previous file, if that is an RDB without a position.
+    private Optional<String> rdbWithoutPosition = Optional.empty();
+
+    private Optional<String> unprovenBase = Optional.empty();
     private boolean hasGap;
 
     /// Adds a file that was read to its end.
@@ -43,20 +46,24 @@ final class AofContinuity {
                 .map(name -> "expected a snapshot in " + name + ", got an empty file")
                 .or(() -> read.openingCommit().filter(this::isGapBefore).map(this::describeGap));
         hasGap |= gap.isPresent();
-        hasGap |= followsRdbWithoutPosition
-                && read.openingCommit()
-                        .filter(opening -> !opening.marker().isEmpty() && opening.offset() > MAX_FIRST_OFFSET)
-                        .isPresent();
+        if (rdbWithoutPosition.isPresent()
+                && read.openingCommit().filter(AofContinuity::isFarIntoSet).isPresent()) {
+            unprovenBase = rdbWithoutPosition;
+        }
         // A base of commands is empty if there was no data, but an RDB never is.
         if (part.bytes() == 0 && part.isNamedAsRdbBase()) {
             emptiedBase = Optional.of(part.name());
         }
         followsBase = !part.isNamedAsIncrement();
-        followsRdbWithoutPosition = part.isNamedAsRdbBase() && own.isEmpty();
+        rdbWithoutPosition = Optional.of(part.name()).filter(_ -> part.isNamedAsRdbBase() && own.isEmpty());
         hasCommandsAfterLast = read.hasUncommittedCommands() || (own.isEmpty() && hasCommandsAfterLast);
         // An opening record is fsynced before the manifest lists its file. A file without one may have lost writes.
         last = own.or(() -> last.map(AofContinuity::withoutAllAcks));
         return gap;
+    }
+
+    private static boolean isFarIntoSet(AofCommitRecord opening) {
+        return !opening.marker().isEmpty() && opening.offset() > MAX_FIRST_OFFSET;
     }
 
     private boolean isGapBefore(AofCommitRecord opening) {
@@ -91,8 +98,13 @@ final class AofContinuity {
         return last.filter(at -> !at.marker().isEmpty()).isPresent();
     }
 
+    /// The name of a base that may be another server's.
+    Optional<String> unprovenBase() {
+        return unprovenBase;
+    }
+
     /// The replication position of the files added so far; empty if they have none, or do not match it.
     Optional<AofCommitRecord> position() {
-        return hasGap || hasCommandsAfterLast ? Optional.empty() : last;
+        return hasGap || unprovenBase.isPresent() || hasCommandsAfterLast ? Optional.empty() : last;
     }
 }

@@ -92,6 +92,11 @@ final class AofReplay {
         return hasSkippedCommands ? Optional.empty() : continuity.position();
     }
 
+    /// See [AofContinuity#unprovenBase].
+    Optional<String> unprovenBase() {
+        return continuity.unprovenBase();
+    }
+
     /// Loads for one time slice.
     ///
     /// @return whether the load is complete

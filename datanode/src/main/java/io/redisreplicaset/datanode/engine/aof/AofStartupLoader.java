@@ -17,11 +17,13 @@ import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.persistence.aof.AofCommitRecord;
 import io.redisreplicaset.datanode.persistence.disk.AofDirectory;
 import io.redisreplicaset.datanode.persistence.disk.AofPart;
+import io.redisreplicaset.datanode.persistence.disk.DiskErrorText;
 import io.redisreplicaset.datanode.persistence.disk.DisplacedFiles;
 import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -152,6 +154,7 @@ public final class AofStartupLoader implements EventLoopTask {
             try {
                 if (begun.runSlice()) {
                     close(begun);
+                    begun.unprovenBase().ifPresent(this::handleUnprovenBase);
                     loaded(begun.commitRecord());
                 }
             } catch (AofReplay.Failure failure) {
@@ -160,6 +163,24 @@ public final class AofStartupLoader implements EventLoopTask {
                 failed(failure);
             }
         };
+    }
+
+    /// A full sync keeps only files that have a position, so a member keeps these before it serves.
+    private void handleUnprovenBase(String name) {
+        env.log()
+                .warning(name + " has no replication offset, unlike the next append-only file, and may be another"
+                        + " server's. Keys may be missing, and replication needs a full sync");
+        if (!file.ports.isMember() || !dataset.holdsData()) {
+            return;
+        }
+        List<DisplacedFiles.Copy> kept = new ArrayList<>();
+        AofDirectory directory = file.writer.directory();
+        try {
+            file.ports.worker().await(() -> kept.add(directory.keepWithoutPosition()));
+            env.log().warning("Kept the files in " + kept.getFirst().name());
+        } catch (IOException refused) {
+            env.log().warning("The files cannot be kept: " + DiskErrorText.of(refused));
+        }
     }
 
     private void close(AofReplay over) {

@@ -147,8 +147,8 @@ public final class DisplacedCopies {
                 deletions.add("Deleted " + redundant.get().name() + ": the master has all of its writes");
             }
             for (Copy copy : List.copyOf(left)) {
-                boolean isOutnumbered = !copy.isUnlisted()
-                        && left.stream().filter(each -> !each.isUnlisted()).count() > MAX_COPIES;
+                boolean isOutnumbered = !copy.hasNoPosition()
+                        && left.stream().filter(each -> !each.hasNoPosition()).count() > MAX_COPIES;
                 if (isOutnumbered || (files.takesSpace(copy) && !files.hasSpaceFor(neededBytes))) {
                     files.displaced().remove(copy);
                     left.remove(copy);

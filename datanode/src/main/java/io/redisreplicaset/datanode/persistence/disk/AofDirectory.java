@@ -128,6 +128,11 @@ public final class AofDirectory {
                 : Optional.empty();
     }
 
+    /// Keeps the files under a second name, although their replication position is unknown.
+    public DisplacedFiles.Copy keepWithoutPosition() throws IOException {
+        return new DisplacedFiles(volume, parent).keepAofWithoutPosition(manifestFile());
+    }
+
     /// Deletes temporary files left by an earlier process.
     public void removeLeftovers() throws IOException {
         if (!Files.isDirectory(directory)) {

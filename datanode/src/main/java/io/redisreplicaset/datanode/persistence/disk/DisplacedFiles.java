@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,10 +18,10 @@ import java.util.regex.Pattern;
 /// ```
 ///   displaced-<epoch>-<offset>.rdb     a snapshot
 ///   displaced-<epoch>-<offset>.aof/    the manifest and the files of an AOF
-///   displaced-0-<number>.aof/          the files of an AOF that had no manifest
+///   displaced-0-<number>.aof/          an AOF without a known position, such as one that had no manifest
 /// ```
-/// The first two are hard links, so the originals stay valid for a restart until they are replaced. Every method
-/// blocks on disk I/O.
+/// Files that can be loaded are hard links, so the originals stay valid for a restart until they are replaced. Every
+/// method blocks on disk I/O.
 public final class DisplacedFiles {
     private static final Pattern NAME = Pattern.compile("displaced-(\\d{1,18})-(\\d{1,18})\\.(rdb|aof)");
 
@@ -29,8 +30,7 @@ public final class DisplacedFiles {
 
     /// One snapshot or AOF, with the position of its last write.
     public record Copy(String name, long epoch, long offset) {
-        /// Whether it is an AOF that had no manifest, and so has no known position.
-        public boolean isUnlisted() {
+        public boolean hasNoPosition() {
             return epoch == 0;
         }
     }
@@ -47,13 +47,13 @@ public final class DisplacedFiles {
         return NAME.matcher(file.getName()).matches();
     }
 
-    /// Returns the copies, the oldest first. Unlisted ones come last, because they may be of any age.
+    /// Returns the copies, the oldest first. Those without a position come last: they may be of any age.
     public List<Copy> list() {
         return DirectoryUsage.list(directory)
                 .map(file -> NAME.matcher(file.getName()))
                 .filter(Matcher::matches)
                 .map(name -> new Copy(name.group(), Long.parseLong(name.group(1)), Long.parseLong(name.group(2))))
-                .sorted(Comparator.comparing(Copy::isUnlisted)
+                .sorted(Comparator.comparing(Copy::hasNoPosition)
                         .thenComparingLong(Copy::epoch)
                         .thenComparingLong(Copy::offset))
                 .toList();
@@ -94,18 +94,29 @@ public final class DisplacedFiles {
         }
     }
 
-    /// Moves an AOF directory without a manifest aside. Its position is unknown, so it gets epoch 0 and the next free
-    /// number as its offset.
+    /// Keeps an AOF whose position is unknown, unless a copy has the same manifest file and so the same parts.
+    Copy keepAofWithoutPosition(Path manifest) throws IOException {
+        Optional<Copy> same = list().stream()
+                .filter(copy -> isSameFile(pathOf(copy).resolve(manifest.getFileName()), manifest))
+                .findFirst();
+        return same.isPresent() ? same.get() : keepAof(manifest, 0, nextNumber());
+    }
+
+    /// Moves an AOF directory without a manifest aside.
     Copy keepUnlistedAof(Path aofDirectory) throws IOException {
-        long number = list().stream()
-                .filter(Copy::isUnlisted)
-                .mapToLong(earlier -> earlier.offset() + 1)
-                .max()
-                .orElse(0);
-        Copy copy = copy(0, number, "aof");
+        Copy copy = copy(0, nextNumber(), "aof");
         volume.rename(aofDirectory, pathOf(copy));
         volume.syncDirectory(directory);
         return copy;
+    }
+
+    /// A copy without a position gets epoch 0, and this number as its offset.
+    private long nextNumber() {
+        return list().stream()
+                .filter(Copy::hasNoPosition)
+                .mapToLong(earlier -> earlier.offset() + 1)
+                .max()
+                .orElse(0);
     }
 
     private static List<Manifest.Part> parts(Path manifest) throws IOException {

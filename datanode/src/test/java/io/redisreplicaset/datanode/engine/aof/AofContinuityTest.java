@@ -97,19 +97,54 @@ final class AofContinuityTest {
 
     @Test
     void a_member_claims_no_position_if_a_later_base_has_none() throws IOException {
-        byte[] withoutPosition =
-                Files.readAllBytes(AofNode.standalone(directory).part("1.base.rdb"));
-        AofNode first = AofNode.member(directory);
-        first.ask("SET a " + "v".repeat(5_000));
-        first.ask("BGREWRITEAOF");
-
-        Files.write(first.part("2.base.rdb"), withoutPosition);
+        replaceLaterBaseByOneWithoutPosition();
 
         AofNode again = AofNode.member(directory);
         assertThat(again.hasExited).isFalse();
         assertThat(again.loaded.position()).isEmpty();
         assertThat(again.loaded.marker()).isEmpty();
         assertThat(again.start.isKnownComplete()).isFalse();
+    }
+
+    /// Without a position the member wins no election, and a full sync would replace what may be the only copy.
+    @Test
+    void files_that_prove_no_position_are_kept_once_and_outlive_a_rewrite() throws IOException {
+        byte[] base = replaceLaterBaseByOneWithoutPosition();
+
+        AofNode.member(directory).end();
+        AofNode again = AofNode.member(directory);
+        again.ask("BGREWRITEAOF");
+
+        assertThat(again.log()).contains("may be another server's", "Kept the files in displaced-0-0.aof");
+        assertThat(again.part("2.base.rdb")).doesNotExist();
+        assertThat(directory.resolve("displaced-0-0.aof/appendonly.aof.2.base.rdb"))
+                .hasBinaryContent(base);
+        assertThat(directory.resolve("displaced-0-0.aof/appendonly.aof.2.incr.aof"))
+                .content()
+                .contains("unique");
+        assertThat(directory.resolve("displaced-0-1.aof")).doesNotExist();
+    }
+
+    @Test
+    void a_standalone_server_warns_of_such_a_base_and_keeps_no_copy() throws IOException {
+        replaceLaterBaseByOneWithoutPosition();
+
+        AofNode standalone = AofNode.standalone(directory);
+
+        assertThat(standalone.log()).contains("appendonly.aof.2.base.rdb has no replication offset");
+        assertThat(directory.resolve("displaced-0-0.aof")).doesNotExist();
+    }
+
+    /// Returns that base.
+    private byte[] replaceLaterBaseByOneWithoutPosition() throws IOException {
+        byte[] withoutPosition =
+                Files.readAllBytes(AofNode.standalone(directory).part("1.base.rdb"));
+        AofNode first = AofNode.member(directory);
+        first.ask("SET a " + "v".repeat(5_000));
+        first.ask("BGREWRITEAOF");
+        first.ask("SET b unique");
+        Files.write(first.part("2.base.rdb"), withoutPosition);
+        return withoutPosition;
     }
 
     @ParameterizedTest
