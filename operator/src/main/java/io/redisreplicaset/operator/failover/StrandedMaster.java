@@ -40,7 +40,8 @@ final class StrandedMaster {
 
     private Optional<String> fault() {
         if (!links.hasQuorum(master, this::mayFollow)) {
-            return Optional.of("has too few replicas that reach it and can acknowledge writes");
+            return Optional.of((isStalled() ? "completes no writes and " : "")
+                    + "has too few replicas that reach it and can acknowledge writes");
         }
         if (view.servingMaster().isEmpty() && !links.hasQuorum(master, voter -> mayFollow(voter) && !hasLeft(voter))) {
             return Optional.of("does not answer and no longer serves according to its replicas");
@@ -60,15 +61,14 @@ final class StrandedMaster {
                 .isPresent();
     }
 
-    /// Whether a voter reports that the master completes no writes. One that has lost it may remember an earlier role.
+    /// Whether a voter that still hears the master reports it as stalled or in another role. An older report may show
+    /// its role before the election.
     private boolean isStalled() {
         return view.record().voters().stream()
                 .flatMap(voter -> view.fresh(voter).stream())
                 .flatMap(status -> status.peer(master).stream())
                 .anyMatch(report -> report.isNotServing()
-                        && report.connected()
-                        && report.heardMillis()
-                                < view.intent().detectionTimeout().toMillis());
+                        && report.isHeardWithin(view.intent().detectionTimeout().toMillis()));
     }
 
     private boolean mayFollow(String voter) {

@@ -109,7 +109,7 @@ public record PeerLinks(ClusterView view) {
     private boolean hears(String witness, String peer) {
         return view.fresh(witness)
                 .flatMap(status -> status.peer(peer))
-                .filter(report -> report.connected() && report.heardMillis() < timeoutMillis() / 2)
+                .filter(report -> report.isHeardWithin(timeoutMillis() / 2))
                 .isPresent();
     }
 

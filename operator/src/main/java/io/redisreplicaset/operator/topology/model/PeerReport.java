@@ -13,4 +13,9 @@ public record PeerReport(
         boolean connected,
         long heardMillis,
         long promisedEpoch,
-        boolean isNotServing) {}
+        boolean isNotServing) {
+    /// Whether the peer is connected and has replied within this time.
+    public boolean isHeardWithin(long millis) {
+        return connected && heardMillis < millis;
+    }
+}

@@ -98,7 +98,7 @@ public record Reachability(ClusterView view) {
                 .flatMap(node -> view.fresh(node).stream())
                 .allMatch(witness -> witness.peer(voter.name())
                         .filter(peer -> peer.nodeId().equals(voter.nodeId()))
-                        .filter(peer -> peer.connected() && peer.heardMillis() < timeoutMillis)
+                        .filter(peer -> peer.isHeardWithin(timeoutMillis))
                         .isPresent());
     }
 }
