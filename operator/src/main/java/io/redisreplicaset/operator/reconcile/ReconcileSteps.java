@@ -304,7 +304,10 @@ final class ReconcileSteps {
 
     private void removeFinishedAnnotations() {
         parts.commands.removeFinished(
-                set, parts.status.stored().getStatus(), env.steadyClock().instant());
+                set,
+                parts.status.stored().getStatus(),
+                watched.coordinator().latestView(),
+                env.steadyClock().instant());
         parts.obstacles.source("removing finished commands").end(parts.commands.takeRefusals());
     }
 

@@ -27,7 +27,13 @@ public record SwitchoverCommand(Optional<String> target, Instant since, boolean 
         record FailureReported() implements Verdict {}
 
         /// The switchover request timed out.
-        record TimedOut(String why) implements Verdict {}
+        record TimedOut(String target) implements Verdict {
+            /// @param obstacle why the target is not eligible; empty if it is
+            public String message(Optional<String> obstacle) {
+                return target + " could not be promoted within " + TIMEOUT.toSeconds() + " s: "
+                        + obstacle.orElse("the set had no serving master, or was busy with another change");
+            }
+        }
     }
 
     public SwitchoverCommand seen(Optional<String> named, Instant now) {
@@ -48,10 +54,6 @@ public record SwitchoverCommand(Optional<String> target, Instant since, boolean 
         if (hasFailed) {
             return new Verdict.FailureReported();
         }
-        return since.plus(TIMEOUT).isAfter(now)
-                ? new Verdict.Open()
-                : new Verdict.TimedOut(target.get() + " could not be promoted within " + TIMEOUT.toSeconds()
-                        + " s: it is not ready, not synced, not a voter, has mismatched data or replica-priority 0,"
-                        + " or its Kubernetes node is cordoned or tainted");
+        return since.plus(TIMEOUT).isAfter(now) ? new Verdict.Open() : new Verdict.TimedOut(target.get());
     }
 }

@@ -60,7 +60,8 @@ final class SwitchoverCommandTest {
         Verdict verdict = command.judge(masterIs("cache-0"), START.plus(SwitchoverCommand.TIMEOUT));
 
         assertThat(verdict).isInstanceOf(Verdict.TimedOut.class);
-        assertThat(((Verdict.TimedOut) verdict).why()).startsWith("cache-1 could not be promoted within 60 s");
+        assertThat(((Verdict.TimedOut) verdict).message(Optional.of("it does not answer")))
+                .isEqualTo("cache-1 could not be promoted within 60 s: it does not answer");
     }
 
     @Test

@@ -15,6 +15,8 @@ import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.resource.SwitchoverCommand;
 import io.redisreplicaset.operator.telemetry.SetReference;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.plan.RequestedSwitchover;
 import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -72,12 +74,14 @@ public final class AnnotationCommands {
     /// @param set the resource with the annotations that the failover logic acted on
     /// @param status the status after the failover logic ran
     /// @param now monotonic time
-    public void removeFinished(RedisReplicaSet set, RedisReplicaSetStatus status, Instant now) {
+    public void removeFinished(
+            RedisReplicaSet set, RedisReplicaSetStatus status, Optional<ClusterView> view, Instant now) {
         switch (switchover.judge(status, now)) {
             case SwitchoverCommand.Verdict.Open _ -> {}
             case SwitchoverCommand.Verdict.Done _ -> remove(set, IntentReader.SWITCHOVER_TO);
             case SwitchoverCommand.Verdict.FailureReported _ -> remove(set, IntentReader.SWITCHOVER_TO);
-            case SwitchoverCommand.Verdict.TimedOut(String why) -> {
+            case SwitchoverCommand.Verdict.TimedOut late -> {
+                String why = late.message(view.flatMap(known -> RequestedSwitchover.obstacle(known, late.target())));
                 env.events().emit(SetReference.of(set), Reason.SWITCHOVER_FAILED, why, switchover.target());
                 switchover = switchover.failed();
                 remove(set, IntentReader.SWITCHOVER_TO);

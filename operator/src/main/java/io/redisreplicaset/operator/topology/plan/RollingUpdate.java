@@ -59,6 +59,18 @@ final class RollingUpdate {
                 .orElseGet(() -> replaceMaster(view, master));
     }
 
+    /// Whether the update replaces no further pod until the user acts.
+    static boolean isHalted(ClusterView view) {
+        return pace(view)
+                        .hold()
+                        .filter(RolloutGates.Hold.Refused.class::isInstance)
+                        .isPresent()
+                || new StopCheck(view).ofUpdate().isPresent()
+                || view.wantedNodes().stream()
+                        .anyMatch(node -> (view.isUpToDate(node) && node.refusesToRun())
+                                || failure(view, node).isPresent());
+    }
+
     private static Plan deferred(StopCheck.Objection objection, ObservedNode master) {
         List<Action> actions = new ArrayList<>(objection.defer(CHANGE));
         if (objection.needsUser()) {

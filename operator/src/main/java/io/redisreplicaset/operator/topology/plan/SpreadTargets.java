@@ -35,7 +35,7 @@ public final class SpreadTargets {
                 || view.intent().switchoverTo().isPresent()
                 || view.record()
                         .lastFailover()
-                        .filter(last -> last.reason().equals(TopologyPlanner.REQUESTED_BY_USER)
+                        .filter(last -> last.reason().equals(RequestedSwitchover.REASON)
                                 && view.record().isMaster(last.to()))
                         .isPresent();
     }

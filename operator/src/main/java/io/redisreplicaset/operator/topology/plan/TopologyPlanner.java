@@ -25,9 +25,6 @@ import java.util.Optional;
 ///
 /// During an election, or while there is no master, only [#alwaysSafeActions] run.
 public final class TopologyPlanner {
-    /// The reason of a switchover that the user asked for. It is read back from `status.lastFailover`.
-    static final String REQUESTED_BY_USER = "asked for by switchover-to";
-
     private TopologyPlanner() {}
 
     /// Returns the actions that are safe at any time: creating missing data nodes, replacing [BrokenNodes] and
@@ -281,31 +278,7 @@ public final class TopologyPlanner {
         }
         return switchoverFromBadDisk(view, master)
                 .or(() -> switchoverFromLeavingHost(view, master))
-                .or(() -> requestedSwitchover(view, master));
-    }
-
-    private static Optional<EpochChangeRequest> requestedSwitchover(ClusterView view, ObservedNode master) {
-        KubernetesNodes hosts = view.observed().hosts();
-        return view.intent()
-                .switchoverTo()
-                .filter(name -> !name.equals(master.name()))
-                // Do not promote a replica on a draining Kubernetes node, because that would trigger another switchover
-                // at once.
-                .filter(name -> !hosts.isLeaving(name) || hosts.isLeaving(master.name()))
-                // Skip a target with a full or failing disk, which would cause a switchover loop.
-                .filter(name ->
-                        view.fresh(name).filter(NodeStatus::hasHealthyDisk).isPresent())
-                .filter(name -> SwitchoverTargets.all(view).stream()
-                        .anyMatch(target -> target.name().equals(name)))
-                // Do not promote a replica that is scaled down, taken out of service, or has `replica-priority 0`. That
-                // would trigger another switchover at once.
-                .filter(view.intent()::isInService)
-                .filter(name ->
-                        view.fresh(name).filter(NodeStatus::isLastResort).isEmpty() || allAreLastResorts(view))
-                // Do not promote a replica with an outdated pod. The rolling update would move the master away from it
-                // again, causing a loop.
-                .filter(view::isUpToDate)
-                .map(name -> new EpochChangeRequest.Switchover(Optional.of(name), REQUESTED_BY_USER));
+                .or(() -> RequestedSwitchover.plan(view));
     }
 
     private static boolean hasSuccessorWithHealthyDisk(ClusterView view) {
@@ -313,12 +286,6 @@ public final class TopologyPlanner {
                 .flatMap(view::fresh)
                 .filter(NodeStatus::hasHealthyDisk)
                 .isPresent();
-    }
-
-    private static boolean allAreLastResorts(ClusterView view) {
-        return view.wantedNodes().stream()
-                .flatMap(node -> view.fresh(node).stream())
-                .allMatch(NodeStatus::isLastResort);
     }
 
     /// Requests a switchover from a master that cannot save and so rejects writes, if a target has a healthy disk. This

@@ -13,11 +13,15 @@ import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.RejectedCommand;
+import io.redisreplicaset.operator.topology.model.RolloutGates;
 import io.redisreplicaset.operator.topology.model.Voter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class TopologyPlannerTest {
     private static Plan plan(SetFixture set) {
@@ -355,6 +359,24 @@ final class TopologyPlannerTest {
 
         set.node(1).revision = "r2";
         assertThat(plan(set).request()).isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mismatch", "refused pod", "crash loop"})
+    void a_requested_switchover_does_not_wait_for_an_update_that_is_halted(String halt) {
+        SetFixture set = SetFixture.running(3);
+        set.revision = "r2";
+        set.switchoverTo = Optional.of("cache-1");
+        switch (halt) {
+            case "mismatch" -> set.mismatched = Set.of("cache-0");
+            case "refused pod" ->
+                set.rolloutGates = new RolloutGates(
+                        true, Duration.ZERO, Long.MAX_VALUE, Optional.of(new RolloutGates.Hold.Refused("quota")));
+            default -> set.node(2).crashLooping("unknown directive").revision = "r2";
+        }
+
+        assertThat(plan(set).request())
+                .contains(new EpochChangeRequest.Switchover(Optional.of("cache-1"), "asked for by switchover-to"));
     }
 
     @Test
