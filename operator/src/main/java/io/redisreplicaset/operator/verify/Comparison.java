@@ -115,7 +115,8 @@ public final class Comparison {
             }
         } else if (!otherExpiries.isEmpty()) {
             sentences.add("Keys and values are equal" + at + ", but expiry times on " + String.join(", ", otherExpiries)
-                    + " differ from the master's. That is expected only after an import from a Redis older than 7.0");
+                    + " differ from the master's. That is expected only after an import from a Redis older than 7.0."
+                    + " Otherwise replace those replicas");
         } else if (compared.size() > 1) {
             result = problems.isEmpty() ? VerificationResult.EQUAL : result;
             sentences.add(String.join(", ", agreeing) + " have the same " + ofMaster.keys() + " keys" + at);

@@ -8,9 +8,14 @@ import io.redisreplicaset.operator.api.VerificationResult;
 import io.redisreplicaset.operator.api.VerificationStatus;
 import io.redisreplicaset.operator.api.VoterStatus;
 import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.ReplicationReport.FullSync;
 import io.redisreplicaset.operator.topology.model.Voter;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Derives the condition `DataMismatch`, and its advice, from `status.verification`.
@@ -21,10 +26,12 @@ public final class MismatchReport {
 
     /// Returns the status with this record and its condition. A member that has another disk is no longer
     /// mismatched, nor is the only member that remains. One that was scaled away stays in the record, because its
-    /// PVC may return.
+    /// PVC may return. One that has since copied a mismatched member joins the record.
     public static RedisReplicaSetStatus describe(
             RedisReplicaSetStatus status, VerificationStatus record, ClusterView view) {
-        List<VoterStatus> disks = record.mismatched().stream()
+        List<VoterStatus> disks = Stream.concat(record.mismatched().stream(), copies(record, view))
+                .distinct()
+                .sorted(Comparator.comparing(VoterStatus::name))
                 .filter(node -> !view.isGone(new Voter(node.nodeId(), node.name())))
                 .filter(node -> isMember(node, view)
                         ? !hasOneMember(view)
@@ -54,6 +61,20 @@ public final class MismatchReport {
                         view.now(),
                         status.observedGeneration()))
                 .build();
+    }
+
+    /// The members to which a mismatched one has served a full sync since the verification. The two times are from
+    /// different clocks, which matters only for a sync that close to the verification.
+    private static Stream<VoterStatus> copies(VerificationStatus record, ClusterView view) {
+        Set<String> nodeIds = record.mismatched().stream()
+                .flatMap(node -> view.fresh(new Voter(node.nodeId(), node.name())).stream())
+                .flatMap(source -> source.replication().fullSyncs().stream())
+                .filter(sync -> sync.at().isAfter(record.finishedAt()))
+                .map(FullSync::replica)
+                .collect(Collectors.toSet());
+        return view.observed().nodes().stream()
+                .flatMap(node -> view.fresh(node).map(status -> new VoterStatus(status.nodeId(), node.name())).stream())
+                .filter(node -> nodeIds.contains(node.nodeId()));
     }
 
     private static boolean isMember(VoterStatus node, ClusterView view) {
@@ -95,8 +116,9 @@ public final class MismatchReport {
                 master != null && nodes.contains(master)
                         ? "Mismatched: " + names + ". That includes the master, so replace no replica yet: its full"
                                 + " sync would copy the master's data. Inspect both sides and choose one. To keep the"
-                                + " replicas' data, verify again, promote one that is then not listed, and replace the"
-                                + " listed ones"
+                                + " replicas' data, verify again, promote one that is then not listed, and delete the"
+                                + " PVC and the pod of each listed one. To keep the master's, do that with each replica"
+                                + " that differs from it, and verify again"
                         : "Mismatched, and kept from planned promotion: " + names + ". Inspect the data first, because"
                                 + " replacing a member discards its copy. Then delete the PVC and the pod of one at a"
                                 + " time, and verify again");

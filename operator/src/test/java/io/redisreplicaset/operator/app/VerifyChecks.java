@@ -8,10 +8,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.verify.MismatchReport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// Runs `kubectl rrs verify` on a running set with volumes, before and after one value on a replica's disk changes.
 final class VerifyChecks {
@@ -56,6 +60,63 @@ final class VerifyChecks {
         here.call(master, "SET", "verified", ORIGINAL);
         assertEqual();
         assertThat(set.status().holds(ConditionType.DATA_MISMATCH)).isFalse();
+    }
+
+    /// Needs three members. Afterwards all have the original value again.
+    void repairMismatchedMasterDuringRestart() throws IOException {
+        String sound = set.master();
+        List<String> others = Stream.of("cache-0", "cache-1", "cache-2")
+                .filter(name -> !name.equals(sound))
+                .toList();
+        String changed = others.getFirst();
+        String copy = others.getLast();
+        here.call(sound, "SET", "verified", ORIGINAL);
+        assertEqual();
+        changeOnDisk(changed);
+        promote(changed);
+        assertThat(kubectl.run("verify", "cache").code()).isEqualTo(3);
+
+        loseVolume(copy);
+        awaitMismatched(changed, copy);
+        set.awaitRunning();
+        set.annotate("restart", "1");
+        await().atMost(TIMEOUT).until(() -> set.reasons().contains("RollingUpdateHalted"));
+        promote(sound);
+
+        // The restart has two mismatched replicas now, and so cannot move the master.
+        await().atMost(TIMEOUT.multipliedBy(2))
+                .until(() -> here.eventMessages("RollingUpdateHalted").stream()
+                        .anyMatch(message -> message.contains("no replica can take over")));
+        loseVolume(changed);
+        awaitMismatched(copy);
+        await().atMost(TIMEOUT.multipliedBy(2)).until(() -> set.reasons().contains("RollingUpdateCompleted"));
+        loseVolume(copy);
+        awaitMismatched();
+        set.awaitRunning();
+        assertEqual();
+        assertThat(here.call(copy, "GET", "verified")).isEqualTo(ORIGINAL);
+    }
+
+    private void promote(String replica) {
+        Kubectl.Result result = kubectl.run("promote", "cache", replica);
+        assertThat(result.code()).as(result.printed()).isZero();
+    }
+
+    private void awaitMismatched(String... names) {
+        await().atMost(TIMEOUT)
+                .untilAsserted(() ->
+                        assertThat(MismatchReport.mismatchedNodes(set.status())).containsExactly(names));
+    }
+
+    private void loseVolume(String replica) throws IOException {
+        try (Stream<Path> files = Files.walk(disks.resolve(replica))) {
+            for (Path file : files.filter(Files::isRegularFile)
+                    .filter(FakeKubelet::isOnVolume)
+                    .toList()) {
+                Files.delete(file);
+            }
+        }
+        here.kubelet().kill(replica);
     }
 
     /// The replica restarts from the changed RDB, and resumes at its offset. A checksum of 0 is not checked.

@@ -62,6 +62,17 @@ final class VerifyIT {
     }
 
     @Test
+    void a_mismatched_master_and_its_copy_are_repaired_while_a_restart_is_halted(@TempDir Path disks)
+            throws IOException {
+        try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), "verify-master", disks)) {
+            here.set().create("{replicas: 3, config: {save: '3600 1'}, persistence: {enabled: true, size: 1Gi}}");
+            here.set().awaitRunning();
+
+            new VerifyChecks(here, disks).repairMismatchedMasterDuringRestart();
+        }
+    }
+
+    @Test
     void no_mismatch_is_reported_under_writes_expiry_and_eviction(@TempDir Path disks) throws Exception {
         try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), "verify-load", disks);
                 ExecutorService writer = Executors.newSingleThreadExecutor()) {

@@ -77,6 +77,7 @@ public final class NodeFixture {
     public OptionalInt shard = OptionalInt.empty();
     public Activity activity = Activity.IDLE;
     public SourceReport source = SourceReport.NONE;
+    public ReplicationReport replication = ReplicationReport.NONE;
     public Optional<Durability> durability = Optional.empty();
 
     NodeFixture(int ordinal) {
@@ -261,7 +262,7 @@ public final class NodeFixture {
                 durability,
                 RuntimeChanges.NONE,
                 shard,
-                ReplicationReport.NONE);
+                replication);
     }
 
     public ObservedNode observed() {

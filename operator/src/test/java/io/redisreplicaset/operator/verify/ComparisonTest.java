@@ -11,7 +11,9 @@ import io.redisreplicaset.operator.api.VerificationResult;
 import io.redisreplicaset.operator.api.VerificationStatus;
 import io.redisreplicaset.operator.api.VoterStatus;
 import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.ReplicationReport;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -134,6 +136,37 @@ final class ComparisonTest {
 
         assertThat(condition(later, SetFixture.running(scaledTo)).holds()).isFalse();
         assertThat(condition(later, SetFixture.running(3)).message()).contains("kept from planned promotion: cache-2");
+    }
+
+    @Test
+    void a_full_sync_from_a_mismatched_member_passes_the_mismatch_on() {
+        SetFixture set = SetFixture.running(3).with(0, node -> node.replication = servedFullSync(1, 5));
+
+        RedisReplicaSetStatus copied = MismatchReport.describe(statusWith(null), verified(null, "baa"), set.view());
+
+        assertThat(MismatchReport.mismatchedNodes(copied)).containsExactly("cache-0", "cache-1");
+        // The master has restarted and forgotten the sync.
+        VerificationStatus kept = Objects.requireNonNull(copied.verification());
+        assertThat(condition(kept, SetFixture.running(3)).message()).startsWith("Mismatched: cache-0, cache-1.");
+        assertThat(verified(kept, "bba").mismatched()).map(VoterStatus::name).containsExactly("cache-0", "cache-1");
+        assertThat(verified(kept, "bbb").mismatched()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"baa, -5, cache-0", "aab, 5, cache-2"})
+    void a_full_sync_before_the_verification_or_from_a_sound_member_passes_nothing_on(
+            String letters, int seconds, String mismatched) {
+        SetFixture set = SetFixture.running(3).with(0, node -> node.replication = servedFullSync(1, seconds));
+
+        RedisReplicaSetStatus status = MismatchReport.describe(statusWith(null), verified(null, letters), set.view());
+
+        assertThat(MismatchReport.mismatchedNodes(status)).containsExactly(mismatched);
+    }
+
+    private static ReplicationReport servedFullSync(int replica, int secondsAfterVerification) {
+        var sync = new ReplicationReport.FullSync(
+                SetFixture.disk(replica), "no-history", 1, SetFixture.NOW.plusSeconds(secondsAfterVerification));
+        return new ReplicationReport(List.of(sync), Optional.empty(), List.of());
     }
 
     @Test
