@@ -125,7 +125,7 @@ public record OutageMemory(
                                         view.intent().replicas(),
                                         view.record().config().size()))
                         .filter(_ -> answering > 0),
-                noSuccessorEpoch,
+                StoppedMaster.allAreStopping(view) ? view.record().masterEpoch() : noSuccessorEpoch,
                 countdown,
                 followers.observing(view));
     }

@@ -41,9 +41,13 @@ final class StoppedMaster {
     /// Whether no replica can take over from the serving master. During an election the replicas are fenced,
     /// so only their deletion shows it.
     static boolean lacksSuccessor(ClusterView view) {
-        return view.record().attempt().isEmpty()
-                ? SwitchoverTargets.all(view).isEmpty()
-                : view.observed().nodes().stream().allMatch(ObservedNode::deleting);
+        return view.record().attempt().isEmpty() ? SwitchoverTargets.all(view).isEmpty() : allAreStopping(view);
+    }
+
+    /// Whether no replica stays in service. One that restarts quickly can still see the master stop, and would then
+    /// seem to have outlived it.
+    static boolean allAreStopping(ClusterView view) {
+        return view.observed().nodes().stream().allMatch(ObservedNode::deleting);
     }
 
     private static boolean anyNodeOutlived(Voter writer, ClusterView view) {

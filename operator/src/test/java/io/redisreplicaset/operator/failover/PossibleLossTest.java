@@ -123,6 +123,21 @@ final class PossibleLossTest {
         assertThat(StepUnderTest.of(set, voting).events()).containsExactly(Reason.FAILOVER_ABORTED);
     }
 
+    /// The master takes longest to stop, so the restarted replicas have heard it.
+    @Test
+    void restarted_replicas_wait_for_a_master_that_was_fenced_when_all_pods_began_to_stop() {
+        SetFixture stopping = SetFixture.running(3).async();
+        for (int i = 0; i < 3; i++) {
+            stopping.node(i).promised(2).deleting = true;
+        }
+        CoordinatorState witness = StepUnderTest.of(stopping).step().memory();
+        SetFixture set = withLateMaster();
+        set.node(1).reportsPeer(0, false, 100);
+        set.node(2).reportsPeer(0, false, 100);
+
+        assertThat(StepUnderTest.of(set, witness).step().phaseReason()).contains("waits up to 5 minutes");
+    }
+
     @Test
     void a_data_loss_approval_ends_the_wait_for_the_previous_master() {
         SetFixture set = withLateMaster();

@@ -29,6 +29,12 @@ final class OperatorOutageSimTest {
         }
     }
 
+    /// All pods stop while a switchover promotes its target, and the fenced master exits after the others are back.
+    @Test
+    void a_clean_stop_of_all_pods_during_a_switchover_reports_no_loss() {
+        assertThat(resultOf(33_035_502).failure()).isEmpty();
+    }
+
     @Test
     void no_seed_violates_an_invariant_and_a_majority_recovers_without_an_operator() {
         List<Result> results = LongStream.range(FIRST, FIRST + SEEDS)
