@@ -96,7 +96,7 @@ record StoppedFollowers(
     private static boolean hears(NodeStatus status, String name, ClusterView view) {
         long maxMillis = view.intent().detectionTimeout().toMillis() / 2;
         return status.peer(name)
-                .filter(peer -> peer.connected() && peer.heardMillis() >= 0 && peer.heardMillis() < maxMillis)
+                .filter(peer -> peer.heardMillis() >= 0 && peer.isHeardWithin(maxMillis))
                 .isPresent();
     }
 

@@ -41,12 +41,26 @@ final class RollingUpdate {
             // rolled back.
             return updatingTo.isPresent() ? completion(view) : new Plan(List.of(), Optional.empty());
         }
+        boolean hasStarted = updatingTo.equals(Optional.of(view.intent().revision()));
+        return hasStarted || pace(view).hold().isPresent()
+                ? nextStep(view, master, outdated)
+                : start(view, outdated.size());
+    }
+
+    /// Whether the update replaces no further pod until the user acts.
+    static boolean isHalted(ClusterView view) {
+        List<ObservedNode> outdated = outdated(view);
+        return !outdated.isEmpty()
+                && view.record().master().flatMap(master -> view.observed().disk(master.node())).stream()
+                        .flatMap(master -> nextStep(view, master, outdated).actions().stream())
+                        .anyMatch(action ->
+                                action instanceof Action.Emit event && event.reason() == Reason.ROLLING_UPDATE_HALTED);
+    }
+
+    private static Plan nextStep(ClusterView view, ObservedNode master, List<ObservedNode> outdated) {
         Optional<RolloutGates.Hold> hold = pace(view).hold();
         if (hold.isPresent()) {
             return held(hold.get());
-        }
-        if (!updatingTo.equals(Optional.of(view.intent().revision()))) {
-            return start(view, outdated.size());
         }
         if (outdated.stream().allMatch(node -> view.intent().fences(node.name()))) {
             String name = outdated.getFirst().name();
@@ -57,18 +71,6 @@ final class RollingUpdate {
                 .map(objection -> deferred(objection, master))
                 .or(() -> nextReplica(view).map(node -> replaceReplica(view, node)))
                 .orElseGet(() -> replaceMaster(view, master));
-    }
-
-    /// Whether the update replaces no further pod until the user acts.
-    static boolean isHalted(ClusterView view) {
-        return pace(view)
-                        .hold()
-                        .filter(RolloutGates.Hold.Refused.class::isInstance)
-                        .isPresent()
-                || new StopCheck(view).ofUpdate().isPresent()
-                || view.wantedNodes().stream()
-                        .anyMatch(node -> (view.isUpToDate(node) && node.refusesToRun())
-                                || failure(view, node).isPresent());
     }
 
     private static Plan deferred(StopCheck.Objection objection, ObservedNode master) {

@@ -120,7 +120,7 @@ final class Upstreams {
         return view.fresh(node)
                 .flatMap(status -> status.peers().stream()
                         .filter(peer -> status.link().upstream().equals(Optional.of(peer.address())))
-                        .filter(peer -> !peer.connected() || peer.heardMillis() >= timeoutMillis)
+                        .filter(peer -> !peer.isHeardWithin(timeoutMillis))
                         .map(PeerReport::heardMillis)
                         .max(Comparator.naturalOrder())
                         .flatMap(millis -> timeoutAt(node, millis)));

@@ -362,7 +362,7 @@ final class TopologyPlannerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"mismatch", "refused pod", "crash loop"})
+    @ValueSource(strings = {"mismatch", "refused pod", "crash loop", "never healthy"})
     void a_requested_switchover_does_not_wait_for_an_update_that_is_halted(String halt) {
         SetFixture set = SetFixture.running(3);
         set.revision = "r2";
@@ -372,6 +372,10 @@ final class TopologyPlannerTest {
             case "refused pod" ->
                 set.rolloutGates = new RolloutGates(
                         true, Duration.ZERO, Long.MAX_VALUE, Optional.of(new RolloutGates.Hold.Refused("quota")));
+            case "never healthy" -> {
+                set.node(2).silent().revision = "r2";
+                set.node(2).seenSince = SetFixture.NOW.minus(Deadlines.UPDATE_STEP);
+            }
             default -> set.node(2).crashLooping("unknown directive").revision = "r2";
         }
 
