@@ -18,9 +18,9 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /// Runs `kubectl rrs` with a kubeconfig whose context selects one namespace.
-record Kubectl(Path kubeconfig) {
+public record Kubectl(Path kubeconfig) {
     /// @param printed stdout and stderr combined
-    record Result(int code, String printed) {}
+    public record Result(int code, String printed) {}
 
     static Kubectl of(Config config, String namespace, Path directory) throws IOException {
         return new Kubectl(Files.writeString(directory.resolve("kubeconfig"), """
@@ -35,7 +35,7 @@ record Kubectl(Path kubeconfig) {
     }
 
     /// Runs the plugin in this process, which is faster than launching it.
-    Result run(String command, String... more) {
+    public Result run(String command, String... more) {
         StringWriter printed = new StringWriter();
         List<String> words = new ArrayList<>(List.of(command, "--kubeconfig", kubeconfig.toString()));
         words.addAll(List.of(more));

@@ -28,9 +28,11 @@ record ExpectedSet(
 
     record Unspecified() implements Origin {}
 
-    record Restored(int point) implements Origin {}
+    /// @param mayBeContinued whether a later set of the same name may have continued the point's archive
+    record Restored(int point, boolean mayBeContinued) implements Origin {}
 
-    record TakenOver(String source) implements Origin {}
+    /// @param cutOver counts the cut-overs of all sets
+    record TakenOver(String source, int cutOver) implements Origin {}
 
     static ExpectedSet primary(Map<String, String> keys, Origin origin, boolean hasVolumes) {
         return new ExpectedSet(keys, new Primary(), origin, Optional.empty(), hasVolumes, 1, false);

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.redisreplicaset.operator.ShortLivedJvm;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.app.Kubectl;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -57,7 +58,17 @@ public final class KubernetesCluster implements BeforeAllCallback, AfterAllCallb
                 .getStore(ExtensionContext.Namespace.GLOBAL)
                 .computeIfAbsent(Lookup.class, type -> Lookup.run(), Lookup.class);
         Assumptions.assumeTrue(lookup.running.isPresent(), lookup.why);
-        Running found = lookup.running.orElseThrow();
+        createNamespace(lookup.running.orElseThrow());
+    }
+
+    /// Returns a view of the same cluster with a new namespace. The caller must [#deleteNamespace].
+    KubernetesCluster withNewNamespace() {
+        KubernetesCluster other = new KubernetesCluster(annotations);
+        other.createNamespace(running());
+        return other;
+    }
+
+    private void createNamespace(Running found) {
         String name =
                 "e2e-" + HexFormat.of().toHexDigits(RandomGenerator.getDefault().nextInt());
         found.client()
@@ -79,14 +90,18 @@ public final class KubernetesCluster implements BeforeAllCallback, AfterAllCallb
             workers.repair();
         }
         if (running != null) {
-            var own = running.client().namespaces().withName(namespace());
-            own.delete();
-            // Wait, or the next test class would share the cluster with terminating pods.
-            await("the end of namespace " + namespace()).atMost(UserSet.TIMEOUT).until(() -> own.get() == null);
+            deleteNamespace();
         }
         if (workers != null) {
             workers.restoreCount();
         }
+    }
+
+    /// Waits for the deletion, or the next test would share the cluster with terminating pods.
+    void deleteNamespace() {
+        var own = client().namespaces().withName(namespace());
+        own.delete();
+        await("the end of namespace " + namespace()).atMost(UserSet.TIMEOUT).until(() -> own.get() == null);
     }
 
     public KubernetesClient client() {
@@ -142,14 +157,23 @@ public final class KubernetesCluster implements BeforeAllCallback, AfterAllCallb
         return Script.run("kubectl", command.toArray(String[]::new)).orThrow().output();
     }
 
-    /// Runs `kubectl rrs` in this namespace and returns its output.
+    /// Runs `kubectl rrs` in this namespace and returns its output. It runs in this process, which saves seconds of CPU
+    /// time, except for `cli`, whose child process writes to the plugin's standard output.
     public String plugin(String command, String... arguments) throws IOException, InterruptedException {
-        List<String> words = new ArrayList<>(List.of(
-                command, "--kubeconfig", running().cluster().kubeconfig().toString(), "--namespace", namespace()));
+        Path kubeconfig = running().cluster().kubeconfig();
+        List<String> words = new ArrayList<>(List.of("--namespace", namespace()));
         words.addAll(List.of(arguments));
-        return Script.run("operator/target/dist/bin/kubectl-rrs", words.toArray(String[]::new))
-                .orThrow()
-                .output();
+        if (command.equals("cli")) {
+            words.addAll(0, List.of(command, "--kubeconfig", kubeconfig.toString()));
+            return Script.run("operator/target/dist/bin/kubectl-rrs", words.toArray(String[]::new))
+                    .orThrow()
+                    .output();
+        }
+        Kubectl.Result result = new Kubectl(kubeconfig).run(command, words.toArray(String[]::new));
+        if (result.code() != 0) {
+            throw new AssertionError("exit code " + result.code() + ": " + result.printed());
+        }
+        return result.printed();
     }
 
     /// Sends a signal to the main process of a pod. Skips the test if the cluster does not support that.

@@ -35,6 +35,8 @@ import redis.clients.jedis.exceptions.JedisDataException;
 final class UserChecks {
     static final String PASSWORD = "the-password-of-all-sets";
 
+    private static final String CONTINUED =
+            "(A later set has continued this archive in \\S+ For its data, restore that path\\. ?)*";
     private static final int DATABASE = 1;
     private static final int REPLY_MILLIS = 20_000;
 
@@ -42,7 +44,7 @@ final class UserChecks {
     private final UserModel model;
     private final IntFunction<String> pathOfPoint;
 
-    /// The origin for which the plugin last ran, by set. It runs once for each, since it starts a JVM.
+    /// The origin for which the plugin last ran, by set. It runs once for each.
     private final Map<String, ExpectedSet.Origin> printed = new HashMap<>();
 
     UserChecks(KubernetesCluster cluster, UserModel model, IntFunction<String> pathOfPoint) {
@@ -67,6 +69,7 @@ final class UserChecks {
                 .build();
         return await(set.name() + " is reached")
                 .atMost(UserSet.TIMEOUT)
+                .pollDelay(Duration.ZERO)
                 .ignoreException(JedisConnectionException.class)
                 .until(() -> new Jedis(set.masterAddress(), login), Jedis::isConnected);
     }
@@ -126,10 +129,13 @@ final class UserChecks {
             case Primary() -> assertThat(status.phase()).as(about).isEqualTo(Phase.RUNNING);
             case Yielded _ -> assertThat(sourceState(set)).as(about).isEqualTo(SourceState.YIELDED);
             case Standby(String source) -> {
-                boolean isLive = model.set(source).takesWrites();
+                ExpectedSet upstream = model.set(source);
+                boolean isLive = upstream.takesWrites();
                 assertThat(status.holds(ConditionType.SOURCE_LINKED)).as(about).isEqualTo(isLive);
                 if (isLive) {
                     assertThat(sourceState(set)).as(about).isEqualTo(SourceState.FOLLOWING);
+                } else if (upstream.role() instanceof Yielded && !upstream.isHibernated()) {
+                    assertThat(sourceState(set)).as(about).isEqualTo(SourceState.SOURCE_CLOSED);
                 }
             }
         }
@@ -155,29 +161,36 @@ final class UserChecks {
     }
 
     private void origin(UserSet set, ExpectedSet.Origin expected) throws IOException, InterruptedException {
-        switch (expected) {
-            case Unspecified() -> {}
-            case Restored(int index) -> {
-                UserModel.Point point = model.points().get(index);
-                OriginStatus origin = awaitOrigin(set, point.isBackup() ? OriginKind.BACKUP : OriginKind.ARCHIVE);
-                assertThat(origin.from()).isEqualTo(pathOfPoint.apply(index));
-                assertThat(origin.keys()).isEqualTo((long) point.keys().size());
-                assertThat(origin.warning()).isEmpty();
-            }
-            case TakenOver(String source) ->
-                assertThat(awaitOrigin(set, OriginKind.CUT_OVER).from()).startsWith(source + ":");
-        }
+        eventually(() -> assertOrigin(set, expected));
         if (!expected.equals(printed.put(set.name(), expected)) && !(expected instanceof Unspecified)) {
-            OriginStatus origin = Objects.requireNonNull(set.status().origin());
-            assertThat(cluster.plugin("status", set.name())).contains(origin.from());
+            assertThat(cluster.plugin("status", set.name()))
+                    .contains(originOf(set).from());
         }
     }
 
-    private static OriginStatus awaitOrigin(UserSet set, OriginKind kind) {
-        eventually(() -> assertThat(set.status().origin())
-                .as("the origin of %s", set.name())
-                .isNotNull()
-                .returns(kind, OriginStatus::kind));
-        return Objects.requireNonNull(set.status().origin());
+    private void assertOrigin(UserSet set, ExpectedSet.Origin expected) {
+        switch (expected) {
+            case Unspecified() -> {}
+            case Restored(int index, boolean mayBeContinued) -> {
+                UserModel.Point point = model.points().get(index);
+                OriginStatus origin = originOf(set);
+                assertThat(origin)
+                        .returns(point.isBackup() ? OriginKind.BACKUP : OriginKind.ARCHIVE, OriginStatus::kind)
+                        .returns(pathOfPoint.apply(index), OriginStatus::from)
+                        .returns((long) point.keys().size(), OriginStatus::keys);
+                assertThat(origin.warning()).matches(mayBeContinued ? CONTINUED : "");
+            }
+            case TakenOver(String source, int _) -> {
+                OriginStatus origin = originOf(set);
+                assertThat(origin.kind()).isEqualTo(OriginKind.CUT_OVER);
+                assertThat(origin.from()).startsWith(source + ":");
+            }
+        }
+    }
+
+    private static OriginStatus originOf(UserSet set) {
+        OriginStatus origin = set.status().origin();
+        assertThat(origin).as("the origin of %s", set.name()).isNotNull();
+        return Objects.requireNonNull(origin);
     }
 }

@@ -36,6 +36,9 @@ final class UserDriver {
     /// When each set last got its data or its archiver anew. A restorable window begins some time after that.
     private final Map<String, Instant> restartedAt = new HashMap<>();
 
+    /// Whether a set that the current operation creates gets an archive.
+    private boolean archivesNewSet;
+
     /// @param path the backup's or archive's path in the store
     /// @param bootstrap the value of `spec.bootstrap` that restores it
     private record Target(String path, String bootstrap) {}
@@ -45,8 +48,8 @@ final class UserDriver {
         this.checks = new UserChecks(cluster, model, point -> targets.get(point).path());
     }
 
-    /// Creates what all sequences in the namespace share.
-    static void prepare(KubernetesCluster cluster) throws IOException, InterruptedException {
+    /// Creates what all sets share.
+    void prepare() throws IOException, InterruptedException {
         cluster.kubectl("create", "secret", "generic", SHARED, "--from-literal=password=" + UserChecks.PASSWORD);
         cluster.client()
                 .resource("""
@@ -60,16 +63,13 @@ final class UserDriver {
     }
 
     /// Carries out the operation, and then checks all sets against the model.
-    void perform(UserOperation operation) throws IOException, InterruptedException {
+    ///
+    /// @param later the rest of the sequence
+    void perform(UserOperation operation, List<UserOperation> later) throws IOException, InterruptedException {
+        archivesNewSet = UserSequence.needsArchive(operation.set(), later);
         execute(operation, cluster.set(operation.set()));
         model.apply(operation);
         checks.all(operation.set());
-    }
-
-    /// Deletes the sets and backup objects of an earlier sequence, which had the same names.
-    void deleteLeftovers() throws IOException, InterruptedException {
-        cluster.kubectl("delete", "rrs,rrsbackup", "--all", "--cascade=foreground");
-        cluster.kubectl("delete", "pvc", "--selector=redisreplicaset.io/set");
     }
 
     private void execute(UserOperation operation, UserSet set) throws IOException, InterruptedException {
@@ -127,7 +127,7 @@ final class UserDriver {
                 "replicas: " + replicas,
                 "auth: {secretRef: {name: " + SHARED + "}}",
                 "persistence: " + (hasVolumes ? "{enabled: true, size: 1Gi}" : "{enabled: false}"),
-                "backup: {archive: {intervalSeconds: 1}, " + STORE + "}",
+                "backup: {" + (archivesNewSet ? "archive: {intervalSeconds: 1}, " : "") + STORE + "}",
                 more));
     }
 

@@ -22,8 +22,18 @@ final class UserModel {
     private final Map<String, ExpectedSet> sets = new TreeMap<>();
     private final List<Point> points = new ArrayList<>();
 
+    /// By name, how many sets have had it.
+    private final Map<String, Integer> creations = new HashMap<>();
+
+    /// By name, the last cut-over in which the set was the source.
+    private final Map<String, TakenOver> yields = new HashMap<>();
+
+    private int cutOvers;
+
     /// A backup, or a point in an archive. It outlives its set.
-    record Point(boolean isBackup, Map<String, String> keys) {}
+    ///
+    /// @param creation which of the sets of that name it is from
+    record Point(boolean isBackup, Map<String, String> keys, String set, int creation, ExpectedSet.Origin origin) {}
 
     static Map<String, String> keysOf(UserOperation.Write write) {
         return Map.of(write.value(), write.set(), SHARED_KEY, write.value());
@@ -52,19 +62,18 @@ final class UserModel {
         String name = operation.set();
         switch (operation) {
             case UserOperation.Create create ->
-                sets.put(name, ExpectedSet.primary(Map.of(), new Unspecified(), create.hasVolumes()));
+                create(name, ExpectedSet.primary(Map.of(), new Unspecified(), create.hasVolumes()));
             case UserOperation.Write write -> {
                 Map<String, String> keys = new HashMap<>(set(name).keys());
                 keys.putAll(keysOf(write));
                 change(name, set -> set.withKeys(keys));
             }
             case UserOperation.Flush _ -> {
-                points.add(new Point(false, set(name).keys()));
+                addPoint(name, false);
                 change(name, set -> set.withKeys(Map.of()));
             }
-            case UserOperation.BackUp _ -> points.add(new Point(true, set(name).keys()));
-            case UserOperation.NoteTime _ ->
-                points.add(new Point(false, set(name).keys()));
+            case UserOperation.BackUp _ -> addPoint(name, true);
+            case UserOperation.NoteTime _ -> addPoint(name, false);
             case UserOperation.RestoreBackup restore -> restore(name, restore.point());
             case UserOperation.RestoreArchive restore -> restore(name, restore.point());
             case UserOperation.CorrectTarget corrected -> restore(name, corrected.point());
@@ -88,10 +97,10 @@ final class UserModel {
             }
             case UserOperation.Recreate _ -> {
                 endFailbackTo(name);
-                change(
+                ExpectedSet old = set(name);
+                create(
                         name,
-                        set -> ExpectedSet.primary(set.keys(), new Unspecified(), true)
-                                .withReplicas(set.replicas()));
+                        ExpectedSet.primary(old.keys(), new Unspecified(), true).withReplicas(old.replicas()));
             }
         }
         replicate();
@@ -101,15 +110,46 @@ final class UserModel {
         sets.put(name, change.apply(set(name)));
     }
 
-    private void restore(String name, int point) {
-        sets.put(name, ExpectedSet.primary(points.get(point).keys(), new Restored(point), true));
+    private void create(String name, ExpectedSet set) {
+        creations.merge(name, 1, Integer::sum);
+        sets.put(name, set);
+    }
+
+    private void addPoint(String name, boolean isBackup) {
+        ExpectedSet set = set(name);
+        points.add(new Point(isBackup, set.keys(), name, creations.getOrDefault(name, 0), set.origin()));
+    }
+
+    /// The copy has the record of its original's cut-over. If the spec of the set that yielded names the copy, that set
+    /// fails back to it.
+    private void restore(String name, int index) {
+        Point point = points.get(index);
+        boolean mayBeContinued = !point.isBackup() && creations.getOrDefault(point.set(), 0) > point.creation();
+        create(name, ExpectedSet.primary(point.keys(), new Restored(index, mayBeContinued), true));
+        takeoverIn(point.origin())
+                .filter(takeover -> takeover.equals(yields.get(takeover.source())))
+                .map(TakenOver::source)
+                .filter(source -> sets.containsKey(source)
+                        && set(source).role() instanceof Yielded
+                        && set(source).specSource().equals(Optional.of(name)))
+                .ifPresent(source -> change(source, set -> set.following(name)));
+    }
+
+    private Optional<TakenOver> takeoverIn(ExpectedSet.Origin origin) {
+        return switch (origin) {
+            case TakenOver takeover -> Optional.of(takeover);
+            case Restored restored -> takeoverIn(points.get(restored.point()).origin());
+            case Unspecified() -> Optional.empty();
+        };
     }
 
     /// A source whose spec names its successor becomes that set's standby by itself.
     private void cutOver(String name) {
         String source = set(name).specSource().orElseThrow();
         endFailbackTo(source);
-        change(name, set -> set.as(new Primary(), new TakenOver(source)));
+        TakenOver takeover = new TakenOver(source, ++cutOvers);
+        yields.put(source, takeover);
+        change(name, set -> set.as(new Primary(), takeover));
         change(
                 source,
                 set -> set.specSource().equals(Optional.of(name))

@@ -41,6 +41,15 @@ final class UserSequence {
         return List.copyOf(sequence.drawn);
     }
 
+    /// Whether one of the operations takes a point from the set's archive before the set is deleted. Other sets get no
+    /// archive, because an archiver takes as much CPU time as a data node.
+    static boolean needsArchive(String set, List<UserOperation> later) {
+        return later.stream()
+                .filter(each -> each.set().equals(set))
+                .takeWhile(each -> !(each instanceof UserOperation.Delete || each instanceof UserOperation.Recreate))
+                .anyMatch(each -> each instanceof UserOperation.Flush || each instanceof UserOperation.NoteTime);
+    }
+
     /// Draws the kind first, so that one with many variants is no more likely than the others.
     private UserOperation draw() {
         Map<Class<?>, List<UserOperation>> kinds = allowed().stream()

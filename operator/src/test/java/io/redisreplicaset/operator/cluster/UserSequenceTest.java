@@ -58,7 +58,7 @@ final class UserSequenceTest {
     }
 
     @Test
-    void a_failure_can_be_replayed_with_fewer_operations() {
+    void a_shorter_sequence_is_a_prefix_of_a_longer_one() {
         assertThat(UserSequence.of(7, 10)).isEqualTo(UserSequence.of(7, 30).subList(0, 10));
     }
 
@@ -69,6 +69,14 @@ final class UserSequenceTest {
 
         assertThat(model.set("a").keys()).containsKeys("x", "y");
         assertThat(model.set("b").keys()).containsKey("x").doesNotContainKey("y");
+    }
+
+    @Test
+    void a_set_gets_an_archive_only_if_a_point_is_taken_from_it() {
+        assertThat(UserSequence.needsArchive("a", List.of(new Delete("b"), new Flush("a"))))
+                .isTrue();
+        assertThat(UserSequence.needsArchive("a", List.of(new Flush("b"), new Delete("a"), new Flush("a"))))
+                .isFalse();
     }
 
     @Test
