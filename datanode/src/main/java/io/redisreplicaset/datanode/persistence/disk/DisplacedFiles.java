@@ -28,6 +28,9 @@ public final class DisplacedFiles {
     /// An AOF is assembled under this name, so that a crash leaves no partial copy under a final one.
     private static final String UNFINISHED = "temp-displaced.aof";
 
+    /// Guards [#UNFINISHED], which the disk threads of both the snapshots and the AOF use.
+    private static final Object UNFINISHED_LOCK = new Object();
+
     /// One snapshot or AOF, with the position of its last write.
     public record Copy(String name, long epoch, long offset) {
         public boolean hasNoPosition() {
@@ -75,6 +78,13 @@ public final class DisplacedFiles {
         if (Files.exists(pathOf(copy))) {
             return copy;
         }
+        synchronized (UNFINISHED_LOCK) {
+            assemble(manifest, copy);
+        }
+        return copy;
+    }
+
+    private void assemble(Path manifest, Copy copy) throws IOException {
         Path unfinished = directory.resolve(UNFINISHED);
         delete(unfinished);
         try {
@@ -88,7 +98,6 @@ public final class DisplacedFiles {
             volume.syncDirectory(unfinished);
             volume.rename(unfinished, pathOf(copy));
             volume.syncDirectory(directory);
-            return copy;
         } finally {
             delete(unfinished);
         }
@@ -148,7 +157,9 @@ public final class DisplacedFiles {
 
     /// Removes what a process left that ended during [#keepAof].
     public void removeUnfinished() throws IOException {
-        delete(directory.resolve(UNFINISHED));
+        synchronized (UNFINISHED_LOCK) {
+            delete(directory.resolve(UNFINISHED));
+        }
     }
 
     private void delete(Path path) throws IOException {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,6 +78,32 @@ final class DisplacedFilesTest {
         files.removeUnfinished();
 
         assertThat(directory.toFile().list()).containsExactly("appendonlydir");
+    }
+
+    @Test
+    void a_clean_up_on_another_thread_leaves_an_aof_alone_while_it_is_being_kept() throws Exception {
+        FutureTask<Void> cleanUp = new FutureTask<>(() -> {
+            files.removeUnfinished();
+            return null;
+        });
+        Thread other = new Thread(cleanUp);
+        FaultyVolume volume = new FaultyVolume();
+        volume.adopt(aof);
+        volume.refuses = operation -> {
+            if (operation.equals("link") && other.getState() == Thread.State.NEW) {
+                other.start();
+                while (other.getState() == Thread.State.RUNNABLE) {
+                    Thread.onSpinWait();
+                }
+            }
+            return false;
+        };
+
+        DisplacedFiles.Copy copy = new DisplacedFiles(volume, directory).keepAofWithoutPosition(manifest);
+
+        cleanUp.get();
+        assertThat(directory.resolve(copy.name()).toFile().list())
+                .containsExactlyInAnyOrder("a.manifest", "base", "incr");
     }
 
     @Test
