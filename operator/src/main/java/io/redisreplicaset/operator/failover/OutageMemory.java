@@ -83,13 +83,15 @@ public record OutageMemory(
 
     OutageMemory observing(SetRecord record) {
         Optional<Attempt> open = record.attempt().filter(attempt -> attempt.stage() == FailoverStage.PROMOTING);
+        // A winner has the stopped master's writes, or their loss is reported. Its own failure is not waited for.
+        boolean hasNewWinner = open.isPresent() && !open.map(Attempt::epoch).equals(promoting.map(Attempt::epoch));
         return new OutageMemory(
                 masterSign,
                 hibernatedEpoch,
                 open.or(() -> promoting),
                 masterlessSince,
                 halfAnswerSince,
-                noSuccessorEpoch,
+                hasNewWinner ? 0 : noSuccessorEpoch,
                 lossCountdown,
                 followers);
     }

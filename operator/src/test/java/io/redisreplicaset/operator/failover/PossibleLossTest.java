@@ -139,6 +139,26 @@ final class PossibleLossTest {
     }
 
     @Test
+    void an_earlier_stop_of_all_pods_does_not_delay_the_failover_of_a_later_winner() {
+        CoordinatorState stopped = StepUnderTest.of(
+                        SetFixture.running(3).async().without(0).without(1).without(2))
+                .step()
+                .memory();
+        SetFixture set = restartedCleanly();
+        Attempt interrupted = set.attempt(EPOCH - 1, FailoverKind.FAILOVER, FailoverStage.FENCING)
+                .promoting(set.voter(0), set.record.config());
+        set.record(record -> record.withTarget(interrupted, record.rootEpoch()));
+        CoordinatorState witness = StepUnderTest.of(set, stopped).step().memory();
+
+        set.node(0).silent();
+        set.node(1).reportsPeer(0, false, 100);
+        set.node(2).reportsPeer(0, false, 100);
+        elected(set);
+
+        assertThat(StepUnderTest.of(set, witness).events()).contains(Reason.FAILOVER_TARGET_SELECTED);
+    }
+
+    @Test
     void a_data_loss_approval_ends_the_wait_for_the_previous_master() {
         SetFixture set = withLateMaster();
         set.allowDataLoss = OptionalLong.of(1);
