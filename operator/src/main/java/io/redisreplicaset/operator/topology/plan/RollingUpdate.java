@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
+import io.redisreplicaset.operator.topology.model.MasterEndpoint;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.RolloutGates;
@@ -47,7 +48,7 @@ final class RollingUpdate {
                 : start(view, outdated.size());
     }
 
-    /// Whether the update replaces no further pod until the user acts.
+    /// Whether the update reports that it is halted.
     static boolean isHalted(ClusterView view) {
         List<ObservedNode> outdated = outdated(view);
         return !outdated.isEmpty()
@@ -276,7 +277,7 @@ final class RollingUpdate {
     private static Plan waitOrHalt(ClusterView view) {
         List<Action> actions = new ArrayList<>(pace(view).repollLagging(view));
         for (ObservedNode node : view.wantedNodes()) {
-            Instant deadline = node.seenSince()
+            Instant deadline = waitingSince(view, node)
                     .plus(Deadlines.UPDATE_STEP)
                     .plus(pace(view).stabilization())
                     .minus(Deadlines.STABLE);
@@ -301,6 +302,16 @@ final class RollingUpdate {
             }
         }
         return new Plan(actions, Optional.empty());
+    }
+
+    /// When the data node's time to become healthy began. A change of master makes every replica unhealthy for a
+    /// moment.
+    private static Instant waitingSince(ClusterView view, ObservedNode node) {
+        return view.observed()
+                .endpoint()
+                .map(MasterEndpoint::since)
+                .filter(node.seenSince()::isBefore)
+                .orElse(node.seenSince());
     }
 
     private static RolloutGates pace(ClusterView view) {

@@ -384,6 +384,18 @@ final class TopologyPlannerTest {
     }
 
     @Test
+    void a_replica_that_has_yet_to_follow_a_new_master_does_not_halt_the_update() {
+        SetFixture set = SetFixture.running(3).clientsRoutedTo("cache-0", Duration.ofSeconds(1));
+        set.revision = "r2";
+        set.switchoverTo = Optional.of("cache-1");
+        set.node(2).revision = "r2";
+        set.node(2).synced = false;
+        set.node(2).seenSince = SetFixture.NOW.minus(Deadlines.UPDATE_STEP);
+
+        assertThat(plan(set).request()).isEmpty();
+    }
+
+    @Test
     void a_voter_change_takes_precedence_over_a_rolling_update() {
         SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 4;
