@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.api.VoterStatus;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.ReplicationReport.FullSync;
 import io.redisreplicaset.operator.topology.model.Voter;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -29,8 +30,7 @@ public final class MismatchReport {
     /// PVC may return. One that has since copied a mismatched member joins the record.
     public static RedisReplicaSetStatus describe(
             RedisReplicaSetStatus status, VerificationStatus record, ClusterView view) {
-        List<VoterStatus> disks = Stream.concat(record.mismatched().stream(), copies(record, view))
-                .distinct()
+        List<VoterStatus> disks = withCopies(record, record.finishedAt(), view).mismatched().stream()
                 .sorted(Comparator.comparing(VoterStatus::name))
                 .filter(node -> !view.isGone(new Voter(node.nodeId(), node.name())))
                 .filter(node -> isMember(node, view)
@@ -63,18 +63,20 @@ public final class MismatchReport {
                 .build();
     }
 
-    /// The members to which a mismatched one has served a full sync since the verification. The two times are from
-    /// different clocks, which matters only for a sync that close to the verification.
-    private static Stream<VoterStatus> copies(VerificationStatus record, ClusterView view) {
+    /// Adds the members to which a mismatched one has served a full sync since that time. The two times are from
+    /// different clocks, which matters only for a sync that close to it.
+    public static VerificationStatus withCopies(VerificationStatus record, Instant since, ClusterView view) {
         Set<String> nodeIds = record.mismatched().stream()
                 .flatMap(node -> view.fresh(new Voter(node.nodeId(), node.name())).stream())
                 .flatMap(source -> source.replication().fullSyncs().stream())
-                .filter(sync -> sync.at().isAfter(record.finishedAt()))
+                .filter(sync -> sync.at().isAfter(since))
                 .map(FullSync::replica)
                 .collect(Collectors.toSet());
-        return view.observed().nodes().stream()
+        Stream<VoterStatus> copies = view.observed().nodes().stream()
                 .flatMap(node -> view.fresh(node).map(status -> new VoterStatus(status.nodeId(), node.name())).stream())
                 .filter(node -> nodeIds.contains(node.nodeId()));
+        return record.withMismatched(
+                Stream.concat(record.mismatched().stream(), copies).distinct().toList());
     }
 
     private static boolean isMember(VoterStatus node, ClusterView view) {
@@ -117,8 +119,8 @@ public final class MismatchReport {
                         ? "Mismatched: " + names + ". That includes the master, so replace no replica yet: its full"
                                 + " sync would copy the master's data. Inspect both sides and choose one. To keep the"
                                 + " replicas' data, verify again, promote one that is then not listed, and delete the"
-                                + " PVC and the pod of each listed one. To keep the master's, do that with each replica"
-                                + " that differs from it, and verify again"
+                                + " PVC and the pod of each listed one, one at a time. To keep the master's, do that"
+                                + " with each replica that differs from it, and verify again"
                         : "Mismatched, and kept from planned promotion: " + names + ". Inspect the data first, because"
                                 + " replacing a member discards its copy. Then delete the PVC and the pod of one at a"
                                 + " time, and verify again");

@@ -163,6 +163,17 @@ final class ComparisonTest {
         assertThat(MismatchReport.mismatchedNodes(status)).containsExactly(mismatched);
     }
 
+    @Test
+    void a_full_sync_during_the_verification_passes_the_mismatch_on_although_the_replica_matched() {
+        SetFixture set = SetFixture.running(3).with(0, node -> node.replication = servedFullSync(1, -5));
+
+        VerificationStatus record =
+                MismatchReport.withCopies(verified(null, "baa"), SetFixture.NOW.minusSeconds(10), set.view());
+
+        assertThat(record.mismatched()).map(VoterStatus::name).containsExactly("cache-0", "cache-1");
+        assertThat(condition(record, set).message()).contains("one at a time");
+    }
+
     private static ReplicationReport servedFullSync(int replica, int secondsAfterVerification) {
         var sync = new ReplicationReport.FullSync(
                 SetFixture.disk(replica), "no-history", 1, SetFixture.NOW.plusSeconds(secondsAfterVerification));

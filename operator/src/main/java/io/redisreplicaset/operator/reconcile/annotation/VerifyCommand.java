@@ -14,6 +14,7 @@ import io.redisreplicaset.operator.verify.Measurement;
 import io.redisreplicaset.operator.verify.MismatchReport;
 import io.redisreplicaset.operator.verify.VerifyRequest;
 import io.redisreplicaset.operator.verify.VerifySchedule;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -34,15 +35,17 @@ public final class VerifyCommand {
     private static final class Job {
         final Optional<String> request;
         final long masterEpoch;
+        final Instant startedAt;
         volatile @Nullable Thread thread;
         volatile @Nullable Measurement measurement;
 
         @Nullable
         VerificationStatus record;
 
-        Job(Optional<String> request, long masterEpoch) {
+        Job(Optional<String> request, long masterEpoch, Instant startedAt) {
             this.request = request;
             this.masterEpoch = masterEpoch;
+            this.startedAt = startedAt;
         }
 
         void interrupt() {
@@ -68,7 +71,7 @@ public final class VerifyCommand {
         } else if (request.isPresent()
                 || schedule.startsNow(
                         set, stored.verification(), view, env.wallClock().instant())) {
-            begin(new Job(request, view.record().masterEpoch()), view);
+            begin(new Job(request, view.record().masterEpoch(), env.wallClock().instant()), view);
         }
         return schedule.problem().map(Obstacle::other).stream().toList();
     }
@@ -96,11 +99,13 @@ public final class VerifyCommand {
             measurement = Measurement.Failed.lasting("the master or the voters changed during the verification");
         }
         if (measurement != null && present.record == null) {
-            present.record = Comparison.record(
+            VerificationStatus compared = Comparison.record(
                     stored,
                     present.request,
                     measurement,
                     env.wallClock().instant().truncatedTo(ChronoUnit.MILLIS));
+            // A replica may have done a full sync after it had computed its digest.
+            present.record = MismatchReport.withCopies(compared, present.startedAt, view);
         }
     }
 
