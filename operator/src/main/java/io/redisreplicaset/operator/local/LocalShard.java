@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.resource.SwitchoverCommand;
 import io.redisreplicaset.operator.shardcoordinator.RuntimeShard;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Address;
+import io.redisreplicaset.operator.topology.plan.RequestedSwitchover;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -101,8 +102,10 @@ final class LocalShard implements AutoCloseable {
         Instant now = context.clock().instant();
         switchover = switchover.seen(Annotations.get(set, IntentReader.SWITCHOVER_TO), now);
         SwitchoverCommand.Verdict verdict = switchover.judge(set.getStatus(), now);
-        if (verdict instanceof SwitchoverCommand.Verdict.TimedOut(String why)) {
-            workload.emit(Action.emit(Reason.SWITCHOVER_FAILED, why));
+        if (verdict instanceof SwitchoverCommand.Verdict.TimedOut late) {
+            Optional<String> obstacle =
+                    workload.latestView().flatMap(view -> RequestedSwitchover.obstacle(view, late.target()));
+            workload.emit(Action.emit(Reason.SWITCHOVER_FAILED, late.message(obstacle)));
         }
         if (!(verdict instanceof SwitchoverCommand.Verdict.Open)) {
             switchover = SwitchoverCommand.NONE;
