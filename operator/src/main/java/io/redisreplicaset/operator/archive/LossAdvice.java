@@ -3,11 +3,14 @@ package io.redisreplicaset.operator.archive;
 import io.redisreplicaset.operator.api.ArchiveStatus;
 import io.redisreplicaset.operator.api.ArchiveStatus.LossStatus;
 import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.OriginKind;
+import io.redisreplicaset.operator.api.OriginStatus;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.api.SetStatus;
 import io.redisreplicaset.operator.api.StatusBuilder;
 import java.time.Instant;
 import java.util.List;
@@ -27,8 +30,29 @@ public final class LossAdvice {
 
     private LossAdvice() {}
 
+    /// Whether a cut-over has replaced the data that the set had at that time, which is how a user undoes a loss or a
+    /// flush. A restore to that time would drop every write since the cut-over.
+    public static boolean isUndone(Instant time, SetStatus status) {
+        return Optional.ofNullable(status.origin())
+                .filter(origin -> origin.kind() == OriginKind.CUT_OVER)
+                .map(OriginStatus::time)
+                .filter(time::isBefore)
+                .isPresent();
+    }
+
+    /// Like [#toUndo(List)], but counts the losses that are undone only if there is no other.
+    public static Optional<LossStatus> toUndo(List<LossStatus> losses, SetStatus status) {
+        return toUndo(notUndone(losses, status)).or(() -> toUndo(losses));
+    }
+
+    private static List<LossStatus> notUndone(List<LossStatus> losses, SetStatus status) {
+        return losses.stream()
+                .filter(loss -> !isUndone(loss.restoreTo(), status))
+                .toList();
+    }
+
     /// The loss to undo: the last one, unless a reset shortly before it had already taken the data.
-    public static Optional<LossStatus> toUndo(List<LossStatus> losses) {
+    static Optional<LossStatus> toUndo(List<LossStatus> losses) {
         return losses.isEmpty()
                 ? Optional.empty()
                 : firstResetOfIncident(losses, losses.getLast().restoreTo()).or(() -> Optional.of(losses.getLast()));
@@ -68,8 +92,8 @@ public final class LossAdvice {
     }
 
     /// Returns an Event's message, with the time to restore if it reports a loss of an archived set.
-    public static String inEvent(Reason reason, String message, @Nullable ArchiveStatus archive) {
-        return LOSS_REPORTS.contains(reason) ? inserted(message, archive) : message;
+    public static String inEvent(Reason reason, String message, SetStatus status) {
+        return LOSS_REPORTS.contains(reason) ? inserted(message, status) : message;
     }
 
     /// Returns the status with the time to restore in the reports of a blocked set.
@@ -78,13 +102,13 @@ public final class LossAdvice {
         if (status.phase() != Phase.BLOCKED || reason == null) {
             return status;
         }
-        StatusBuilder next = status.toBuilder().phaseReason(inserted(reason, status.archive()));
+        StatusBuilder next = status.toBuilder().phaseReason(inserted(reason, status));
         status.problem(ConditionType.DATA_LOSS_RISK)
                 .map(risk -> new SetCondition(
                         risk.type(),
                         risk.status(),
                         risk.reason(),
-                        inserted(risk.message(), status.archive()),
+                        inserted(risk.message(), status),
                         risk.lastTransitionTime(),
                         risk.observedGeneration()))
                 .ifPresent(next::condition);
@@ -97,14 +121,15 @@ public final class LossAdvice {
                 ? status.withSummary(
                         status.observedGeneration(),
                         Phase.BLOCKED,
-                        inserted(status.phaseReason(), status.archive()),
+                        inserted(status.phaseReason(), status),
                         status.conditions())
                 : status;
     }
 
     /// The advice follows the first sentence, because a message may end with a command that accepts the loss.
-    private static String inserted(String message, @Nullable ArchiveStatus archive) {
-        Optional<Instant> time = Optional.ofNullable(archive).flatMap(LossAdvice::timeToRestore);
+    private static String inserted(String message, SetStatus status) {
+        Optional<Instant> time =
+                Optional.ofNullable(status.archive()).flatMap(archive -> timeToRestore(archive, status));
         if (time.isEmpty() || message.contains(ADVICE)) {
             return message;
         }
@@ -113,9 +138,9 @@ public final class LossAdvice {
     }
 
     /// A loss is reported before the archive lists it, so the known end of the archive precedes it.
-    private static Optional<Instant> timeToRestore(ArchiveStatus archive) {
+    private static Optional<Instant> timeToRestore(ArchiveStatus archive, SetStatus status) {
         return archive.end()
-                .map(end -> firstResetOfIncident(archive.losses(), end)
+                .map(end -> firstResetOfIncident(notUndone(archive.losses(), status), end)
                         .map(LossStatus::restoreTo)
                         .orElse(end));
     }

@@ -64,7 +64,8 @@ final class ArchiveListCommand extends PluginCommand {
         }
         archive.end().ifPresent(end -> {
             lines.addAll(List.of("", "To restore, create a new set:", ""));
-            lines.addAll(RestoreManifest.lines(set, policy.store(), archive.path(), until(archive, reported, end)));
+            lines.addAll(
+                    RestoreManifest.lines(set, policy.store(), archive.path(), until(status, archive, reported, end)));
         });
         return lines;
     }
@@ -78,14 +79,15 @@ final class ArchiveListCommand extends PluginCommand {
         }
     }
 
-    /// Suggests the point before the last loss or flush, and names the other points in comments.
-    private static List<String> until(ArchiveStatus archive, @Nullable LastDataLossStatus reported, Instant end) {
+    /// Suggests the point before the last loss or flush that is not undone, and names the other points in comments.
+    private static List<String> until(
+            SetStatus status, ArchiveStatus archive, @Nullable LastDataLossStatus reported, Instant end) {
         Optional<Suggestion> flush = archive.flushes().reversed().stream()
                 .findFirst()
                 .map(last -> new Suggestion(last.time(), "{beforeFlush: " + last.id() + "}", "before the last flush"));
         List<LossStatus> losses = Stream.concat(archive.losses().stream(), unlistedLoss(archive, reported).stream())
                 .toList();
-        Optional<Suggestion> loss = LossAdvice.toUndo(losses)
+        Optional<Suggestion> loss = LossAdvice.toUndo(losses, status)
                 .map(LossStatus::restoreTo)
                 .map(time -> Suggestion.at(time, "before the loss"));
         List<Suggestion> points = Stream.of(loss, flush)
@@ -93,12 +95,13 @@ final class ArchiveListCommand extends PluginCommand {
                 .sorted(Comparator.comparing(Suggestion::time).reversed())
                 .toList();
         Suggestion latest = Suggestion.at(end, "the latest time");
-        if (points.isEmpty()) {
-            return List.of(latest.value);
-        }
+        Optional<Suggestion> chosen =
+                points.stream().findFirst().filter(last -> !LossAdvice.isUndone(last.time, status));
         List<String> lines = new ArrayList<>();
-        lines.add(points.getFirst().value + "  # " + points.getFirst().meaning + "; check its time");
-        Stream.concat(points.stream().skip(1), Stream.of(latest))
+        lines.add(chosen.map(point -> point.value + "  # " + point.meaning + "; check its time")
+                .orElse(latest.value));
+        Stream.concat(points.stream(), Stream.of(latest))
+                .filter(other -> !other.equals(chosen.orElse(latest)))
                 .forEach(other -> lines.add("# or " + other.value + ", " + other.meaning));
         return lines;
     }

@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.redisreplicaset.operator.api.ArchiveStatus;
 import io.redisreplicaset.operator.api.ArchiveStatus.LossStatus;
 import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.OriginKind;
+import io.redisreplicaset.operator.api.OriginStatus;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
@@ -24,23 +26,33 @@ final class LossAdviceTest {
 
     @Test
     void only_loss_reports_of_an_archived_set_name_a_time() {
-        assertThat(LossAdvice.inEvent(Reason.DATA_LOST, "Writes may be lost", archive()))
+        assertThat(LossAdvice.inEvent(Reason.DATA_LOST, "Writes may be lost", archived()))
                 .isEqualTo(
                         "Writes may be lost. The archive can restore a new set with until.time 2027-01-02T12:00:00Z");
-        assertThat(LossAdvice.inEvent(Reason.DATA_LOSS_RISK, BLOCKED, archive()))
+        assertThat(LossAdvice.inEvent(Reason.DATA_LOSS_RISK, BLOCKED, archived()))
                 .isEqualTo(ADVISED);
-        assertThat(LossAdvice.inEvent(Reason.DATA_LOSS_RISK, BLOCKED, null)).isEqualTo(BLOCKED);
-        assertThat(LossAdvice.inEvent(Reason.PAUSED, BLOCKED, archive())).isEqualTo(BLOCKED);
+        assertThat(LossAdvice.inEvent(Reason.DATA_LOSS_RISK, BLOCKED, RedisReplicaSetStatus.empty()))
+                .isEqualTo(BLOCKED);
+        assertThat(LossAdvice.inEvent(Reason.PAUSED, BLOCKED, archived())).isEqualTo(BLOCKED);
     }
 
     @Test
     void a_second_empty_restart_is_reported_with_the_time_before_the_first() {
-        assertThat(LossAdvice.inEvent(Reason.DATA_LOST, "Lost", archive(reset("09:00"), reset("11:50"))))
+        assertThat(LossAdvice.inEvent(Reason.DATA_LOST, "Lost", archived(reset("09:00"), reset("11:50"))))
                 .endsWith("T11:50:00Z");
-        assertThat(LossAdvice.inEvent(Reason.DATA_LOST, "Lost", archive(reset("09:00"), rollback("11:50"))))
+        assertThat(LossAdvice.inEvent(Reason.DATA_LOST, "Lost", archived(reset("09:00"), rollback("11:50"))))
                 .endsWith("T12:00:00Z");
         assertThat(LossAdvice.toUndo(List.of(reset("09:00"), reset("11:50"), reset("11:55"))))
                 .contains(reset("11:50"));
+    }
+
+    @Test
+    void a_reset_that_a_cut_over_has_undone_does_not_move_the_time_for_the_next_loss() {
+        RedisReplicaSetStatus undone = archived(reset("11:20")).toBuilder()
+                .origin(new OriginStatus(OriginKind.CUT_OVER, "restored:6379", "", at("11:30"), null, ""))
+                .build();
+
+        assertThat(LossAdvice.inEvent(Reason.DATA_LOST, "Lost", undone)).endsWith("T12:00:00Z");
     }
 
     @Test
@@ -100,6 +112,12 @@ final class LossAdviceTest {
         return json.convertValue(
                 Map.of("phase", "Blocked", "phaseReason", BLOCKED, "servedSlots", servedSlots, "archive", archive()),
                 RedisShardedSetStatus.class);
+    }
+
+    private static RedisReplicaSetStatus archived(LossStatus... losses) {
+        return RedisReplicaSetStatus.empty().toBuilder()
+                .archive(archive(losses))
+                .build();
     }
 
     private static ArchiveStatus archive(LossStatus... losses) {

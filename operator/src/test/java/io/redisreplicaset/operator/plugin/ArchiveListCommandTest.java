@@ -59,6 +59,29 @@ final class ArchiveListCommandTest {
     }
 
     @Test
+    void a_loss_or_flush_that_a_cut_over_has_undone_is_named_but_not_suggested() throws PluginException {
+        String flush = ", flushes: [{id: 20270102T090000Z-7, time: '2027-01-02T09:00:00Z', command: FLUSHALL}]";
+        String status = "origin: {kind: CutOver, from: 'carts-restored:6379', time: '2027-01-02T%s:00Z'}, archive: {"
+                + WINDOWS + LOSS + flush + "}";
+
+        assertThat(manifest(lines("", status.formatted("10:30"))))
+                .contains(
+                        "until: {time: \"2027-01-02T12:00:00Z\"}",
+                        "# or {time: \"2027-01-02T10:00:00Z\"}",
+                        "# or {beforeFlush: 20270102T090000Z-7}");
+        assertThat(manifest(lines("", status.formatted("09:30")))).contains("until: {time: \"2027-01-02T10:00:00Z\"}");
+    }
+
+    @Test
+    void a_loss_after_an_undone_one_is_suggested_by_itself() throws PluginException {
+        String losses = LOSS.replace("}]", "}, {restoreTo: '2027-01-02T10:45:00Z', kind: Reset}]");
+        String origin = "origin: {kind: CutOver, from: 'carts-restored:6379', time: '2027-01-02T10:30:00Z'}, ";
+
+        assertThat(manifest(lines("", origin + "archive: {" + WINDOWS + losses + "}")))
+                .contains("until: {time: \"2027-01-02T10:45:00Z\"}");
+    }
+
+    @Test
     void a_loss_in_a_gap_is_suggested_although_the_archiver_does_not_list_it() throws PluginException {
         String reported = "lastDataLoss: {epoch: 2, how: empty, at: '2027-01-02T10:00:20Z'}, ";
 

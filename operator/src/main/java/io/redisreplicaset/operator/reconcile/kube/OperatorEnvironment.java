@@ -5,11 +5,11 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.redisreplicaset.operator.api.ArchiveStatus;
 import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.SetStatus;
 import io.redisreplicaset.operator.archive.LossAdvice;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetEvents;
@@ -41,11 +41,11 @@ public record OperatorEnvironment(
 
     /// Emits an Event. One that reports a loss also gets the time to restore from the set's archive.
     public void emit(BackupSubject set, Reason reason, String message, Optional<String> node) {
-        ArchiveStatus archive = switch (set) {
-            case RedisReplicaSet single -> single.getStatus().archive();
-            case RedisShardedSet sharded -> sharded.getStatus().archive();
+        SetStatus status = switch (set) {
+            case RedisReplicaSet single -> single.getStatus();
+            case RedisShardedSet sharded -> sharded.getStatus();
         };
-        events.emit(SetReference.of(set), reason, LossAdvice.inEvent(reason, message, archive), node);
+        events.emit(SetReference.of(set), reason, LossAdvice.inEvent(reason, message, status), node);
     }
 
     /// Lists objects in the set's namespace, bypassing the cache.
