@@ -100,7 +100,7 @@ public final class SourceSync {
     }
 
     /// Leaves an unchanged origin alone, because a restore may have set it in the same reconcile.
-    static UnaryOperator<RedisReplicaSetStatus> describe(
+    public static UnaryOperator<RedisReplicaSetStatus> describe(
             Optional<SourceStatusReport> report,
             SourceMemory before,
             SourceMemory after,

@@ -4,7 +4,7 @@ import static io.redisreplicaset.operator.sim.engine.Timeline.MS;
 import static io.redisreplicaset.operator.sim.engine.Timeline.SECOND;
 
 import io.redisreplicaset.datanode.resp.RespValue;
-import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.coordinator.SourceSync;
 import io.redisreplicaset.operator.node.Sealing;
 import io.redisreplicaset.operator.source.DesiredSource;
 import io.redisreplicaset.operator.source.SavedCutover;
@@ -51,24 +51,21 @@ final class SimSourceSync {
         Optional<NodeStatus> master =
                 view.servingMaster().filter(_ -> view.record().attempt().isEmpty());
         if (master.isEmpty()) {
-            SourceStatusReport.withoutMaster(desired, before).ifPresent(report -> store(report, before, view));
+            SourceStatusReport.withoutMaster(desired, before).ifPresent(report -> store(report, before, before, view));
             return;
         }
         SourceReport report = SavedCutover.report(view, master.get(), before);
         SourceMemory memory = before.after(desired, report, view.now());
         var planner = new SourcePlanner(
                 desired, report, memory, master.get().history().empty());
-        SourceStatusReport.of(planner, refusal).ifPresent(present -> store(present, memory, view));
+        SourceStatusReport.of(planner, refusal).ifPresent(present -> store(present, before, memory, view));
         refusal = "";
         execute(planner.next(), view);
     }
 
-    private void store(SourceStatusReport report, SourceMemory memory, ClusterView view) {
-        RedisReplicaSetStatus status = resource.status().toBuilder()
-                .origin(memory.origin().orElse(null))
-                .lastCutoverId(memory.lastCutoverId().orElse(null))
-                .build();
-        resource.store(report.describe(status, memory, view.now(), 1), report.message());
+    private void store(SourceStatusReport report, SourceMemory before, SourceMemory after, ClusterView view) {
+        var describe = SourceSync.describe(Optional.of(report), before, after, view.now(), 1);
+        resource.store(describe.apply(resource.status()), report.message());
     }
 
     private void execute(SourcePlan plan, ClusterView view) {
