@@ -83,15 +83,18 @@ public record OutageMemory(
 
     OutageMemory observing(SetRecord record) {
         Optional<Attempt> open = record.attempt().filter(attempt -> attempt.stage() == FailoverStage.PROMOTING);
-        // A winner has the stopped master's writes, or their loss is reported. Its own failure is not waited for.
-        boolean hasNewWinner = open.isPresent() && !open.map(Attempt::epoch).equals(promoting.map(Attempt::epoch));
+        // Another winner has the stopped master's writes, or their loss is reported, so that wait is over.
+        boolean hasSuccessor = !open.map(Attempt::epoch).equals(promoting.map(Attempt::epoch))
+                && open.flatMap(Attempt::target)
+                        .filter(winner -> !record.isMaster(winner.name()))
+                        .isPresent();
         return new OutageMemory(
                 masterSign,
                 hibernatedEpoch,
                 open.or(() -> promoting),
                 masterlessSince,
                 halfAnswerSince,
-                hasNewWinner ? 0 : noSuccessorEpoch,
+                hasSuccessor ? 0 : noSuccessorEpoch,
                 lossCountdown,
                 followers);
     }

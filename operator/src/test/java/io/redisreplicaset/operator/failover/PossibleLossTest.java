@@ -138,24 +138,32 @@ final class PossibleLossTest {
         assertThat(StepUnderTest.of(set, witness).step().phaseReason()).contains("waits up to 5 minutes");
     }
 
-    @Test
-    void an_earlier_stop_of_all_pods_does_not_delay_the_failover_of_a_later_winner() {
+    /// All pods stop and return, and the election's winner fails before it is promoted. Returns the next election.
+    private static StepUnderTest afterFailureOfWinner(int winner) {
         CoordinatorState stopped = StepUnderTest.of(
                         SetFixture.running(3).async().without(0).without(1).without(2))
                 .step()
                 .memory();
-        SetFixture set = restartedCleanly();
+        SetFixture set = restartedCleanly().with(winner, node -> node.holds(1, 200));
         Attempt interrupted = set.attempt(EPOCH - 1, FailoverKind.FAILOVER, FailoverStage.FENCING)
-                .promoting(set.voter(0), set.record.config());
+                .promoting(set.voter(winner), set.record.config());
         set.record(record -> record.withTarget(interrupted, record.rootEpoch()));
         CoordinatorState witness = StepUnderTest.of(set, stopped).step().memory();
 
-        set.node(0).silent();
-        set.node(1).reportsPeer(0, false, 100);
-        set.node(2).reportsPeer(0, false, 100);
+        set.node(winner).silent();
+        set.node(2).reportsPeer(winner, false, 100);
         elected(set);
+        return StepUnderTest.of(set, witness);
+    }
 
-        assertThat(StepUnderTest.of(set, witness).events()).contains(Reason.FAILOVER_TARGET_SELECTED);
+    @Test
+    void an_earlier_stop_of_all_pods_does_not_delay_the_failover_of_another_winner() {
+        assertThat(afterFailureOfWinner(1).events()).contains(Reason.FAILOVER_TARGET_SELECTED);
+    }
+
+    @Test
+    void a_stopped_master_that_wins_and_fails_before_its_promotion_is_still_waited_for() {
+        assertThat(afterFailureOfWinner(0).events()).doesNotContain(Reason.FAILOVER_TARGET_SELECTED);
     }
 
     @Test
