@@ -6,7 +6,6 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
-import io.redisreplicaset.operator.topology.model.MasterEndpoint;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.RolloutGates;
@@ -277,10 +276,6 @@ final class RollingUpdate {
     private static Plan waitOrHalt(ClusterView view) {
         List<Action> actions = new ArrayList<>(pace(view).repollLagging(view));
         for (ObservedNode node : view.wantedNodes()) {
-            Instant deadline = waitingSince(view, node)
-                    .plus(Deadlines.UPDATE_STEP)
-                    .plus(pace(view).stabilization())
-                    .minus(Deadlines.STABLE);
             boolean isNew = view.isUpToDate(node);
             Optional<String> failure = failure(view, node);
             if (isNew && node.refusesToRun()) {
@@ -293,7 +288,7 @@ final class RollingUpdate {
                         Reason.ROLLING_UPDATE_HALTED,
                         node.name() + " " + failure.get() + "; the update is halted until this is fixed",
                         node.name()));
-            } else if (isNew && !serves(view, node.name()) && !deadline.isAfter(view.now())) {
+            } else if (isNew && !serves(view, node.name()) && isOverdue(view, node)) {
                 actions.add(Action.emit(
                         Reason.ROLLING_UPDATE_HALTED,
                         node.name() + " is still not healthy " + Deadlines.UPDATE_STEP.toMinutes()
@@ -304,14 +299,18 @@ final class RollingUpdate {
         return new Plan(actions, Optional.empty());
     }
 
-    /// When the data node's time to become healthy began. A change of master makes every replica unhealthy for a
-    /// moment.
-    private static Instant waitingSince(ClusterView view, ObservedNode node) {
-        return view.observed()
+    /// Whether the new pod has had its time to become healthy, and to follow the current master.
+    private static boolean isOverdue(ClusterView view, ObservedNode node) {
+        Instant deadline = node.seenSince()
+                .plus(Deadlines.UPDATE_STEP)
+                .plus(pace(view).stabilization())
+                .minus(Deadlines.STABLE);
+        boolean masterIsNew = view.observed()
                 .endpoint()
-                .map(MasterEndpoint::since)
-                .filter(node.seenSince()::isBefore)
-                .orElse(node.seenSince());
+                .filter(endpoint ->
+                        endpoint.since().plus(Deadlines.RESYNC_START).isAfter(view.now()))
+                .isPresent();
+        return !deadline.isAfter(view.now()) && !masterIsNew;
     }
 
     private static RolloutGates pace(ClusterView view) {

@@ -393,6 +393,9 @@ final class TopologyPlannerTest {
         set.node(2).seenSince = SetFixture.NOW.minus(Deadlines.UPDATE_STEP);
 
         assertThat(plan(set).request()).isEmpty();
+
+        set.clientsRoutedTo("cache-0", Duration.ofSeconds(45));
+        assertThat(plan(set).request()).as("once it has had time to follow").isPresent();
     }
 
     @Test
