@@ -31,13 +31,17 @@ public final class LossAdvice {
     private LossAdvice() {}
 
     /// Whether a cut-over has replaced the data that the set had at that time, which is how a user undoes a loss or a
-    /// flush. A restore to that time would drop every write since the cut-over.
+    /// flush. A restore to that time would drop every write since. Replaced data begins a new window, whereas a
+    /// standby that merely takes over keeps its own.
     public static boolean isUndone(Instant time, SetStatus status) {
-        return Optional.ofNullable(status.origin())
-                .filter(origin -> origin.kind() == OriginKind.CUT_OVER)
-                .map(OriginStatus::time)
-                .filter(time::isBefore)
-                .isPresent();
+        ArchiveStatus archive = status.archive();
+        return archive != null
+                && archive.windows().stream().anyMatch(window -> window.from().isAfter(time))
+                && Optional.ofNullable(status.origin())
+                        .filter(origin -> origin.kind() == OriginKind.CUT_OVER)
+                        .map(OriginStatus::time)
+                        .filter(time::isBefore)
+                        .isPresent();
     }
 
     /// Like [#toUndo(List)], but counts the losses that are undone only if there is no other.

@@ -48,7 +48,11 @@ final class LossAdviceTest {
 
     @Test
     void a_reset_that_a_cut_over_has_undone_does_not_move_the_time_for_the_next_loss() {
-        RedisReplicaSetStatus undone = archived(reset("11:20")).toBuilder()
+        var windows = List.of(
+                new ArchiveStatus.WindowStatus(at("08:00"), at("11:20")),
+                new ArchiveStatus.WindowStatus(at("11:29"), at("12:00")));
+        RedisReplicaSetStatus undone = RedisReplicaSetStatus.empty().toBuilder()
+                .archive(new ArchiveStatus("path", "location", 0L, windows, List.of(), List.of(reset("11:20"))))
                 .origin(new OriginStatus(OriginKind.CUT_OVER, "restored:6379", "", at("11:30"), null, ""))
                 .build();
 

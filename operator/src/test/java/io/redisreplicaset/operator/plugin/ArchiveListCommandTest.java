@@ -73,6 +73,15 @@ final class ArchiveListCommandTest {
     }
 
     @Test
+    void a_flush_that_a_standby_has_replicated_is_suggested_after_its_cut_over() throws PluginException {
+        String flush = ", flushes: [{id: 20270102T101500Z-7, time: '2027-01-02T10:15:00Z', command: FLUSHALL}]";
+        String origin = "origin: {kind: CutOver, from: 'east:6379', time: '2027-01-02T10:30:00Z'}, ";
+
+        assertThat(manifest(lines("", origin + "archive: {" + WINDOWS + flush + "}")))
+                .contains("until: {beforeFlush: 20270102T101500Z-7}");
+    }
+
+    @Test
     void a_loss_after_an_undone_one_is_suggested_by_itself() throws PluginException {
         String losses = LOSS.replace("}]", "}, {restoreTo: '2027-01-02T10:45:00Z', kind: Reset}]");
         String origin = "origin: {kind: CutOver, from: 'carts-restored:6379', time: '2027-01-02T10:30:00Z'}, ";
