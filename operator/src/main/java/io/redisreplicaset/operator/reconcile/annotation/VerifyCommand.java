@@ -73,7 +73,8 @@ public final class VerifyCommand {
                         set, stored.verification(), view, env.wallClock().instant())) {
             begin(new Job(request, view.record().masterEpoch(), env.wallClock().instant()), view);
         }
-        return schedule.problem().map(Obstacle::other).stream().toList();
+        return schedule.problem().map(why -> new Obstacle(Obstacle.Cause.OBJECT_INVALID, why)).stream()
+                .toList();
     }
 
     private void begin(Job fresh, ClusterView view) {
