@@ -45,15 +45,16 @@ COMPUTING_JOBS = 2
 WAITING_JOBS = 3
 MAX_FORKS = 4  # the tests divide their ports into this many ranges
 SUITE_PORT = 1_500  # Redis's suite takes 2,000 ports per job from here, below the ranges of the JUnit tests
-# Cluster tests share one cluster, and so one JVM. Two classes run at once, unless one of them is @Isolated.
-CONCURRENT_CLASSES = {
+# Cluster tests share one cluster, and so one JVM. Two tests with @Execution(CONCURRENT) run at once.
+CONCURRENT_TESTS = {
     "junit.jupiter.execution.parallel.enabled": "true",
-    "junit.jupiter.execution.parallel.mode.classes.default": "concurrent",
     # The default executor would start another class whenever a test waits for the API server.
     "junit.jupiter.execution.parallel.config.executor-service": "worker_thread_pool",
     "junit.jupiter.execution.parallel.config.strategy": "fixed",
     "junit.jupiter.execution.parallel.config.fixed.parallelism": "2",
 }
+# So do two classes, unless one of them is @Isolated.
+CONCURRENT_CLASSES = {"junit.jupiter.execution.parallel.mode.classes.default": "concurrent"}
 # C2 needs over a minute of CPU time per JVM, which pays off only for thousands of simulated seeds. Those run as fast
 # with shallow inlining, which saves a third of its time.
 C1_OPTIONS = "-XX:TieredStopAtLevel=1"
