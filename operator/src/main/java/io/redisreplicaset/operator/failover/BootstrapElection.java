@@ -32,7 +32,7 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
                                 view.record().isVoter(candidate.voter().nodeId()));
         return waitForAll(hasUnrecordedVoters, isWaitOver)
                 .or(() -> risk().filter(_ -> !DataLossElection.isApproved(view))
-                        .map(risk -> new ElectionResult.Lacking(risk, true)))
+                        .map(risk -> new ElectionResult.Lacking(risk, isWaitOver || !mayBeLateRecord())))
                 .or(() -> hasVoters ? Optional.empty() : Optional.of(withNewVoters()));
     }
 
@@ -75,11 +75,19 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
                         .map(BootstrapElection::describeEmpty);
     }
 
-    /// Whether a node may be empty because it lost its data, and not because it is new. True if it has voted in
-    /// an election that the status does not know, and was killed or had a master. Then the replica set ran before.
+    /// Whether the replica set may have run before. True if the node has voted in an election that the status does not
+    /// know, because its winner may have acknowledged writes that no other node received.
     private boolean mayHaveLostData(NodeStatus status) {
-        return (!status.intact() || status.epoch() > 0)
-                && status.promisedEpoch() > view.record().epoch();
+        return status.promisedEpoch() > view.record().epoch();
+    }
+
+    /// Whether the nodes look like those of a new set whose first election another operator has just begun.
+    private boolean mayBeLateRecord() {
+        return view.intent().disks() != StorageKind.INHERITED_VOLUMES
+                && !RecycledVolumes.lacksNodes(view)
+                && promisers.stream()
+                        .map(Candidate::status)
+                        .allMatch(status -> !status.hasHistory() && status.intact() && status.epoch() == 0);
     }
 
     /// Whether the first election must wait for node 0, which is still downloading the backup to restore. Any other
@@ -175,7 +183,9 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
     }
 
     private static String describeEmpty(Candidate candidate) {
+        NodeStatus status = candidate.status();
+        String past = status.epoch() > 0 ? "it had a master" : "it voted in an earlier election";
         return candidate.voter().name() + " is empty and may have lost data: "
-                + (candidate.status().intact() ? "it had a master" : "its process was killed");
+                + (status.intact() ? past : "its process was killed");
     }
 }

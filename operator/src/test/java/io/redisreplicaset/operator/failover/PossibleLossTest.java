@@ -256,6 +256,22 @@ final class PossibleLossTest {
         assertThat(StepUnderTest.of(set).events()).contains(Reason.DATA_LOSS_RISK);
     }
 
+    /// The winner of that election may have been scaled away with writes that it had not replicated.
+    @Test
+    void bootstrap_asks_for_approval_if_an_empty_node_has_voted_in_an_unknown_election() {
+        SetFixture set = SetFixture.newlyCreated(1).with(0, node -> node.promised(3).seenSince = SetFixture.NOW);
+        StepUnderTest first = StepUnderTest.of(set);
+        assertThat(first.saved()).isEmpty();
+        assertThat(first.events()).as("the status may only be late").isEmpty();
+
+        set.later(Duration.ofMinutes(10));
+        set.node(0).askedAt = set.now;
+        StepUnderTest blocked = StepUnderTest.of(set, first.step().memory());
+
+        assertThat(blocked.events()).contains(Reason.DATA_LOSS_RISK);
+        assertThat(blocked.step().phaseReason()).contains("it voted in an earlier election", "allow-data-loss=0");
+    }
+
     @Test
     void bootstrap_waits_if_the_only_node_with_data_disappears() {
         SetFixture set = SetFixture.newlyCreated(3).with(2, node -> node.empty = false);

@@ -114,9 +114,7 @@ final class RecoveryOracle {
                                         byDisk.containsKey(id) && byDisk.get(id).intact()))
                 .orElseGet(() -> sim.intent().disks() != StorageKind.INHERITED_VOLUMES
                         && record.attempt().flatMap(Attempt::target).isEmpty()
-                        && byDisk.values().stream()
-                                .allMatch(status -> (status.intact() && status.epoch() == 0)
-                                        || status.promisedEpoch() <= record.epoch()));
+                        && byDisk.values().stream().allMatch(status -> status.promisedEpoch() <= record.epoch()));
     }
 
     /// A promise beyond the record shows a forgotten election, which may have chosen a later master.
