@@ -156,7 +156,7 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
         boolean isEmpty = !view.intent().isRestored()
                 && promisers.stream().noneMatch(candidate -> candidate.status().hasHistory());
         return DataLossElection.isApproved(view) && isEmpty
-                ? Optional.of("it starts empty on new volumes")
+                ? Optional.of("it starts empty, because no data node has data")
                 : Optional.empty();
     }
 
