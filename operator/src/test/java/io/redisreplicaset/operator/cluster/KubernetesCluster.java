@@ -173,7 +173,7 @@ public final class KubernetesCluster implements BeforeAllCallback, AfterAllCallb
         if (result.code() != 0) {
             throw new AssertionError("exit code " + result.code() + ": " + result.printed());
         }
-        return result.printed();
+        return result.printed().strip();
     }
 
     /// Sends a signal to the main process of a pod. Skips the test if the cluster does not support that.
