@@ -222,7 +222,13 @@ public final class KubernetesCluster implements BeforeAllCallback, AfterAllCallb
             Config config = new ConfigBuilder(Config.fromKubeconfig(Files.readString(cluster.kubeconfig()))).build();
             KubernetesClient client =
                     new KubernetesClientBuilder().withConfig(config).build();
-            return new Running(cluster, client, InstalledOperator.install(cluster, client));
+            try {
+                return new Running(cluster, client, InstalledOperator.install(cluster, client));
+            } catch (IOException | RuntimeException | AssertionError failed) {
+                client.close();
+                cluster.release();
+                throw failed;
+            }
         }
 
         @Override
