@@ -70,12 +70,18 @@ public final class LossAdvice {
     }
 
     /// The warnings for a restore of data that has suffered these losses. The last loss does not hide a reset.
-    public static List<String> warnings(List<LossStatus> losses) {
+    ///
+    /// @param possibleImport see [LossFinder#possibleImportBefore]
+    public static List<String> warnings(List<LossStatus> losses, Optional<Instant> possibleImport) {
         Optional<LossStatus> reset =
                 toUndo(losses.stream().filter(LossStatus::resets).toList());
         return Stream.concat(reset.stream(), losses.reversed().stream().limit(1))
                 .distinct()
-                .map(loss -> "This point is after a loss: " + sentence(loss) + ".")
+                .map(loss -> "This point is after a loss: " + sentence(loss) + "."
+                        + possibleImport
+                                .filter(time -> !time.isBefore(loss.restoreTo()))
+                                .map(time -> " Ignore this if you undid the loss with a cut-over after " + time + ".")
+                                .orElse(""))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.archive;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,10 +80,24 @@ public final class LossFinder {
 
     /// The losses that the data under a replication id has suffered, the oldest first.
     public List<Loss> before(String id) {
-        List<Loss> losses = new ArrayList<>();
+        return leadingTo(id).stream().flatMap(branch -> branch.loss().stream()).toList();
+    }
+
+    /// The last archived time before the data under a replication id may have been replaced, which is how a user
+    /// undoes a loss. An import looks like a failover during a gap, so the archive cannot prove it.
+    public Optional<Instant> possibleImportBefore(String id) {
+        return leadingTo(id).reversed().stream()
+                .filter(branch -> !branch.continuesPrevious && branch.loss().isEmpty())
+                .flatMap(branch -> branch.previous.stream())
+                .map(before -> Instant.ofEpochMilli(before.lastMillis))
+                .findFirst();
+    }
+
+    private List<Branch> leadingTo(String id) {
+        List<Branch> path = new ArrayList<>();
         for (Optional<Branch> at = Optional.ofNullable(branches.get(id)); at.isPresent(); at = at.get().previous) {
-            at.get().loss().ifPresent(losses::addFirst);
+            path.addFirst(at.get());
         }
-        return losses;
+        return path;
     }
 }

@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.archive.Flush;
 import io.redisreplicaset.operator.archive.FlushGroup;
 import io.redisreplicaset.operator.archive.Loss;
 import io.redisreplicaset.operator.archive.LossAdvice;
+import io.redisreplicaset.operator.archive.LossFinder;
 import io.redisreplicaset.operator.archive.Replay;
 import io.redisreplicaset.operator.archive.StreamPosition;
 import io.redisreplicaset.operator.archive.Timeline;
@@ -125,10 +126,15 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
     /// The streams that are replayed decide whether a point is after a loss, whatever the clocks said.
     private static List<String> lossWarnings(ArchiveContents archive, Map<Integer, Replay> replays) {
         Map<Integer, List<Loss>> suffered = new TreeMap<>();
-        replays.forEach((index, replay) -> suffered.put(
-                index,
-                archive.timeline(index).losses().before(replay.parts().getLast().id())));
-        return LossAdvice.warnings(archive.restorable(suffered));
+        List<Instant> imports = new ArrayList<>();
+        replays.forEach((index, replay) -> {
+            LossFinder losses = archive.timeline(index).losses();
+            String id = replay.parts().getLast().id();
+            suffered.put(index, losses.before(id));
+            losses.possibleImportBefore(id).ifPresent(imports::add);
+        });
+        return LossAdvice.warnings(
+                archive.restorable(suffered), imports.stream().max(Instant::compareTo));
     }
 
     private static Map<Integer, StreamPosition> positions(ArchiveContents archive, Cut cut) throws IOException {

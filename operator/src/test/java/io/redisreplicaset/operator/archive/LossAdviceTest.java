@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class LossAdviceTest {
@@ -83,11 +84,22 @@ final class LossAdviceTest {
 
     @Test
     void a_later_rollback_does_not_hide_a_reset_from_a_restore() {
-        assertThat(LossAdvice.warnings(List.of(reset("09:00"), rollback("10:30"), rollback("11:00"))))
+        assertThat(LossAdvice.warnings(List.of(reset("09:00"), rollback("10:30"), rollback("11:00")), Optional.empty()))
                 .satisfiesExactly(
                         first -> assertThat(first).contains("restarted empty").endsWith("T09:00:00Z."),
                         second ->
                                 assertThat(second).contains("dropped 100 bytes").endsWith("T11:00:00Z."));
+    }
+
+    @Test
+    void a_restore_does_not_advise_going_back_if_a_cut_over_may_have_undone_the_loss() {
+        Instant between = rollback("10:00").restoreTo();
+
+        assertThat(LossAdvice.warnings(List.of(reset("09:00"), rollback("11:00")), Optional.of(between)))
+                .satisfiesExactly(
+                        first -> assertThat(first)
+                                .endsWith("Ignore this if you undid the loss with a cut-over after " + between + "."),
+                        second -> assertThat(second).doesNotContain("Ignore"));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,6 +76,18 @@ final class LossTest {
         assertThat(finder.before("a")).isEmpty();
         assertThat(finder.before("c")).extracting(Loss::beforeMillis).containsExactly(first);
         assertThat(finder.before("d")).extracting(Loss::reset).containsExactly(true, false);
+    }
+
+    @Test
+    void only_a_new_stream_at_a_higher_offset_may_be_an_import() {
+        add("a", "a", 0, 9_000);
+        add("b", "b", 200, 300);
+        long beforeImport = add("c", "b", 300, 900);
+        add("d", "d", 9_500, 9_600);
+        add("e", "d", 9_600, 9_700);
+
+        assertThat(finder.possibleImportBefore("c")).isEmpty();
+        assertThat(finder.possibleImportBefore("e")).contains(Instant.ofEpochMilli(beforeImport));
     }
 
     @Test
