@@ -23,6 +23,8 @@ final class ArchiveFaults {
     private final SimulatedBucket bucket;
     private final boolean mayDamage;
     private boolean hasDamaged;
+    private boolean hasKilled;
+    private boolean sparesArchiver;
     private boolean isStopped;
 
     ArchiveFaults(World world, SimCluster cluster, SimArchiver archiver, SimulatedBucket bucket) {
@@ -61,23 +63,32 @@ final class ArchiveFaults {
     }
 
     private void inject(long forNanos) {
-        switch (time.random().nextInt(6)) {
+        switch (time.random().nextInt(mayDamage ? 9 : 6)) {
             case 0, 1 -> jump(cluster.master().name(), cluster.master().clock(), forNanos);
             case 2 -> jump("archiver", archiver.clock(), forNanos);
             case 3 -> {
                 world.trace().add("faults", "store outage", cluster.name());
                 bucket.setDown(true);
             }
-            case 4 -> {
-                world.trace().add("faults", "killed archiver", cluster.name());
-                archiver.kill();
-            }
-            default -> {
-                if (mayDamage && bucket.damage(false)) {
-                    world.trace().add("faults", "damaged archive", cluster.name());
-                    hasDamaged = true;
-                }
-            }
+            case 4 -> kill();
+            default -> damage();
+        }
+    }
+
+    private void kill() {
+        if (!sparesArchiver) {
+            world.trace().add("faults", "killed archiver", cluster.name());
+            archiver.kill();
+            hasKilled = true;
+        }
+    }
+
+    /// Only the process that wrote a segment knows its size, so a run has either kills or partly truncated segments.
+    private void damage() {
+        if (mayDamage && bucket.damage(!hasKilled)) {
+            world.trace().add("faults", "damaged archive", cluster.name());
+            hasDamaged = true;
+            sparesArchiver = !hasKilled;
         }
     }
 
