@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.coordinator;
 
+import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.failover.CoordinatorState;
 import io.redisreplicaset.operator.failover.FailoverMachine;
 import io.redisreplicaset.operator.failover.FailoverStep;
@@ -242,6 +243,12 @@ public final class SetCoordinator implements AutoCloseable {
             }
             ClusterView view = buildView(runtime::emit);
             FailoverStep step = decide(view);
+            if (step.phase() == Phase.BLOCKED) {
+                // Another operator's election looks like a lost status until the record is as recent as the data nodes.
+                record = runtime.record();
+                view = view.with(record);
+                step = decide(view);
+            }
             memory = step.memory();
             Optional<Instant> next = execute(view, step);
             Instant now = clock.instant();
@@ -291,7 +298,7 @@ public final class SetCoordinator implements AutoCloseable {
         var nodes = runtime.nodes();
         links.sync(nodes);
         Instant now = clock.instant();
-        ObservedSet observed = setView.build(nodes, runtime.masterEndpoint(), record, now);
+        ObservedSet observed = setView.build(nodes, runtime.masterEndpoint(), runtime.hasRoutedClients(), record, now);
         StopFacts stopFacts = runtime.stopFacts().with(links.trialSaves());
         ClusterView view = new ClusterView(record, observed.on(runtime.hosts()).with(stopFacts), intent, now);
         lastView = view;

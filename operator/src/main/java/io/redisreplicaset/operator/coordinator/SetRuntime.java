@@ -80,6 +80,11 @@ public interface SetRuntime {
         return Optional.empty();
     }
 
+    /// Whether [#routeClients] has ever taken effect for this set, even if that node is gone. Never blocks.
+    default boolean hasRoutedClients() {
+        return false;
+    }
+
     /// Points the master's Service to this node. Does nothing if a newer election, with a higher `epoch`, has
     /// already set the Service's target.
     default void routeClients(String node, long epoch) {

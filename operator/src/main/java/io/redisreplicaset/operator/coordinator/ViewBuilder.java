@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Observation;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.ObservedSet;
+import io.redisreplicaset.operator.topology.model.ReadyState;
 import io.redisreplicaset.operator.topology.model.RejectedCommand;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.time.Instant;
@@ -31,10 +32,8 @@ final class ViewBuilder {
     ///
     /// @param incarnation the id of the node's current process
     /// @param seenSince when that process was first observed
-    /// @param readySince when it last became ready
     /// @param mastership the last epoch in which the node was master, possibly before a restart
-    private record Memory(
-            String incarnation, Instant seenSince, Optional<Instant> readySince, Optional<Mastership> mastership) {}
+    private record Memory(String incarnation, Instant seenSince, ReadyState ready, Optional<Mastership> mastership) {}
 
     /// Remembers which process was master in an epoch. If the node later runs a different process, the master has
     /// restarted.
@@ -53,7 +52,13 @@ final class ViewBuilder {
     /// Builds the observed state of the replica set.
     ///
     /// @param masterEndpoint the node that the master's Service points to; see [SetRuntime#masterEndpoint]
-    ObservedSet build(List<RuntimeNode> nodes, Optional<String> masterEndpoint, SetRecord record, Instant now) {
+    /// @param wasRouted see [SetRuntime#hasRoutedClients]
+    ObservedSet build(
+            List<RuntimeNode> nodes,
+            Optional<String> masterEndpoint,
+            boolean wasRouted,
+            SetRecord record,
+            Instant now) {
         Map<String, Memory> present = new HashMap<>();
         List<ObservedNode> observed = new ArrayList<>();
         for (RuntimeNode node : nodes) {
@@ -64,7 +69,7 @@ final class ViewBuilder {
                     node.name(),
                     node.address(),
                     node.deleting(),
-                    memory.readySince(),
+                    memory.ready(),
                     memory.seenSince(),
                     hasMasterRestarted(memory, node, record),
                     node.revision(),
@@ -74,9 +79,10 @@ final class ViewBuilder {
                     node.failure()));
         }
         memories = present;
-        if (!endpoint.map(MasterEndpoint::node).equals(masterEndpoint)) {
-            endpoint = masterEndpoint.map(node -> new MasterEndpoint(node, now));
-        }
+        Instant routedSince = endpoint.filter(known -> masterEndpoint.equals(Optional.of(known.node())))
+                .map(MasterEndpoint::since)
+                .orElse(now);
+        endpoint = masterEndpoint.map(node -> new MasterEndpoint(node, routedSince, wasRouted || !node.isEmpty()));
         return new ObservedSet(observed, endpoint);
     }
 
@@ -106,12 +112,12 @@ final class ViewBuilder {
             RuntimeNode node, Optional<Memory> before, Observation<NodeStatus> status, Instant now) {
         Optional<Memory> same = before.filter(memory -> memory.incarnation().equals(node.incarnation()));
         Instant seenSince = same.map(Memory::seenSince).orElse(now);
-        Optional<Instant> readySince =
-                node.ready() ? Optional.of(same.flatMap(Memory::readySince).orElse(now)) : Optional.empty();
+        ReadyState ready = same.map(memory -> memory.ready().observing(node.ready(), now))
+                .orElseGet(() -> new ReadyState(node.ready(), now));
         return new Memory(
                 node.incarnation(),
                 seenSince,
-                readySince,
+                ready,
                 latest(before.flatMap(Memory::mastership), node.incarnation(), status));
     }
 

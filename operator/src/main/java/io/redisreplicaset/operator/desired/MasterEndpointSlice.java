@@ -40,7 +40,7 @@ public final class MasterEndpointSlice {
 
     /// The annotation that holds the latest epoch at the time the EndpointSlice was written. It stops an operator with
     /// outdated state from routing clients back to an old master.
-    static final String EPOCH = RedisReplicaSet.GROUP + "/epoch";
+    public static final String EPOCH = RedisReplicaSet.GROUP + "/epoch";
 
     private MasterEndpointSlice() {}
 

@@ -32,7 +32,7 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
                                 view.record().isVoter(candidate.voter().nodeId()));
         return waitForAll(hasUnrecordedVoters, isWaitOver)
                 .or(() -> risk().filter(_ -> !DataLossElection.isApproved(view))
-                        .map(risk -> new ElectionResult.Lacking(risk, isWaitOver || !mayBeLateRecord())))
+                        .map(risk -> new ElectionResult.Lacking(risk, true)))
                 .or(() -> hasVoters ? Optional.empty() : Optional.of(withNewVoters()));
     }
 
@@ -66,28 +66,33 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
                     + " continues with the volumes of an earlier set, but those that answer hold no"
                     + " data; restore them");
         }
+        if (rootEpochs.isEmpty()) {
+            return promisers.stream()
+                    .filter(candidate -> mayHaveLostData(candidate.status()))
+                    .findFirst()
+                    .map(BootstrapElection::describeEmpty)
+                    .or(this::forgottenMaster);
+        }
         return rootEpochs.size() > 1
                 ? Optional.of("the data nodes hold " + rootEpochs.size() + " unrelated data sets, with root epochs "
                         + rootEpochs)
-                : promisers.stream()
-                        .filter(candidate -> rootEpochs.isEmpty() && mayHaveLostData(candidate.status()))
-                        .findFirst()
-                        .map(BootstrapElection::describeEmpty);
+                : Optional.empty();
+    }
+
+    /// Clients are routed only to a recorded winner. If the status names none, it was lost, and the data may be on a
+    /// node that does not answer or was scaled away.
+    private Optional<String> forgottenMaster() {
+        return view.observed()
+                .endpoint()
+                .filter(endpoint -> endpoint.wasEverSet() && view.record().targetedEpoch() == 0)
+                .map(_ -> view.intent().setName() + " had a master before its status was lost, but the data nodes that"
+                        + " answer hold no data; restore the others");
     }
 
     /// Whether the replica set may have run before. True if the node has voted in an election that the status does not
     /// know, because its winner may have acknowledged writes that no other node received.
     private boolean mayHaveLostData(NodeStatus status) {
         return status.promisedEpoch() > view.record().epoch();
-    }
-
-    /// Whether the nodes look like those of a new set whose first election another operator has just begun.
-    private boolean mayBeLateRecord() {
-        return view.intent().disks() != StorageKind.INHERITED_VOLUMES
-                && !RecycledVolumes.lacksNodes(view)
-                && promisers.stream()
-                        .map(Candidate::status)
-                        .allMatch(status -> !status.hasHistory() && status.intact() && status.epoch() == 0);
     }
 
     /// Whether the first election must wait for node 0, which is still downloading the backup to restore. Any other

@@ -222,6 +222,11 @@ final class KubernetesSetRuntime implements SetRuntime {
     }
 
     @Override
+    public boolean hasRoutedClients() {
+        return cluster.slices().hasRouted(wanted);
+    }
+
+    @Override
     public void routeClients(String node, long epoch) {
         RedisReplicaSet set = wanted;
         cluster.pods()

@@ -323,6 +323,28 @@ final class DisasterRecoveryIT {
     }
 
     @Test
+    void a_set_that_loses_its_status_and_its_data_starts_only_with_approval(@TempDir Path disks) throws IOException {
+        OperatedSet set = new OperatedSet(client(), ELSEWHERE, "amnesiac");
+        try (FakeKubelet _ = kubelet.forNamespace(ELSEWHERE, disks)) {
+            set.create("{replicas: 1}");
+            awaitServing(set);
+            set.patch("{paused: true}");
+            await().atMost(TIMEOUT).until(() -> set.status().phase() == Phase.PAUSED);
+            client().resource(pod(set)).delete();
+            await().atMost(TIMEOUT).until(() -> pod(set) == null);
+
+            lose(set, Set.of(Lost.STATUS));
+
+            awaitBlocked(set, "had a master before its status was lost");
+            set.annotate("allow-data-loss", String.valueOf(set.status().epoch()));
+            awaitServing(set);
+            assertThat(set.status().lastDataLoss()).isNotNull();
+        } finally {
+            NamespaceBackup.of(set).deleteAll();
+        }
+    }
+
+    @Test
     void a_set_that_is_restored_without_its_pvcs_starts_only_with_approval() {
         NamespaceBackup all = NamespaceBackup.of(vault(HOME));
         NamespaceBackup backup = new NamespaceBackup(

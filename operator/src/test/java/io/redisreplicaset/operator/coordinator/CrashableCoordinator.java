@@ -17,6 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /// One coordinator of a [RealSet], with its own thread and clock. A test can make it crash at a chosen point.
@@ -34,6 +35,9 @@ final class CrashableCoordinator extends FakeRuntime {
     private volatile boolean diesBeforeItSaves;
     final List<FailoverTimeline> timelines = new CopyOnWriteArrayList<>();
 
+    /// What the next read of the record returns, as if the coordinator had stalled since.
+    final AtomicReference<Optional<SetRecord>> lateRecord = new AtomicReference<>(Optional.empty());
+
     /// Runs on the coordinator's thread after each stored record; while it blocks, the coordinator is stalled.
     volatile Consumer<SetRecord> afterSave = _ -> {};
 
@@ -49,7 +53,9 @@ final class CrashableCoordinator extends FakeRuntime {
     /// that wait, and cannot cause a failover, because one is already running.
     @Override
     public SetIntent intent() {
-        boolean isForeign = record().attempt()
+        boolean isForeign = set.store
+                .record()
+                .attempt()
                 .filter(open -> !open.coordinator().equals(id))
                 .isPresent();
         return isForeign ? DURING_FOREIGN_ATTEMPT : super.intent();
@@ -132,7 +138,7 @@ final class CrashableCoordinator extends FakeRuntime {
 
     @Override
     public SetRecord record() {
-        return set.store.record();
+        return lateRecord.getAndSet(Optional.empty()).orElseGet(set.store::record);
     }
 
     @Override

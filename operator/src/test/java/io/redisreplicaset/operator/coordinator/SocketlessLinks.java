@@ -119,6 +119,6 @@ public final class SocketlessLinks implements ViewBuilder.Answers {
     }
 
     public ObservedSet observe(List<RuntimeNode> nodes, SetRecord record, Instant now) {
-        return views.build(nodes, Optional.empty(), record, now);
+        return views.build(nodes, Optional.empty(), false, record, now);
     }
 }

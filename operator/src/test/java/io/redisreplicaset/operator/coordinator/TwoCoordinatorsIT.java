@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.testing.TestSeed;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,6 +95,22 @@ final class TwoCoordinatorsIT {
         assertNoEpochHadTwoMasters();
         assertThat(set.store.record().failovers()).isEqualTo(before + 1);
         assertThat(completions(slow) + completions(impatient)).isEqualTo(before + 1);
+    }
+
+    @Test
+    void the_first_election_of_another_operator_is_not_taken_for_a_lost_status() throws InterruptedException {
+        CrashableCoordinator late = new CrashableCoordinator("late", set);
+        late.lateRecord.set(Optional.of(set.store.record()));
+        CrashableCoordinator first = new CrashableCoordinator("first", set);
+        first.dieAtSave(2, true);
+        first.start().awaitDeath();
+
+        late.start();
+        set.awaitHealthy();
+
+        late.die();
+        assertThat(late.emittedEvents).noneMatch(event -> event.startsWith("DataLossRisk"));
+        assertNoEpochHadTwoMasters();
     }
 
     private static long completions(CrashableCoordinator coordinator) {

@@ -12,6 +12,7 @@ import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Observation;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.ObservedSet;
+import io.redisreplicaset.operator.topology.model.ReadyState;
 import io.redisreplicaset.operator.topology.model.RejectedCommand;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.time.Instant;
@@ -41,7 +42,7 @@ final class ViewBuilderTest {
                         "cache-1",
                         Optional.of(new Address("10.0.0.2", 6379)),
                         false,
-                        Optional.of(NOW),
+                        new ReadyState(true, NOW),
                         NOW,
                         false,
                         "0123456789",
@@ -142,7 +143,12 @@ final class ViewBuilderTest {
         SetRecord later =
                 RECORD.withMaster(new MasterRecord(ObservedNodeBuilder.master(0).voter(), 2), 1);
 
-        assertThat(view.build(List.of(process("cache-0", "b", true)), Optional.empty(), later, NOW.plusSeconds(1))
+        assertThat(view.build(
+                                List.of(process("cache-0", "b", true)),
+                                Optional.empty(),
+                                false,
+                                later,
+                                NOW.plusSeconds(1))
                         .nodes()
                         .getFirst()
                         .restarted())
@@ -184,11 +190,13 @@ final class ViewBuilderTest {
     }
 
     private MasterEndpoint routedTo(String node, Instant now) {
-        return view.build(List.of(), Optional.of(node), RECORD, now).endpoint().orElseThrow();
+        return view.build(List.of(), Optional.of(node), true, RECORD, now)
+                .endpoint()
+                .orElseThrow();
     }
 
     private ObservedSet observe(Instant now, RuntimeNode... nodes) {
-        return view.build(List.of(nodes), Optional.empty(), RECORD, now);
+        return view.build(List.of(nodes), Optional.empty(), false, RECORD, now);
     }
 
     private ObservedNode only(Instant now, RuntimeNode node) {

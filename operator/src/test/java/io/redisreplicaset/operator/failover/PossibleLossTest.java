@@ -260,16 +260,33 @@ final class PossibleLossTest {
     @Test
     void bootstrap_asks_for_approval_if_an_empty_node_has_voted_in_an_unknown_election() {
         SetFixture set = SetFixture.newlyCreated(1).with(0, node -> node.promised(3).seenSince = SetFixture.NOW);
-        StepUnderTest first = StepUnderTest.of(set);
-        assertThat(first.saved()).isEmpty();
-        assertThat(first.events()).as("the status may only be late").isEmpty();
 
-        set.later(Duration.ofMinutes(10));
-        set.node(0).askedAt = set.now;
-        StepUnderTest blocked = StepUnderTest.of(set, first.step().memory());
+        StepUnderTest blocked = StepUnderTest.of(set);
 
+        assertThat(blocked.saved()).isEmpty();
         assertThat(blocked.events()).contains(Reason.DATA_LOSS_RISK);
         assertThat(blocked.step().phaseReason()).contains("it voted in an earlier election", "allow-data-loss=0");
+    }
+
+    /// The pod with the data is scaled away and silent, and the only trace of it is in the master's Service.
+    @Test
+    void a_set_that_lost_its_status_starts_empty_only_with_approval_even_if_no_answering_node_has_voted() {
+        SetFixture set = SetFixture.newlyCreated(3)
+                .with(1, NodeFixture::silent)
+                .with(2, NodeFixture::silent)
+                .clientsRoutedTo("cache-2", Duration.ofHours(1));
+        set.replicas = 1;
+
+        StepUnderTest blocked = StepUnderTest.of(set);
+
+        assertThat(blocked.saved()).isEmpty();
+        assertThat(blocked.events()).contains(Reason.DATA_LOSS_RISK);
+        assertThat(blocked.step().phaseReason()).contains("had a master before its status was lost");
+
+        set.allowDataLoss = OptionalLong.of(0);
+
+        assertThat(StepUnderTest.of(set).requireSaved().attempt().orElseThrow().reason())
+                .startsWith("bootstrap after data loss");
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Observation;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.PeerReport;
+import io.redisreplicaset.operator.topology.model.ReadyState;
 import io.redisreplicaset.operator.topology.model.ReplicationReport;
 import io.redisreplicaset.operator.topology.model.RuntimeChanges;
 import io.redisreplicaset.operator.topology.model.SourceReport;
@@ -325,7 +326,7 @@ public final class ObservedNodeBuilder {
                 name(),
                 Optional.of(address(ordinal)),
                 leaving,
-                ready ? Optional.of(now.minusSeconds(60)) : Optional.empty(),
+                new ReadyState(ready, now.minusSeconds(60)),
                 now.minusSeconds(90),
                 false,
                 revision,

@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.coordinator.StatusDiff;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Observation;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.ReadyState;
 import io.redisreplicaset.operator.topology.model.RejectedCommand;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.time.Instant;
@@ -16,7 +17,7 @@ final class PodObservations {
 
     private final Instant since;
     private Cluster.PodView pod;
-    private Optional<Instant> readySince;
+    private ReadyState ready;
     private Observation<NodeStatus> status;
     private Optional<RejectedCommand> refusal = Optional.empty();
     private Optional<MasterRun> masterRun = Optional.empty();
@@ -24,7 +25,7 @@ final class PodObservations {
     PodObservations(Cluster.PodView pod, Instant now) {
         this.pod = pod;
         this.since = now;
-        this.readySince = pod.isReady() ? Optional.of(now) : Optional.empty();
+        this.ready = new ReadyState(pod.isReady(), now);
         this.status = new Observation.Unknown<>("not asked yet", Instant.MIN);
     }
 
@@ -38,7 +39,7 @@ final class PodObservations {
 
     void learn(Cluster.PodView newer, Instant now) {
         pod = newer;
-        readySince = newer.isReady() ? Optional.of(readySince.orElse(now)) : Optional.empty();
+        ready = ready.observing(newer.isReady(), now);
     }
 
     /// Stores a node status. Replies may arrive out of order, so the one to the latest request wins.
@@ -72,7 +73,7 @@ final class PodObservations {
                 pod.name(),
                 Optional.of(pod.address()),
                 pod.isDeleting(),
-                readySince,
+                ready,
                 since,
                 restarted,
                 pod.revision(),

@@ -113,8 +113,14 @@ final class RecoveryOracle {
                                 .allMatch(id ->
                                         byDisk.containsKey(id) && byDisk.get(id).intact()))
                 .orElseGet(() -> sim.intent().disks() != StorageKind.INHERITED_VOLUMES
+                        && !hasForgottenMaster()
                         && record.attempt().flatMap(Attempt::target).isEmpty()
                         && byDisk.values().stream().allMatch(status -> status.promisedEpoch() <= record.epoch()));
+    }
+
+    private boolean hasForgottenMaster() {
+        return record.targetedEpoch() == 0
+                && !sim.cluster().view().masterEndpoint().orElse("").isEmpty();
     }
 
     /// A promise beyond the record shows a forgotten election, which may have chosen a later master.

@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Observation;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.PeerReport;
+import io.redisreplicaset.operator.topology.model.ReadyState;
 import io.redisreplicaset.operator.topology.model.RejectedCommand;
 import io.redisreplicaset.operator.topology.model.ReplicationReport;
 import io.redisreplicaset.operator.topology.model.RuntimeChanges;
@@ -33,6 +34,9 @@ public final class NodeFixture {
     public Optional<Address> address;
     public boolean deleting;
     public Optional<Instant> readySince;
+    /// Applies while `readySince` is empty.
+    public Instant unreadySince = SetFixture.NOW;
+
     public Instant seenSince;
     public boolean restarted;
     public String revision = SetFixture.REVISION;
@@ -268,7 +272,8 @@ public final class NodeFixture {
     public ObservedNode observed() {
         Observation<NodeStatus> fact =
                 answers ? new Observation.Known<>(status(), askedAt) : new Observation.Unknown<>(whySilent, askedAt);
+        ReadyState ready = new ReadyState(readySince.isPresent(), readySince.orElse(unreadySince));
         return new ObservedNode(
-                name, address, deleting, readySince, seenSince, restarted, revision, label, fact, refusal, failure);
+                name, address, deleting, ready, seenSince, restarted, revision, label, fact, refusal, failure);
     }
 }

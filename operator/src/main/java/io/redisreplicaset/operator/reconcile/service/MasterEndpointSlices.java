@@ -57,6 +57,12 @@ public final class MasterEndpointSlices {
                 .orElse("");
     }
 
+    /// Whether the set has ever had a master's address in an EndpointSlice, which then keeps its epoch.
+    public boolean hasRouted(RedisReplicaSet set) {
+        return cached(set).stream()
+                .anyMatch(slice -> slice.hasOwnerReferenceFor(set) && MasterEndpointSlice.epoch(slice) > 0);
+    }
+
     private List<EndpointSlice> cached(RedisReplicaSet set) {
         String setName = set.getMetadata().getName();
         return Stream.concat(Names.masterSlices(setName).stream(), Names.externalSlices(setName).stream())
@@ -137,6 +143,8 @@ public final class MasterEndpointSlices {
                 if (isOrphan) {
                     OwnerChecks.requireLive(client, set);
                     metadata.withOwnerReferences(Ownership.afterAdoption(set, slice));
+                    // An orphan may be the copy of another set's EndpointSlice, so its epoch proves nothing.
+                    metadata.removeFromAnnotations(MasterEndpointSlice.EPOCH);
                 }
                 write(slice.edit().withMetadata(metadata.build()).build(), Optional.of(slice));
             }

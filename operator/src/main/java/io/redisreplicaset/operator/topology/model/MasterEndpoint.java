@@ -9,7 +9,12 @@ import java.time.Instant;
 ///
 /// @param node the data node's name; empty if there is no endpoint, or its address no longer belongs to a data node
 /// @param since when the operator first observed this endpoint; kube-proxy applies it a little later
-public record MasterEndpoint(String node, Instant since) {
+/// @param wasEverSet whether this set has ever routed clients to a data node; it outlasts the pods and the status
+public record MasterEndpoint(String node, Instant since, boolean wasEverSet) {
+    public MasterEndpoint(String node, Instant since) {
+        this(node, since, !node.isEmpty());
+    }
+
     /// Returns when every kube-proxy is expected to have applied this endpoint.
     public Instant propagatedAt() {
         return since.plus(Deadlines.ENDPOINT_PROPAGATION);

@@ -9,8 +9,7 @@ import java.util.Optional;
 ///
 /// @param address empty until one is assigned
 /// @param deleting whether its deletion was requested
-/// @param readySince since when the operator has seen it continuously ready; empty if it is not ready, or its machine
-///     is known to be unreachable
+/// @param ready its readiness; it is not ready if its machine is known to be unreachable
 /// @param seenSince when the operator first saw its current process
 /// @param restarted whether its process has restarted since it was promoted
 /// @param label the value of its role label
@@ -21,7 +20,7 @@ public record ObservedNode(
         String name,
         Optional<Address> address,
         boolean deleting,
-        Optional<Instant> readySince,
+        ReadyState ready,
         Instant seenSince,
         boolean restarted,
         String revision,
@@ -32,11 +31,16 @@ public record ObservedNode(
     /// Returns a copy with the given status.
     public ObservedNode withStatus(Observation<NodeStatus> answer) {
         return new ObservedNode(
-                name, address, deleting, readySince, seenSince, restarted, revision, label, answer, refusal, failure);
+                name, address, deleting, ready, seenSince, restarted, revision, label, answer, refusal, failure);
     }
 
     public boolean isReady() {
-        return readySince.isPresent();
+        return ready.isReady();
+    }
+
+    /// Since when it has been ready; empty if it is not.
+    public Optional<Instant> readySince() {
+        return Optional.of(ready.since()).filter(_ -> isReady());
     }
 
     /// Returns the status if it is no older than `maxAge`. Runtimes poll well within that time.

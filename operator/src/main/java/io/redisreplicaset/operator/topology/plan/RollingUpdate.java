@@ -294,6 +294,12 @@ final class RollingUpdate {
                         node.name() + " is still not healthy " + Deadlines.UPDATE_STEP.toMinutes()
                                 + " minutes after it was replaced; the update is halted until it recovers",
                         node.name()));
+            } else if (!serves(view, node.name()) && staysUnready(view, node)) {
+                actions.add(Action.emit(
+                        Reason.ROLLING_UPDATE_HALTED,
+                        node.name() + " has not been ready for " + Deadlines.UPDATE_STEP.toMinutes()
+                                + " minutes; the update is halted until it recovers",
+                        node.name()));
             }
         }
         return new Plan(actions, Optional.empty());
@@ -305,12 +311,20 @@ final class RollingUpdate {
                 .plus(Deadlines.UPDATE_STEP)
                 .plus(pace(view).stabilization())
                 .minus(Deadlines.STABLE);
-        boolean masterIsNew = view.observed()
-                .endpoint()
-                .filter(endpoint ->
-                        endpoint.since().plus(Deadlines.RESYNC_START).isAfter(view.now()))
-                .isPresent();
-        return !deadline.isAfter(view.now()) && !masterIsNew;
+        return !deadline.isAfter(view.now())
+                && view.servingMaster().filter(RollingUpdate::isNewMaster).isEmpty();
+    }
+
+    private static boolean isNewMaster(NodeStatus master) {
+        long servingMillis = master.timing().servingMillis();
+        return servingMillis < 0
+                ? master.writes().committedEpoch() < master.epoch()
+                : servingMillis < Deadlines.RESYNC_START.toMillis();
+    }
+
+    private static boolean staysUnready(ClusterView view, ObservedNode node) {
+        return !node.isReady()
+                && !node.ready().since().plus(Deadlines.UPDATE_STEP).isAfter(view.now());
     }
 
     private static RolloutGates pace(ClusterView view) {

@@ -287,6 +287,24 @@ final class RollingUpdateTest {
     }
 
     @Test
+    void an_outdated_replica_that_never_syncs_halts_the_update_with_an_event() {
+        SetFixture set = updating(3).with(1, node -> {
+            node.synced = false;
+            node.readySince = Optional.empty();
+            node.seenSince = SetFixture.NOW.minus(Duration.ofDays(1));
+        });
+        assertThat(plan(set).actions()).as("it has only just fallen behind").isEmpty();
+
+        set.node(1).unreadySince = SetFixture.NOW.minus(Deadlines.UPDATE_STEP);
+
+        assertThat(plan(set).actions())
+                .containsExactly(Action.emit(
+                        Reason.ROLLING_UPDATE_HALTED,
+                        "cache-1 has not been ready for 5 minutes; the update is halted until it recovers",
+                        "cache-1"));
+    }
+
+    @Test
     void an_update_reverted_before_any_replacement_completes() {
         SetFixture set = updating(3);
         set.revision = SetFixture.REVISION;

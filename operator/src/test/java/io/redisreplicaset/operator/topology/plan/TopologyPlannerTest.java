@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.RejectedCommand;
 import io.redisreplicaset.operator.topology.model.RolloutGates;
@@ -385,7 +386,7 @@ final class TopologyPlannerTest {
 
     @Test
     void a_replica_that_has_yet_to_follow_a_new_master_does_not_halt_the_update() {
-        SetFixture set = SetFixture.running(3).clientsRoutedTo("cache-0", Duration.ofSeconds(1));
+        SetFixture set = SetFixture.running(3).with(0, node -> node.timing = new NodeStatus.Timing(0, -1, 1_000));
         set.revision = "r2";
         set.switchoverTo = Optional.of("cache-1");
         set.node(2).revision = "r2";
@@ -394,7 +395,7 @@ final class TopologyPlannerTest {
 
         assertThat(plan(set).request()).isEmpty();
 
-        set.clientsRoutedTo("cache-0", Duration.ofSeconds(45));
+        set.node(0).timing = new NodeStatus.Timing(0, -1, 45_000);
         assertThat(plan(set).request()).as("once it has had time to follow").isPresent();
     }
 
