@@ -80,7 +80,7 @@ public final class LossAdvice {
                 .map(loss -> "This point is after a loss: " + sentence(loss) + "."
                         + possibleImport
                                 .filter(time -> !time.isBefore(loss.restoreTo()))
-                                .map(time -> " Ignore this if you undid the loss with a cut-over after " + time + ".")
+                                .map(_ -> " Ignore this if a cut-over before this point has undone the loss.")
                                 .orElse(""))
                 .toList();
     }

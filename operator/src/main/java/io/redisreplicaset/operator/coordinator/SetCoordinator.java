@@ -243,11 +243,8 @@ public final class SetCoordinator implements AutoCloseable {
             }
             ClusterView view = buildView(runtime::emit);
             FailoverStep step = decide(view);
-            if (step.phase() == Phase.BLOCKED) {
-                // Another operator's election looks like a lost status until the record is as recent as the data nodes.
-                record = runtime.record();
-                view = view.with(record);
-                step = decide(view);
+            if (step.phase() == Phase.BLOCKED && refreshRecord() && view.now().isBefore(deadline)) {
+                continue;
             }
             memory = step.memory();
             Optional<Instant> next = execute(view, step);
@@ -276,6 +273,14 @@ public final class SetCoordinator implements AutoCloseable {
         return clock.instant().plus(Deadlines.RESYNC_INTERVAL);
     }
 
+    /// Reads the record again, and returns whether it has changed. A record that is older than the data nodes' answers
+    /// makes another operator's election look like a blocked set, or like a lost status.
+    private boolean refreshRecord() {
+        String known = record.version();
+        record = runtime.record();
+        return !record.version().equals(known);
+    }
+
     /// Does the work that is unrelated to failover, such as configuration changes. Releases the lock meanwhile, so
     /// that a hanging request cannot block a failover.
     ///
@@ -298,7 +303,7 @@ public final class SetCoordinator implements AutoCloseable {
         var nodes = runtime.nodes();
         links.sync(nodes);
         Instant now = clock.instant();
-        ObservedSet observed = setView.build(nodes, runtime.masterEndpoint(), runtime.hasRoutedClients(), record, now);
+        ObservedSet observed = setView.build(nodes, runtime.masterEndpoint(), runtime.wasRouted(), record, now);
         StopFacts stopFacts = runtime.stopFacts().with(links.trialSaves());
         ClusterView view = new ClusterView(record, observed.on(runtime.hosts()).with(stopFacts), intent, now);
         lastView = view;

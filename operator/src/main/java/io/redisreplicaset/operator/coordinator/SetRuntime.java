@@ -81,7 +81,7 @@ public interface SetRuntime {
     }
 
     /// Whether [#routeClients] has ever taken effect for this set, even if that node is gone. Never blocks.
-    default boolean hasRoutedClients() {
+    default boolean wasRouted() {
         return false;
     }
 

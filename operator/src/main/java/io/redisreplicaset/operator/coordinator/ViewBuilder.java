@@ -52,7 +52,7 @@ final class ViewBuilder {
     /// Builds the observed state of the replica set.
     ///
     /// @param masterEndpoint the node that the master's Service points to; see [SetRuntime#masterEndpoint]
-    /// @param wasRouted see [SetRuntime#hasRoutedClients]
+    /// @param wasRouted see [SetRuntime#wasRouted]
     ObservedSet build(
             List<RuntimeNode> nodes,
             Optional<String> masterEndpoint,
@@ -82,7 +82,7 @@ final class ViewBuilder {
         Instant routedSince = endpoint.filter(known -> masterEndpoint.equals(Optional.of(known.node())))
                 .map(MasterEndpoint::since)
                 .orElse(now);
-        endpoint = masterEndpoint.map(node -> new MasterEndpoint(node, routedSince, wasRouted || !node.isEmpty()));
+        endpoint = masterEndpoint.map(node -> new MasterEndpoint(node, routedSince, wasRouted));
         return new ObservedSet(observed, endpoint);
     }
 

@@ -66,27 +66,36 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
                     + " continues with the volumes of an earlier set, but those that answer hold no"
                     + " data; restore them");
         }
-        if (rootEpochs.isEmpty()) {
-            return promisers.stream()
-                    .filter(candidate -> mayHaveLostData(candidate.status()))
-                    .findFirst()
-                    .map(BootstrapElection::describeEmpty)
-                    .or(this::forgottenMaster);
+        if (rootEpochs.size() > 1) {
+            return Optional.of("the data nodes hold " + rootEpochs.size() + " unrelated data sets, with root epochs "
+                    + rootEpochs);
         }
-        return rootEpochs.size() > 1
-                ? Optional.of("the data nodes hold " + rootEpochs.size() + " unrelated data sets, with root epochs "
-                        + rootEpochs)
-                : Optional.empty();
+        return promisers.stream()
+                .filter(candidate -> rootEpochs.isEmpty() && mayHaveLostData(candidate.status()))
+                .findFirst()
+                .map(BootstrapElection::describeEmpty)
+                .or(() -> forgottenMaster().filter(_ -> !isCacheWithoutOtherCopy()));
     }
 
     /// Clients are routed only to a recorded winner. If the status names none, it was lost, and the data may be on a
-    /// node that does not answer or was scaled away.
+    /// node that does not answer or was scaled away. A backup that is restored again has no root epoch.
     private Optional<String> forgottenMaster() {
         return view.observed()
                 .endpoint()
-                .filter(endpoint -> endpoint.wasEverSet() && view.record().targetedEpoch() == 0)
-                .map(_ -> view.intent().setName() + " had a master before its status was lost, but the data nodes that"
-                        + " answer hold no data; restore the others");
+                .filter(endpoint -> endpoint.wasRouted() && view.record().targetedEpoch() == 0)
+                .filter(_ -> promisers.stream()
+                        .noneMatch(candidate -> candidate.status().rootEpoch() > 0))
+                .map(_ -> view.intent().setName()
+                        + " had a master before its status was lost, and no data node that answers has its data");
+    }
+
+    /// A cache has no volumes, so no wait can bring its data back once all of its pods answer.
+    private boolean isCacheWithoutOtherCopy() {
+        return view.intent().isCache()
+                && view.observed().nodes().stream()
+                        .allMatch(node -> view.fresh(node)
+                                .filter(status -> status.rootEpoch() == 0)
+                                .isPresent());
     }
 
     /// Whether the replica set may have run before. True if the node has voted in an election that the status does not
@@ -153,7 +162,8 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
                         + view.record().groups().getLast().size() + " voters of this cache are gone")
                 : risk().or(this::approvedEmptyStart)
                         .or(this::approvedNewVolumes)
-                        .map(risk -> DataLoss.APPROVED + "; " + risk);
+                        .map(risk -> DataLoss.APPROVED + "; " + risk)
+                        .or(this::forgottenMaster);
     }
 
     /// A re-created set without its PVCs is approved before it has pods, so no data node shows the loss.

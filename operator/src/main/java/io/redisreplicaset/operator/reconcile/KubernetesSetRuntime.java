@@ -222,8 +222,8 @@ final class KubernetesSetRuntime implements SetRuntime {
     }
 
     @Override
-    public boolean hasRoutedClients() {
-        return cluster.slices().hasRouted(wanted);
+    public boolean wasRouted() {
+        return cluster.slices().wasRouted(wanted);
     }
 
     @Override

@@ -323,7 +323,7 @@ final class DisasterRecoveryIT {
     }
 
     @Test
-    void a_set_that_loses_its_status_and_its_data_starts_only_with_approval(@TempDir Path disks) throws IOException {
+    void a_cache_that_loses_its_status_and_its_pod_reports_the_loss(@TempDir Path disks) throws IOException {
         OperatedSet set = new OperatedSet(client(), ELSEWHERE, "amnesiac");
         try (FakeKubelet _ = kubelet.forNamespace(ELSEWHERE, disks)) {
             set.create("{replicas: 1}");
@@ -335,10 +335,8 @@ final class DisasterRecoveryIT {
 
             lose(set, Set.of(Lost.STATUS));
 
-            awaitBlocked(set, "had a master before its status was lost");
-            set.annotate("allow-data-loss", String.valueOf(set.status().epoch()));
             awaitServing(set);
-            assertThat(set.status().lastDataLoss()).isNotNull();
+            assertThat(set.status().lastDataLoss()).asString().contains("had a master before its status was lost");
         } finally {
             NamespaceBackup.of(set).deleteAll();
         }

@@ -98,7 +98,7 @@ final class LossAdviceTest {
         assertThat(LossAdvice.warnings(List.of(reset("09:00"), rollback("11:00")), Optional.of(between)))
                 .satisfiesExactly(
                         first -> assertThat(first)
-                                .endsWith("Ignore this if you undid the loss with a cut-over after " + between + "."),
+                                .endsWith("Ignore this if a cut-over before this point has undone the loss."),
                         second -> assertThat(second).doesNotContain("Ignore"));
     }
 

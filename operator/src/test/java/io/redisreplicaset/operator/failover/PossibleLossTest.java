@@ -268,6 +268,24 @@ final class PossibleLossTest {
         assertThat(blocked.step().phaseReason()).contains("it voted in an earlier election", "allow-data-loss=0");
     }
 
+    @Test
+    void a_backup_that_is_restored_again_after_a_lost_status_does_not_pass_for_the_latest_data() {
+        SetFixture set = SetFixture.newlyCreated(1).clientsRoutedTo("cache-2", Duration.ofHours(1));
+        set.isRestored = true;
+        set.node(0).empty = false;
+
+        assertThat(StepUnderTest.of(set).events()).contains(Reason.DATA_LOSS_RISK);
+    }
+
+    @Test
+    void a_cache_that_lost_its_status_and_all_pods_restarts_with_a_report() {
+        SetFixture set = SetFixture.newlyCreated(3).async().clientsRoutedTo("cache-2", Duration.ofHours(1));
+        set.persistent = false;
+
+        assertThat(StepUnderTest.of(set).requireSaved().attempt().orElseThrow().reason())
+                .startsWith("bootstrap after data loss");
+    }
+
     /// The pod with the data is scaled away and silent, and the only trace of it is in the master's Service.
     @Test
     void a_set_that_lost_its_status_starts_empty_only_with_approval_even_if_no_answering_node_has_voted() {

@@ -120,6 +120,7 @@ final class RecoveryOracle {
 
     private boolean hasForgottenMaster() {
         return record.targetedEpoch() == 0
+                && !sim.intent().isCache()
                 && !sim.cluster().view().masterEndpoint().orElse("").isEmpty();
     }
 

@@ -274,7 +274,7 @@ public final class SetRecovery {
     public void repair(RedisReplicaSet set, RedisReplicaSet stored) {
         StoredData data = cached(set);
         adoptPods(data);
-        masterSlices.adopt(set);
+        masterSlices.adopt(set, setPods.labelled(set));
         if (SetIdentity.on(set).isPresent()
                 && SetIdentity.on(stored).isEmpty()
                 && set.getStatus().epoch() > 0) {

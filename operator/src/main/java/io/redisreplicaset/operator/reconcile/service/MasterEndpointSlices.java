@@ -58,7 +58,7 @@ public final class MasterEndpointSlices {
     }
 
     /// Whether the set has ever had a master's address in an EndpointSlice, which then keeps its epoch.
-    public boolean hasRouted(RedisReplicaSet set) {
+    public boolean wasRouted(RedisReplicaSet set) {
         return cached(set).stream()
                 .anyMatch(slice -> slice.hasOwnerReferenceFor(set) && MasterEndpointSlice.epoch(slice) > 0);
     }
@@ -133,7 +133,9 @@ public final class MasterEndpointSlices {
 
     /// Adopts orphaned EndpointSlices, and adds the label that excludes them from cluster backups where it is
     /// missing. Their endpoints are unchanged.
-    public void adopt(RedisReplicaSet set) {
+    ///
+    /// @param pods all pods with this replica set's labels, whatever their owner
+    public void adopt(RedisReplicaSet set, List<Pod> pods) {
         for (EndpointSlice slice : cached(set)) {
             boolean isOrphan = Ownership.isOrphan(set, slice);
             boolean lacksLabel = !slice.getMetadata().getLabels().containsKey(MasterEndpointSlice.NO_BACKUP_LABEL);
@@ -143,8 +145,10 @@ public final class MasterEndpointSlices {
                 if (isOrphan) {
                     OwnerChecks.requireLive(client, set);
                     metadata.withOwnerReferences(Ownership.afterAdoption(set, slice));
-                    // An orphan may be the copy of another set's EndpointSlice, so its epoch proves nothing.
-                    metadata.removeFromAnnotations(MasterEndpointSlice.EPOCH);
+                    if (MasterEndpointSlice.targetPod(slice, pods).isEmpty()) {
+                        // It may be the copy of another set's EndpointSlice, so its epoch proves nothing.
+                        metadata.removeFromAnnotations(MasterEndpointSlice.EPOCH);
+                    }
                 }
                 write(slice.edit().withMetadata(metadata.build()).build(), Optional.of(slice));
             }

@@ -9,8 +9,8 @@ import java.time.Instant;
 ///
 /// @param node the data node's name; empty if there is no endpoint, or its address no longer belongs to a data node
 /// @param since when the operator first observed this endpoint; kube-proxy applies it a little later
-/// @param wasEverSet whether this set has ever routed clients to a data node; it outlasts the pods and the status
-public record MasterEndpoint(String node, Instant since, boolean wasEverSet) {
+/// @param wasRouted whether this set has ever routed clients to a data node; it outlasts the pods and the status
+public record MasterEndpoint(String node, Instant since, boolean wasRouted) {
     public MasterEndpoint(String node, Instant since) {
         this(node, since, !node.isEmpty());
     }

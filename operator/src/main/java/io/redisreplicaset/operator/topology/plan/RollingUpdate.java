@@ -315,6 +315,7 @@ final class RollingUpdate {
                 && view.servingMaster().filter(RollingUpdate::isNewMaster).isEmpty();
     }
 
+    /// A master reports no serving time before its promotion is committed, nor in an older release.
     private static boolean isNewMaster(NodeStatus master) {
         long servingMillis = master.timing().servingMillis();
         return servingMillis < 0
@@ -322,8 +323,11 @@ final class RollingUpdate {
                 : servingMillis < Deadlines.RESYNC_START.toMillis();
     }
 
+    /// Whether one process has been unready for too long, and nothing is replacing it.
     private static boolean staysUnready(ClusterView view, ObservedNode node) {
         return !node.isReady()
+                && !node.deleting()
+                && !BrokenNodes.isReplaced(view, node)
                 && !node.ready().since().plus(Deadlines.UPDATE_STEP).isAfter(view.now());
     }
 

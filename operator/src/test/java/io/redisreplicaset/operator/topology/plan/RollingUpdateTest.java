@@ -302,6 +302,9 @@ final class RollingUpdateTest {
                         Reason.ROLLING_UPDATE_HALTED,
                         "cache-1 has not been ready for 5 minutes; the update is halted until it recovers",
                         "cache-1"));
+
+        set.node(1).deleting = true;
+        assertThat(plan(set).actions()).as("it is being replaced").isEmpty();
     }
 
     @Test
