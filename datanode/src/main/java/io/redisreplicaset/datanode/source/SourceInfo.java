@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 /// @param takeover the last safe cut-over to that replica set
 /// @param keys the number of keys in all databases; empty without `INFO keyspace`
 /// @param chain this server and those that it follows
+/// @param followsClosed whether it is a standby whose own source has been closed for another set
 public record SourceInfo(
         boolean isMaster,
         SourcePosition end,
@@ -35,7 +36,8 @@ public record SourceInfo(
         Scripts scripts,
         Optional<Takeover> takeover,
         Optional<Long> keys,
-        SourceChain chain) {
+        SourceChain chain,
+        boolean followsClosed) {
     static final String FENCE_SETTING = "min-replicas-to-write";
     public static final List<String> GET_FENCE = List.of("CONFIG", "GET", FENCE_SETTING);
 
@@ -82,7 +84,8 @@ public record SourceInfo(
                 scripts(fields),
                 Takeover.parse(fields.getOrDefault("source_takeover", "")),
                 keys(text),
-                SourceChain.behind(end.id(), fields.getOrDefault("source_chain", "")));
+                SourceChain.behind(end.id(), fields.getOrDefault("source_chain", "")),
+                "other".equals(fields.get("source_closed")));
     }
 
     private static Closure yieldOf(Map<String, String> fields) {

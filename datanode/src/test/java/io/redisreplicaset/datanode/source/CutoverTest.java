@@ -73,7 +73,8 @@ final class CutoverTest {
                 scripts,
                 Optional.empty(),
                 Optional.empty(),
-                SourceChain.EMPTY);
+                SourceChain.EMPTY,
+                false);
     }
 
     private void untilPaused() {

@@ -52,8 +52,8 @@ public record DataAdvice(SourceOutlook outlook, String dataName) {
                     + ", so neither accepts writes. Request the cut-over again, or reopen the source";
         }
         return outlook.closedBy().isEmpty()
-                ? "A cut-over has closed " + address + ", so no more writes arrive. Follow the set that took over, or"
-                        + " reopen the source if none did"
+                ? "A cut-over has closed " + address + " or a set that it follows, so no more writes arrive. Follow"
+                        + " the set that took over, or reopen the source if none did"
                 : "No more writes arrive, because " + address + " has yielded to " + outlook.closedBy()
                         + ". Follow that set instead, which needs an approved full sync";
     }

@@ -269,8 +269,9 @@ final class SourceSession implements SourceControlConnection.Listener {
         Closure closure = watch.closure();
         ImportIdentity identity = identity();
         String closed = !isIn(Cutover.Stage.FENCING) && identity.isForeign(closure) ? "other" : "own";
+        String closedUpstream = watch.followsClosed() ? "other" : "";
         return new SourceReport.Seen(
-                closure.isClosed() ? closed : "",
+                closure.isClosed() ? closed : closedUpstream,
                 closure instanceof Closure.Yielded(Successor successor) ? successor.name() : "",
                 watch.keys(),
                 Optional.of(identity.fenceValue()),

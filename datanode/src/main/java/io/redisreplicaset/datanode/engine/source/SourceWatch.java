@@ -9,6 +9,7 @@ import java.util.Optional;
 final class SourceWatch {
     private Closure closure = new Closure.Open();
     private Optional<Long> keys = Optional.empty();
+    private boolean followsClosed;
     private boolean lacksFenceValue;
     private boolean isAskingForFence;
     private boolean forbidsConfig;
@@ -30,6 +31,7 @@ final class SourceWatch {
         isAskingForFence = false;
         closure = lacksFenceValue ? closure : info.closure();
         keys = info.keys();
+        followsClosed = info.followsClosed();
     }
 
     /// An unreachable source can be reopened and yield to another set unnoticed.
@@ -45,6 +47,11 @@ final class SourceWatch {
 
     Closure closure() {
         return closure;
+    }
+
+    /// See [SourceInfo#followsClosed].
+    boolean followsClosed() {
+        return followsClosed;
     }
 
     Optional<Long> keys() {

@@ -404,6 +404,18 @@ final class ImporterTest {
     }
 
     @Test
+    void a_standby_of_a_standby_reports_that_another_set_has_closed_the_primary() {
+        source.follow();
+        source.moreInfo = "set_id:east\r\nsource_stage:following\r\nsource_closed:other\r\n";
+        poll();
+        assertThat(node.status("sourceClosed")).isEqualTo("other");
+
+        source.moreInfo = "set_id:east\r\nsource_stage:following\r\nsource_closed:own\r\n";
+        poll();
+        assertThat(node.coordinatorCommand("STATUS")).doesNotContain("sourceClosed");
+    }
+
+    @Test
     void a_standby_reports_a_source_that_follows_it() {
         String between = "b".repeat(40);
         source.follow();
