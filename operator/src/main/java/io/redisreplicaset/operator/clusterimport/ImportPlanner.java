@@ -138,13 +138,16 @@ public final class ImportPlanner {
     }
 
     private Optional<String> refusal(int index, SourceOutlook outlook) {
-        if (outlook.closure() == SourceOutlook.Closure.OTHER
-                && !outlook.closedBy().isEmpty()) {
-            return Optional.of("the source has already yielded to " + outlook.closedBy());
-        }
-        return Optional.of(outlook.commitObstacle())
-                .filter(why -> !why.isEmpty())
-                .map(why -> view.shardNames().apply(index) + " could not commit it: " + why);
+        return otherSuccessor(outlook)
+                .or(() -> Optional.of(outlook.commitObstacle())
+                        .filter(why -> !why.isEmpty())
+                        .map(why -> view.shardNames().apply(index) + " could not commit it: " + why));
+    }
+
+    private static Optional<String> otherSuccessor(SourceOutlook outlook) {
+        return Optional.of(outlook.closedBy())
+                .filter(name -> outlook.closure() == SourceOutlook.Closure.OTHER && !name.isEmpty())
+                .map("the source has already yielded to "::concat);
     }
 
     private ImportPlan check() {
@@ -175,11 +178,17 @@ public final class ImportPlanner {
                 DesiredSource.CUTOVER, Optional.of(Action.emit(Reason.CUTOVER_FAILED, "cutover: " + why)));
     }
 
-    // ---- After it has begun: the source may be closed, so only the user can abandon it
+    // ---- After it has begun: the source may be closed, so only the user or a rival ends it early
 
     /// No shard stops following until a survey has found one master for each slot with all nodes closed. That
     /// master has every write that the source will ever have, and the shard's cut-over waits for the last one.
     private ImportPlan proceed(String how) {
+        Optional<String> lostRace = view.followers().values().stream()
+                .flatMap(shard -> otherSuccessor(shard.report().outlook()).stream())
+                .findFirst();
+        if (lostRace.isPresent()) {
+            return refuse(following(), lostRace.get());
+        }
         Kind kind = finalSurvey(how);
         boolean closes = kind == Kind.CLOSE;
         Optional<SourceSurvey> survey = survey(kind);
@@ -252,6 +261,7 @@ public final class ImportPlanner {
         Optional<OriginStatus> origin = view.desired()
                 .source()
                 .filter(_ -> hasLag
+                        && obstacle.isEmpty()
                         && view.survey().filter(SourceSurvey::isNamedNodeUp).isPresent())
                 .map(named -> SourceOrigin.imported(named.address()));
         return new ImportPlan(

@@ -56,7 +56,7 @@ final class YieldedShards {
         if (!how.get().equals(force)) {
             return ImportPlanner.refuse(plan, "expected " + force + ", got '" + how.get() + "'");
         }
-        return reopening.isEmpty() ? reopened(view) : plan.ordering(reopening);
+        return reopening.isEmpty() ? reopened() : plan.ordering(reopening);
     }
 
     private static String successor(ImportView view) {
@@ -68,10 +68,9 @@ final class YieldedShards {
                 .orElse(SourceStatus.UNKNOWN_SUCCESSOR);
     }
 
-    private static ImportPlan reopened(ImportView view) {
-        ClusterSourceStatus stored = view.stored();
-        var status = new ClusterSourceStatus(
-                SourceState.CUT_OVER, null, null, List.of(), stored.cutover(), stored.unsavedNodes());
+    /// Forgets any cut-over to this set, whose source may have been reopened or re-created since.
+    private static ImportPlan reopened() {
+        var status = new ClusterSourceStatus(SourceState.CUT_OVER, null, null, List.of(), "", 0);
         return new ImportPlan(
                         status,
                         Optional.empty(),

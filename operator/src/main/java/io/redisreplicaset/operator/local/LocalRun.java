@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.topology.model.Action;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /// One run of `rrs local`, from reading the manifest until the last node exits. One thread calls [#run]; any thread may
 /// call [#stop].
@@ -54,7 +55,7 @@ final class LocalRun {
         if (resource instanceof RedisShardedSet sharded) {
             return ShardedWorkload.open(context, sharded);
         }
-        LocalSet.Owner owner = new LocalSet.Owner(display::event, () -> {}, () -> 1);
+        LocalSet.Owner owner = new LocalSet.Owner(display::event, () -> {}, () -> 1, UnaryOperator.identity());
         return ReplicaSetWorkload.open(context, (RedisReplicaSet) resource, owner);
     }
 

@@ -27,6 +27,7 @@ import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.resource.MemoryReport;
 import io.redisreplicaset.operator.resource.StatusRecordCodec;
 import io.redisreplicaset.operator.resource.StatusReport;
+import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.topology.model.ClusterView;
@@ -99,7 +100,12 @@ final class LocalSet implements SetRuntime {
     ///
     /// @param onChange called when the view or the status may have changed
     /// @param setCount how many replica sets share the machine's memory
-    record Owner(Consumer<Action.Emit> events, Runnable onChange, IntSupplier setCount) {}
+    /// @param naming adds the name under which a cut-over closes the source
+    record Owner(
+            Consumer<Action.Emit> events,
+            Runnable onChange,
+            IntSupplier setCount,
+            UnaryOperator<SourceAccess> naming) {}
 
     /// Adds the progress of configuration changes and of `spec.source` to a status. [#advanceChanges] sets this
     /// function, and `report` applies it.
@@ -126,7 +132,7 @@ final class LocalSet implements SetRuntime {
         this.owner = owner;
         this.profile = new ProfileFile(directory.profileFile(), () -> this.set.getSpec(), clock.instant());
         this.profiles = new RuntimeConfigSync(this, profile, clock);
-        this.source = new LocalSource(this, clock);
+        this.source = new LocalSource(this, clock, owner.naming());
     }
 
     /// Returns when the configuration or the external source must be reconciled again, but no later than `latest`.

@@ -79,7 +79,19 @@ final class LocalShardedSet implements ShardedSetRuntime {
                 context,
                 resource(),
                 index,
-                new LocalSet.Owner(events, wake, () -> set.getSpec().shards()));
+                new LocalSet.Owner(events, wake, () -> set.getSpec().shards(), this::named));
+    }
+
+    private SourceAccess named(SourceAccess access) {
+        return access.onBehalfOf(
+                set.getMetadata().getNamespace(), set.getMetadata().getName(), importerId());
+    }
+
+    /// Only shards have a stored ID, and shard 0 runs before any import begins.
+    @Override
+    public Optional<String> importerId() {
+        return Optional.ofNullable(shards.get(0))
+                .map(first -> first.workload().runtime().setId());
     }
 
     private static Action.Emit withPrefix(String shard, Action.Emit event) {

@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Replicates from an external Redis server (`spec.source`) under `rrs local`. One-shot command annotations, such as
@@ -24,11 +25,13 @@ import org.jspecify.annotations.Nullable;
 /// is saved again. Confined to the reconcile thread.
 final class LocalSource {
     private final SourceSync sourceSync;
+    private final UnaryOperator<SourceAccess> naming;
     private final Set<String> usedUp = new HashSet<>();
     private long generation;
     private Map<String, String> lastAnnotations = Map.of();
 
-    LocalSource(SetRuntime runtime, InstantSource clock) {
+    LocalSource(SetRuntime runtime, InstantSource clock, UnaryOperator<SourceAccess> naming) {
+        this.naming = naming;
         sourceSync = new SourceSync(runtime, clock);
     }
 
@@ -60,7 +63,8 @@ final class LocalSource {
             usedUp.clear();
         }
         annotations.keySet().removeAll(usedUp);
-        DesiredSource desired = DesiredSource.of(set.getSpec().source(), annotations, LocalSource::access);
+        DesiredSource desired =
+                DesiredSource.of(set.getSpec().source(), annotations, source -> naming.apply(access(source)));
         SourceSync.Result result = sourceSync.reconcile(view, desired, stored, generation);
         result.usedUp().ifPresent(annotation -> {
             usedUp.add(annotation);

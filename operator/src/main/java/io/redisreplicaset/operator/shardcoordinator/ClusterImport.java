@@ -108,11 +108,9 @@ final class ClusterImport implements AutoCloseable {
                 set.view().now())));
     }
 
-    /// Under `rrs local` a sharded set has no UID for its shards to share, so its closure is nameless.
     private SourceAccess access(ShardedSetSnapshot set, SourceSpec source) {
         ObjectMeta metadata = set.resource().getMetadata();
-        Optional<String> id =
-                Optional.ofNullable(metadata.getUid()).filter(_ -> namesClosure && !runtime.isManifestFile());
+        Optional<String> id = runtime.importerId().filter(_ -> namesClosure);
         return secrets.access(source).onBehalfOf(metadata.getNamespace(), metadata.getName(), id);
     }
 

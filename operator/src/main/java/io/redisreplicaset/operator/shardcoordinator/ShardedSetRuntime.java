@@ -32,6 +32,11 @@ public interface ShardedSetRuntime {
         return false;
     }
 
+    /// The ID under which the set and all its shards close a source. A re-created set has another.
+    default Optional<String> importerId() {
+        return Optional.ofNullable(resource().getMetadata().getUid());
+    }
+
     /// Lets the platform suspend migrations or choose the initial layout.
     default ShardingIntent intent(ShardingIntent fromSpec) {
         return fromSpec;

@@ -71,12 +71,13 @@ final class SourceFence {
     /// Makes the node refuse writes. A replica keeps replicating, and refuses them once it is promoted. A nameless
     /// closure counts as this set's, because [#check] found no other.
     ///
+    /// @param ownsSlots a shard without slots has no follower to yield to, and gets no slots from those that yield
     /// @return whether that will survive a restart
-    boolean close() throws IOException {
+    boolean close(boolean ownsSlots) throws IOException {
         Map<String, String> set = setInfo();
         if (set.containsKey("set_role")) {
             // A shard replicates its yield, and the shard that follows it waits until that is committed.
-            if ("master".equals(set.get("set_role"))) {
+            if (ownsSlots && "master".equals(set.get("set_role"))) {
                 yieldWrites(set);
             }
             return true;

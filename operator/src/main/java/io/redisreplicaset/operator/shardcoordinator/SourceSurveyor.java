@@ -12,6 +12,7 @@ import io.redisreplicaset.operator.tls.InvalidTlsSecretException;
 import io.redisreplicaset.operator.topology.model.Address;
 import java.io.IOException;
 import java.net.ProtocolException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -117,14 +118,21 @@ final class SourceSurveyor {
     }
 
     private SourceSurvey visitCluster(Kind kind, List<SourceNode> listed) {
-        List<SourceNode> reached = visitAll(kind, listed);
-        if (kind == Kind.CLOSE) {
-            // A replica may have been promoted, and have accepted writes, after it replied and before it was closed.
-            reached = visitAll(Kind.READ, reached);
-        }
+        List<SourceNode> reached = kind == Kind.CLOSE ? closeAll(listed) : visitAll(kind, listed);
         listed.forEach(node -> mentionedById.remove(node.id()));
         mentionedById.forEach((id, address) -> fail(id, address, "only some nodes of the source list it"));
         return new SourceSurvey(kind, reached, List.copyOf(failuresById.values()), unsavedNodes.get(), isNamedNodeUp);
+    }
+
+    /// Closes the master of slot 0 before all others. Of two sets that cut over at once, one thus closes no node.
+    private List<SourceNode> closeAll(List<SourceNode> listed) {
+        Map<Boolean, List<SourceNode>> byIsFirst = listed.stream()
+                .collect(Collectors.partitioningBy(node -> node.slots().contains(0)));
+        List<SourceNode> reached = new ArrayList<>(visitAll(Kind.CLOSE, byIsFirst.getOrDefault(true, List.of())));
+        reached.addAll(
+                visitAll(failuresById.isEmpty() ? Kind.CLOSE : Kind.READ, byIsFirst.getOrDefault(false, List.of())));
+        // A replica may have been promoted, and have accepted writes, after it replied and before it was closed.
+        return visitAll(Kind.READ, reached);
     }
 
     private List<SourceNode> visitAll(Kind kind, List<SourceNode> nodes) {
@@ -147,14 +155,15 @@ final class SourceSurveyor {
                 .toList();
         try (SourceConnection connection = SourceConnection.open(routes, access, tls)) {
             own = Optional.of(identify(listed, connection.nodes()).at(connection.route()));
-            applyFence(kind, listed.id(), new SourceFence(connection, access));
+            applyFence(kind, own.get(), new SourceFence(connection, access));
         } catch (IOException | IllegalArgumentException failed) {
             fail(listed.id(), listed.address(), PlainReason.of(failed));
         }
         return own;
     }
 
-    private void applyFence(Kind kind, String id, SourceFence fence) throws IOException {
+    private void applyFence(Kind kind, SourceNode node, SourceFence fence) throws IOException {
+        String id = node.id();
         if (closedIds.contains(id) && fence.isOpen()) {
             // The source may have been reopened, which the replicas of a set do not show.
             closedIds.clear();
@@ -163,7 +172,7 @@ final class SourceSurveyor {
             fence.check(closedIds.contains(id));
         }
         if (kind == Kind.CLOSE) {
-            if (!fence.close()) {
+            if (!fence.close(!node.slots().isEmpty())) {
                 unsavedNodes.incrementAndGet();
             }
             closedIds.add(id);

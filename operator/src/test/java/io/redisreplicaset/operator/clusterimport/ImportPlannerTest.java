@@ -367,6 +367,47 @@ final class ImportPlannerTest {
     }
 
     @Test
+    void a_cutover_fails_if_another_set_closes_the_source_after_the_check() {
+        beginSafely();
+        var closed = new SourceOutlook(Closure.OTHER, "shop/west", OptionalLong.empty(), OptionalLong.empty(), "");
+        shards.put(0, with(following("a"), Stage.FOLLOWING, "", closed));
+        failures = List.of("a has already yielded");
+
+        ImportPlan plan = after(Kind.CLOSE);
+
+        assertThat(refusal(plan)).contains("already yielded to shop/west");
+        assertThat(plan.state()).isEqualTo(SourceState.SOURCE_CLOSED);
+        assertThat(plan.survey()).contains(Kind.READ);
+        assertThat(stored.cutover()).isEmpty();
+    }
+
+    @Test
+    void the_origin_names_no_cluster_with_the_same_node_ids_from_which_the_shards_have_diverged() {
+        nameSource("twin");
+        shards.put(0, shard("a", Link.DIVERGED, 0, Cutover.NONE));
+
+        assertThat(after(Kind.READ).state()).isEqualTo(SourceState.DIVERGED);
+        assertThat(origin.orElseThrow().from()).isEqualTo("c:6379");
+    }
+
+    @Test
+    void a_set_that_is_reopened_by_force_does_not_report_its_earlier_cutover() {
+        finishSafely();
+        annotations.clear();
+        shards.replaceAll((_, shard) -> with(shard, Stage.YIELDED, "shop/east", SourceOutlook.NONE));
+        step(Optional.empty());
+        request("force:" + stored.dataName());
+        shards.replaceAll((_, _) -> cutOver(true));
+        step(Optional.empty());
+        annotations.clear();
+
+        ImportPlan plan = step(Optional.empty());
+
+        assertThat(plan.state()).isEqualTo(SourceState.HOLDS_DATA);
+        assertThat(plan.message()).doesNotContain("no write was lost");
+    }
+
+    @Test
     void the_source_stays_open_if_a_shard_could_not_commit_the_cutover() {
         var outlook = new SourceOutlook(Closure.NONE, "", OptionalLong.empty(), OptionalLong.empty(), "no quorum");
         shards.put(1, with(following("b"), Stage.FOLLOWING, "", outlook));

@@ -66,6 +66,11 @@ final class LocalShardedCutOverIT {
             assertThat(TestNodeClient.ask(port(west, shard), "INCRBY", KEYS.get(shard), "0"))
                     .isEqualTo(last);
         }
+        for (int shard = 0; shard < KEYS.size(); shard++) {
+            assertThat(TestNodeClient.ask(port(east, shard), "REPLICASET", "YIELD"))
+                    .as("a second set cannot take the yield for its own")
+                    .isEqualTo("-YIELDED This set has already yielded to cache");
+        }
         east.skipOutput();
         UnixSignal.KILL.to(TestNodeClient.pid(port(east, 1)));
         east.awaitPrinted("FailoverCompleted");

@@ -11,8 +11,9 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 
-/// The only node of a cluster, on loopback. It is a Redis server unless it has [#setInfo].
+/// A node of a cluster, on loopback. It is a Redis server unless it has [#setInfo].
 final class FakeSourceNode implements AutoCloseable {
     static final String MASTER = "set_role:master\r\n";
 
@@ -21,6 +22,8 @@ final class FakeSourceNode implements AutoCloseable {
     final List<String> yields = new CopyOnWriteArrayList<>();
     volatile String setInfo = "";
     volatile String fence = "0";
+    volatile String slots = "0-16383";
+    volatile List<FakeSourceNode> peers = List.of();
 
     private final ServerSocket server;
 
@@ -62,13 +65,20 @@ final class FakeSourceNode implements AutoCloseable {
     private String reply(String command) {
         return switch (command) {
             case "CLUSTER NODES" ->
-                bulk("a".repeat(40) + " " + host() + ":" + port() + "@1 myself,master - 0 0 1 connected 0-16383\n");
+                bulk(line("myself,master")
+                        + peers.stream().map(peer -> peer.line("master")).collect(Collectors.joining()));
             case "INFO replicaset" -> bulk(setInfo);
             case "INFO server" -> bulk("redis_version:7.2.0\r\n");
             case "CONFIG GET " + SETTING -> "*2\r\n" + bulk(SETTING) + bulk(fence);
             case "REPLICASET YIELD check" -> "-ERR wrong number of arguments\r\n";
             default -> change(command);
         };
+    }
+
+    private String line(String flags) {
+        return "%040d %s:%d@1 %s - 0 0 1 connected %s"
+                        .formatted(port(), host(), port(), flags, slots)
+                        .strip() + "\n";
     }
 
     private String change(String command) {

@@ -112,6 +112,41 @@ final class SourceFenceTest {
         assertThat(nameless.survey(Kind.CHECK)).contains("already yielded to shop/west");
     }
 
+    private FakeSourceNode secondMaster(String slots) throws IOException {
+        FakeSourceNode second = new FakeSourceNode();
+        second.start();
+        second.slots = slots;
+        second.peers = List.of(node);
+        node.peers = List.of(second);
+        return second;
+    }
+
+    @Test
+    void a_set_that_finds_the_first_master_closed_by_another_closes_no_other_node() throws IOException {
+        node.slots = "0-99";
+        west.checkAndClose();
+        try (FakeSourceNode second = secondMaster("100-16383")) {
+            assertThat(north.survey(Kind.CLOSE)).contains("another cut-over has closed it");
+            assertThat(second.fence).isEqualTo("0");
+
+            assertThat(west.survey(Kind.CLOSE)).isEmpty();
+            assertThat(second.fence).isEqualTo(node.fence);
+        }
+    }
+
+    @Test
+    void a_shard_without_slots_is_not_asked_to_yield() throws IOException {
+        try (FakeSourceNode idle = secondMaster("")) {
+            node.setInfo = OPEN_SET;
+            idle.setInfo = OPEN_SET;
+
+            west.checkAndClose();
+
+            assertThat(node.yields).hasSize(1);
+            assertThat(idle.yields).isEmpty();
+        }
+    }
+
     @Test
     void a_set_that_could_not_commit_a_yield_fails_the_check() {
         node.setInfo = MASTER + "yield_obstacle:it needs 2 data nodes\r\n";
