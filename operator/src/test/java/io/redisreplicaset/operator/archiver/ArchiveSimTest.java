@@ -13,8 +13,7 @@ final class ArchiveSimTest {
     private static final long FIRST = Long.getLong("sim.first", 1);
     private static final long SEEDS = Long.getLong("sim.archiveSeeds", 16);
 
-    /// Runs one seed, and throws if it fails.
-    static void run(long seed, Path spool) throws IOException, InterruptedException {
+    private static void run(long seed, Path spool) throws IOException, InterruptedException {
         new ArchiveSim(seed, spool).run();
     }
 

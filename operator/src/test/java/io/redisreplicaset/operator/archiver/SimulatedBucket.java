@@ -66,6 +66,13 @@ public final class SimulatedBucket {
         store.lostReplies = share;
     }
 
+    /// Cuts off a part of the newest segment, and returns whether there was one.
+    public boolean truncateLastSegment() {
+        Optional<String> last = files("log").stream().max(String::compareTo);
+        last.ifPresent(name -> store.truncate(PATH + "/" + name, random.nextDouble()));
+        return last.isPresent();
+    }
+
     /// Deletes or truncates a random base or segment, and returns whether there was one.
     ///
     /// @param mayKeepPart whether a segment may keep a part, which only the archiver that wrote it can notice

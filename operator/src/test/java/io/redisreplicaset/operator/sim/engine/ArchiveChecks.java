@@ -19,6 +19,8 @@ final class ArchiveChecks {
     /// The time for which an archiver may show a window whose files are damaged.
     private static final long DAMAGE_SHOWN_NANOS = 180 * Timeline.SECOND;
 
+    private static final long DOWNLOAD_STEP_MILLIS = 5_000;
+
     private final World world;
     private final Timeline time;
     private final SimCluster cluster;
@@ -73,18 +75,36 @@ final class ArchiveChecks {
         }
         awaitWindow();
         noteShownTimes();
+        if (faults.hasDamaged()) {
+            archiver.windows().forEach(this::downloadThroughout);
+        }
         shown.stream().distinct().forEach(this::restore);
     }
 
-    private void restore(Instant target) {
-        Path directory = emptyDirectory();
+    /// Bases are frequent here, so only a few times need any one segment.
+    private void downloadThroughout(Window window) {
+        for (long millis = window.fromMillis(); millis <= window.toMillis(); millis += DOWNLOAD_STEP_MILLIS) {
+            boolean _ = download(Instant.ofEpochMilli(millis), emptyDirectory());
+        }
+    }
+
+    /// Returns false if the time is refused, and damage excuses that.
+    private boolean download(Instant target, Path directory) {
         try {
             bucket.restore(target, directory);
+            return true;
         } catch (IOException refused) {
             if (!faults.hasDamaged() || new Windows(archiver.windows()).contains(target.toEpochMilli())) {
                 throw new AssertionError(target + " was shown, but cannot be restored: " + refused, refused);
             }
             world.trace().add("checks", "refused restore", target);
+            return false;
+        }
+    }
+
+    private void restore(Instant target) {
+        Path directory = emptyDirectory();
+        if (!download(target, directory)) {
             return;
         }
         SimCluster restored = new SimCluster(world.withOneMember(), RESTORED_SET);

@@ -84,11 +84,15 @@ final class ArchiveFaults {
     }
 
     /// Only the process that wrote a segment knows its size, so a run has either kills or partly truncated segments.
+    /// Further damage would usually end the window before such a segment, and so hide it.
     private void damage() {
-        if (mayDamage && bucket.damage(!hasKilled)) {
+        if (!mayDamage || sparesArchiver) {
+            return;
+        }
+        sparesArchiver = !hasKilled && !hasDamaged && time.oneIn(2) && bucket.truncateLastSegment();
+        if (sparesArchiver || bucket.damage(false)) {
             world.trace().add("faults", "damaged archive", cluster.name());
             hasDamaged = true;
-            sparesArchiver = !hasKilled;
         }
     }
 

@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.sim.reverted;
 
-import static io.redisreplicaset.operator.sim.reverted.Simulation.ARCHIVE;
 import static io.redisreplicaset.operator.sim.reverted.Simulation.ENGINE;
 import static io.redisreplicaset.operator.sim.reverted.Simulation.LASTING_FAULTS;
 import static io.redisreplicaset.operator.sim.reverted.Simulation.LOSS_REPORTS;
@@ -158,8 +157,8 @@ record RevertedFix(String fault, Simulation simulation, String symptom, List<Sou
                                     + " CheckedListing listing = new CheckedListing(directory, visitor);")),
             new RevertedFix(
                     "a window is shown although one of its segments is truncated",
-                    ARCHIVE,
-                    "is shown at .*, but cannot be restored",
+                    SETS,
+                    "was shown, but cannot be restored: .* is damaged",
                     new SourceEdit("operator.archiver.StreamAudit", "suspects.addAll(sizes.damaged());", "")));
 
     RevertedFix(String fault, Simulation simulation, String symptom, SourceEdit... edits) {

@@ -10,7 +10,6 @@ import java.util.Optional;
 enum Simulation {
     ENGINE("sim.engine.EngineSim", true),
     SETS("sim.engine.SetsSim", true),
-    ARCHIVE("archiver.ArchiveSimTest", true),
     LASTING_FAULTS("sim.LastingFaultSimTest", false),
     LOSS_REPORTS("sim.LossReportSimTest", false),
     OPERATOR_OUTAGES("sim.OperatorOutageSimTest", false);
