@@ -245,6 +245,16 @@ public final class ImportPlanner {
         return report(new ImportProgress(SourceState.CUTTING_OVER, message), begun);
     }
 
+    /// Whether all data comes from the source that the spec names now. Another cluster may have the same node IDs.
+    private boolean mirrorsSource() {
+        return view.followers().entrySet().stream().allMatch(shard -> {
+            SourceReport report = shard.getValue().report();
+            return report.link() == SourceReport.Link.UP
+                    && report.token()
+                            .equals(view.tokens().apply(source.masters().get(shard.getKey())));
+        });
+    }
+
     /// @param begun the mode of the cut-over that has begun; empty for none
     private ImportPlan report(ImportProgress progress, String begun) {
         boolean hasLag = view.allFollowers(shard -> shard.report().stage() == SourceReport.Stage.FOLLOWING);
@@ -261,7 +271,7 @@ public final class ImportPlanner {
         Optional<OriginStatus> origin = view.desired()
                 .source()
                 .filter(_ -> hasLag
-                        && obstacle.isEmpty()
+                        && mirrorsSource()
                         && view.survey().filter(SourceSurvey::isNamedNodeUp).isPresent())
                 .map(named -> SourceOrigin.imported(named.address()));
         return new ImportPlan(

@@ -243,7 +243,10 @@ public final class SetCoordinator implements AutoCloseable {
             }
             ClusterView view = buildView(runtime::emit);
             FailoverStep step = decide(view);
-            if (step.phase() == Phase.BLOCKED && refreshRecord() && view.now().isBefore(deadline)) {
+            if (step.phase() == Phase.BLOCKED && refreshRecord()) {
+                if (view.now().isAfter(deadline)) {
+                    return view.now();
+                }
                 continue;
             }
             memory = step.memory();

@@ -101,7 +101,9 @@ final class ClusterImport implements AutoCloseable {
                         .filter(index -> !shards.containsKey(index))
                         .toList(),
                 slots(set),
-                master -> spec != null && secrets.access(spec.at(master)) instanceof SourceAccess.Known known
+                master -> spec != null
+                                && access(set, spec.at(master), runtime.importerId())
+                                        instanceof SourceAccess.Known known
                         ? known.token()
                         : "",
                 set.view().names(),
@@ -109,8 +111,11 @@ final class ClusterImport implements AutoCloseable {
     }
 
     private SourceAccess access(ShardedSetSnapshot set, SourceSpec source) {
+        return access(set, source, runtime.importerId().filter(_ -> namesClosure));
+    }
+
+    private SourceAccess access(ShardedSetSnapshot set, SourceSpec source, Optional<String> id) {
         ObjectMeta metadata = set.resource().getMetadata();
-        Optional<String> id = runtime.importerId().filter(_ -> namesClosure);
         return secrets.access(source).onBehalfOf(metadata.getNamespace(), metadata.getName(), id);
     }
 

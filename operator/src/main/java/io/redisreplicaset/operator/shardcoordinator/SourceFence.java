@@ -24,8 +24,10 @@ final class SourceFence {
     private final SourceConnection connection;
     private final String id;
     private final String name;
+    private final boolean ownsSlots;
 
-    SourceFence(SourceConnection connection, SourceAccess.Known access) {
+    SourceFence(SourceConnection connection, SourceAccess.Known access, boolean ownsSlots) {
+        this.ownsSlots = ownsSlots;
         this.connection = connection;
         this.id = access.field("self-id");
         this.name = access.field("self-name");
@@ -63,21 +65,23 @@ final class SourceFence {
     /// Whether the node would accept writes as a master. A replica of a set does not show its stage.
     boolean isOpen() throws IOException {
         Map<String, String> set = setInfo();
-        return set.containsKey("set_role")
-                ? "master".equals(set.get("set_role")) && !hasYielded(set)
-                : setting() < NAMELESS;
+        return set.containsKey("set_role") ? mustYield(set) && !hasYielded(set) : setting() < NAMELESS;
+    }
+
+    /// A shard without slots has no follower to yield to, and gets no slots from those that have yielded.
+    private boolean mustYield(Map<String, String> set) {
+        return ownsSlots && "master".equals(set.get("set_role"));
     }
 
     /// Makes the node refuse writes. A replica keeps replicating, and refuses them once it is promoted. A nameless
     /// closure counts as this set's, because [#check] found no other.
     ///
-    /// @param ownsSlots a shard without slots has no follower to yield to, and gets no slots from those that yield
     /// @return whether that will survive a restart
-    boolean close(boolean ownsSlots) throws IOException {
+    boolean close() throws IOException {
         Map<String, String> set = setInfo();
         if (set.containsKey("set_role")) {
             // A shard replicates its yield, and the shard that follows it waits until that is committed.
-            if (ownsSlots && "master".equals(set.get("set_role"))) {
+            if (mustYield(set)) {
                 yieldWrites(set);
             }
             return true;

@@ -124,11 +124,15 @@ final class SourceSurveyor {
         return new SourceSurvey(kind, reached, List.copyOf(failuresById.values()), unsavedNodes.get(), isNamedNodeUp);
     }
 
-    /// Closes the master of slot 0 before all others. Of two sets that cut over at once, one thus closes no node.
+    /// Closes the master of slot 0 before all others. Its yield thus decides between two sets that cut over at once.
     private List<SourceNode> closeAll(List<SourceNode> listed) {
         Map<Boolean, List<SourceNode>> byIsFirst = listed.stream()
                 .collect(Collectors.partitioningBy(node -> node.slots().contains(0)));
         List<SourceNode> reached = new ArrayList<>(visitAll(Kind.CLOSE, byIsFirst.getOrDefault(true, List.of())));
+        if (failuresById.isEmpty()
+                && reached.stream().noneMatch(node -> node.slots().contains(0))) {
+            failuresById.put("", "slot 0 has no master, or has just changed it");
+        }
         reached.addAll(
                 visitAll(failuresById.isEmpty() ? Kind.CLOSE : Kind.READ, byIsFirst.getOrDefault(false, List.of())));
         // A replica may have been promoted, and have accepted writes, after it replied and before it was closed.
@@ -155,15 +159,17 @@ final class SourceSurveyor {
                 .toList();
         try (SourceConnection connection = SourceConnection.open(routes, access, tls)) {
             own = Optional.of(identify(listed, connection.nodes()).at(connection.route()));
-            applyFence(kind, own.get(), new SourceFence(connection, access));
+            applyFence(
+                    kind,
+                    listed.id(),
+                    new SourceFence(connection, access, !own.get().slots().isEmpty()));
         } catch (IOException | IllegalArgumentException failed) {
             fail(listed.id(), listed.address(), PlainReason.of(failed));
         }
         return own;
     }
 
-    private void applyFence(Kind kind, SourceNode node, SourceFence fence) throws IOException {
-        String id = node.id();
+    private void applyFence(Kind kind, String id, SourceFence fence) throws IOException {
         if (closedIds.contains(id) && fence.isOpen()) {
             // The source may have been reopened, which the replicas of a set do not show.
             closedIds.clear();
@@ -172,7 +178,7 @@ final class SourceSurveyor {
             fence.check(closedIds.contains(id));
         }
         if (kind == Kind.CLOSE) {
-            if (!fence.close(!node.slots().isEmpty())) {
+            if (!fence.close()) {
                 unsavedNodes.incrementAndGet();
             }
             closedIds.add(id);

@@ -84,8 +84,7 @@ public sealed interface SourceAccess {
             fields.put(wanted.getKey(), entry.get().value());
             versions.append(reference).append(entry.get().version());
         }
-        String token = UUID.nameUUIDFromBytes(versions.toString().getBytes(StandardCharsets.UTF_8))
-                .toString();
+        String token = tokenOf(versions.toString());
         fields.put("token", token);
         if (tls != null && tls.serverName() != null) {
             // Data nodes ignore this field, so it must not change the token.
@@ -98,12 +97,22 @@ public sealed interface SourceAccess {
                         .collect(Collectors.joining("\n")));
     }
 
-    /// Adds the name under which the importing set closes the source. The token stays the same.
+    /// Adds the name under which the importing set closes the source.
     ///
-    /// @param id the ID that all shards of a sharded set share; empty if the data node chooses one
+    /// @param id the ID that all shards of a sharded set share; empty if the data node chooses one. It changes the
+    ///     token, so that the shards of a re-created set learn the new ID before it closes the source
     default SourceAccess onBehalfOf(@Nullable String namespace, String name, Optional<String> id) {
         SourceAccess named = with("self-name", namespace == null ? name : namespace + "/" + name);
-        return id.map(shared -> named.with("self-id", shared)).orElse(named);
+        if (id.isEmpty() || !(named instanceof Known(String token, String text))) {
+            return named;
+        }
+        String next = tokenOf(token + id.get());
+        SourceAccess renewed = new Known(next, text.replace(line("token", token), line("token", next)));
+        return renewed.with("self-id", id.get());
+    }
+
+    private static String tokenOf(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
     /// Adds the UID of a replica set, so that a copy of its volumes cannot take its source's yield for its own.

@@ -391,6 +391,15 @@ final class ImportPlannerTest {
     }
 
     @Test
+    void the_origin_names_a_source_that_has_delivered_its_data_although_it_allows_no_safe_cutover() {
+        origin = Optional.empty();
+        shards.put(1, new ImportShard(following("b").report(), false, SlotRanges.parse("5"), false));
+
+        assertThat(after(Kind.READ).state()).isEqualTo(SourceState.FAILING);
+        assertThat(origin.orElseThrow().from()).isEqualTo("c:6379");
+    }
+
+    @Test
     void a_set_that_is_reopened_by_force_does_not_report_its_earlier_cutover() {
         finishSafely();
         annotations.clear();

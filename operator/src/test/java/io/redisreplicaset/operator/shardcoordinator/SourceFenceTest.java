@@ -135,13 +135,31 @@ final class SourceFenceTest {
     }
 
     @Test
+    void no_node_is_closed_while_slot_0_has_no_master() {
+        node.slots = "1-16383";
+
+        assertThat(west.survey(Kind.CLOSE)).contains("slot 0 has no master");
+        assertThat(node.fence).isEqualTo("0");
+    }
+
+    @Test
+    void the_shards_of_a_recreated_set_get_another_token_and_so_link_again_with_its_id() {
+        SourceAccess access = SourceAccess.of(SourceSpecs.plain("east", 6379), (_, _) -> Optional.empty());
+        var before = (SourceAccess.Known) access.onBehalfOf("shop", "orders", Optional.of("first-uid"));
+        var after = (SourceAccess.Known) access.onBehalfOf("shop", "orders", Optional.of("second-uid"));
+
+        assertThat(after.token()).isNotEqualTo(before.token()).isEqualTo(after.field("token"));
+    }
+
+    @Test
     void a_shard_without_slots_is_not_asked_to_yield() throws IOException {
         try (FakeSourceNode idle = secondMaster("")) {
             node.setInfo = OPEN_SET;
             idle.setInfo = OPEN_SET;
 
-            west.checkAndClose();
+            nameless.checkAndClose();
 
+            assertThat(nameless.survey(Kind.CHECK)).as("a repeated cut-over").isEmpty();
             assertThat(node.yields).hasSize(1);
             assertThat(idle.yields).isEmpty();
         }

@@ -290,7 +290,9 @@ public final class Importer implements EventLoopTask {
         report().ifPresent(report -> report.describe(lines));
         SourceSide side = member.side();
         if (side.masterEpoch() > 0) {
-            lines.add("yield_obstacle", commitObstacle().orElse(movesSlots() ? "it is migrating slots" : ""));
+            lines.add(
+                    "yield_obstacle",
+                    commitObstacle().orElse(movesSlots() ? "it is migrating slots; wait until that has ended" : ""));
         }
         boolean isFinal = side.stage()
                 .map(stage -> !stage.needsSource() && side.isStageCommitted())

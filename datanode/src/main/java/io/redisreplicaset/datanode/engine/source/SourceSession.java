@@ -268,14 +268,19 @@ final class SourceSession implements SourceControlConnection.Listener {
     SourceReport.Seen seen() {
         Closure closure = watch.closure();
         ImportIdentity identity = identity();
-        String closed = !isIn(Cutover.Stage.FENCING) && identity.isForeign(closure) ? "other" : "own";
-        String closedUpstream = watch.followsClosed() ? "other" : "";
         return new SourceReport.Seen(
-                closure.isClosed() ? closed : closedUpstream,
+                whoseClosure(closure, identity),
                 closure instanceof Closure.Yielded(Successor successor) ? successor.name() : "",
                 watch.keys(),
                 Optional.of(identity.fenceValue()),
                 chain());
+    }
+
+    private String whoseClosure(Closure closure, ImportIdentity identity) {
+        if (!closure.isClosed()) {
+            return watch.followsClosed() ? "other" : "";
+        }
+        return !isIn(Cutover.Stage.FENCING) && identity.isForeign(closure) ? "other" : "own";
     }
 
     private SourceChain chain() {
