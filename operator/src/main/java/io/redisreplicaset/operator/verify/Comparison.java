@@ -119,7 +119,7 @@ public final class Comparison {
                     + " Otherwise replace those replicas");
         } else if (compared.size() > 1) {
             result = problems.isEmpty() ? VerificationResult.EQUAL : result;
-            sentences.add(String.join(", ", agreeing) + " have the same " + ofMaster.keys() + " keys" + at);
+            sentences.add(String.join(", ", agreeing) + " had the same " + ofMaster.keys() + " keys" + at);
         }
         problems.forEach((name, why) -> sentences.add(name + " was not compared: " + why));
         return new Finding(result, String.join(". ", sentences), nodes(), mismatched(agreeing, differing));

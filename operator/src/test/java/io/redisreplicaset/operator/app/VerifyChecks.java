@@ -37,7 +37,7 @@ final class VerifyChecks {
     void assertEqual() {
         Kubectl.Result result = kubectl.run("verify", "cache");
 
-        assertThat(result.printed()).contains("have the same");
+        assertThat(result.printed()).contains("had the same");
         assertThat(result.code()).as(result.printed()).isZero();
     }
 

@@ -61,7 +61,7 @@ final class ComparisonTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            aaa       | EQUAL        | []                 | cache-0, cache-1, cache-2 have the same 7 keys at offset 100
+            aaa       | EQUAL        | []                 | cache-0, cache-1, cache-2 had the same 7 keys at offset 100
             aab       | MISMATCH     | [cache-2]          | cache-2 differs from that of cache-0, cache-1
             abb       | MISMATCH     | [cache-0]          | cache-0 differs from that of cache-1, cache-2
             ab        | MISMATCH     | [cache-1]          | either side may be wrong
