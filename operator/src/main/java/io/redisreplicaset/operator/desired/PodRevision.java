@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.ConfigKeys;
 import io.redisreplicaset.operator.api.FailoverSpec;
+import io.redisreplicaset.operator.api.Isolation;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.ResourcesSpec;
 import io.redisreplicaset.operator.api.ZoneSpread;
@@ -45,12 +46,17 @@ public final class PodRevision {
     }
 
     public static String of(RedisReplicaSetSpec spec, String image, TlsSetup tls) {
-        return hash(text(spec, image, tls, spec.resources()));
+        return with(spec.isolation(), spec, image, tls);
+    }
+
+    /// The revision that the spec would have with this isolation.
+    static String with(Isolation isolation, RedisReplicaSetSpec spec, String image, TlsSetup tls) {
+        return hash(text(spec, image, tls, isolation, spec.resources()));
     }
 
     /// Hashes the pod settings except `spec.resources`. Pods that differ only in their resources get the same hash.
     static String apartFromResources(RedisReplicaSetSpec spec, String image, TlsSetup tls) {
-        return hash(text(spec, image, tls, null));
+        return hash(text(spec, image, tls, spec.isolation(), null));
     }
 
     private static String hash(String text) {
@@ -59,13 +65,17 @@ public final class PodRevision {
 
     /// Builds the hash input: one line per field, sorted by name. Values are length-prefixed to avoid ambiguity.
     private static String text(
-            RedisReplicaSetSpec spec, String image, TlsSetup tls, @Nullable ResourcesSpec resources) {
+            RedisReplicaSetSpec spec,
+            String image,
+            TlsSetup tls,
+            Isolation isolation,
+            @Nullable ResourcesSpec resources) {
         Map<String, String> fields = new TreeMap<>();
         fields.put("template", String.valueOf(TEMPLATE));
         fields.put("image", image);
         fields.put("durability", spec.durability().directive());
         fields.put("detection", String.valueOf(spec.failover().detectionTimeoutMillis()));
-        fields.put("isolation", spec.isolation().directive());
+        fields.put("isolation", isolation.directive());
         fields.put("isolationTimeout", String.valueOf(spec.isolationTimeoutMillis()));
         if (spec.busyTimeoutMillis() != FailoverSpec.DEFAULT_BUSY_TIMEOUT_MILLIS) {
             fields.put("busyTimeout", String.valueOf(spec.busyTimeoutMillis()));

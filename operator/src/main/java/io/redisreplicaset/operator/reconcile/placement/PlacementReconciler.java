@@ -211,7 +211,7 @@ public final class PlacementReconciler {
     /// before its PVC is marked for replacement, because `hasReturned` clears that mark for a healthy pod without
     /// the label.
     private void move(RedisReplicaSet set, Pod pod, Rebalancer.Move move) {
-        setPods.markOutdated(pod, MOVING);
+        setPods.setRevision(pod, MOVING);
         move.member()
                 .pvc()
                 .ifPresent(name ->

@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.Labels;
+import io.redisreplicaset.operator.desired.LeftoverIsolation;
 import io.redisreplicaset.operator.desired.LimitRangeDefaults;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodePods;
@@ -24,6 +25,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -113,6 +115,11 @@ public final class PodReconciler {
             markForRestart(wanted, pod);
             return;
         }
+        Optional<String> revision = LeftoverIsolation.revisionFor(pod, set.getSpec(), image, tls);
+        if (revision.isPresent()) {
+            pods.setRevision(pod, revision.get());
+            return;
+        }
         switch (PodResize.between(
                 wanted,
                 pod,
@@ -134,7 +141,7 @@ public final class PodReconciler {
         boolean isReplacedAnyway = PodDifference.between(wanted, pod) instanceof PodDifference.Replace
                 && !pod.getMetadata().getAnnotations().containsKey(PodResize.BASE_REVISION);
         if (!isReplacedAnyway) {
-            pods.markOutdated(pod, RESTARTING);
+            pods.setRevision(pod, RESTARTING);
         }
     }
 

@@ -112,12 +112,12 @@ public final class SetPods {
         patchMetadata(pod, Map.of("labels", labels, "annotations", annotations));
     }
 
-    /// Sets the pod's revision label to a placeholder value. The pod then looks outdated, so the rolling update
+    /// Sets the pod's revision label. With a placeholder value the pod looks outdated, so the rolling update
     /// replaces it.
-    public void markOutdated(Pod pod, String revision) {
+    public void setRevision(Pod pod, String revision) {
         Map<String, @Nullable String> annotations = new HashMap<>();
         // Remove this annotation to disable in-place resizing. A resize would set the revision label back to up to
-        // date, and the pod would not be replaced.
+        // date, and the pod would not be replaced. A pod that is up to date gets the annotation back.
         annotations.put(PodResize.BASE_REVISION, null);
         relabel(pod, Map.of(Labels.REVISION, revision), annotations);
     }
