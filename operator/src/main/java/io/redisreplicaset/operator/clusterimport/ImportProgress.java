@@ -56,8 +56,8 @@ record ImportProgress(SourceState state, String message) {
                 .map(ImportShard::report)
                 .filter(SourceReport::isSourceClosed)
                 .findFirst()
-                .map(report -> new ImportProgress(
-                        SourceState.SOURCE_CLOSED, DataAdvice.forClosedSource("the source", report.outlook())));
+                .map(report ->
+                        new ImportProgress(SourceState.SOURCE_CLOSED, DataAdvice.forClosedCluster(report.outlook())));
     }
 
     private static Optional<ImportProgress> ofShard(ImportView view, String name, ImportShard shard, Master master) {

@@ -74,7 +74,9 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
                 .filter(candidate -> rootEpochs.isEmpty() && mayHaveLostData(candidate.status()))
                 .findFirst()
                 .map(BootstrapElection::describeEmpty)
-                .or(() -> forgottenMaster().filter(_ -> !isCacheWithoutOtherCopy()));
+                .or(() -> forgottenMaster()
+                        .filter(_ -> !isCacheWithoutOtherCopy())
+                        .map(why -> why + "; if a data node that was scaled away has it, raise spec.replicas first"));
     }
 
     /// Clients are routed only to a recorded winner. If the status names none, it was lost, and the data may be on a

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
+import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.page.Controls;
 import io.redisreplicaset.operator.page.DashboardSource;
 import io.redisreplicaset.operator.shardcoordinator.ShardedSetCoordinator;
@@ -59,10 +60,13 @@ final class ShardedWorkload implements LocalWorkload {
     }
 
     /// Routes new clients to the masters that own slots. Until one serves, clients wait instead of getting an error.
+    /// The shards of a set that has yielded count as not serving, but still answer reads.
     private void routeClients() {
         RedisShardedSetStatus status = local.resource().getStatus();
+        boolean answers = status.servedSlots() > 0
+                || (status.source() != null && status.source().state() == SourceState.YIELDED);
         List<Integer> targets = status.shards().stream()
-                .filter(shard -> status.servedSlots() > 0 && shard.slotCount() > 0 && masterPid(shard.index()) > 0)
+                .filter(shard -> answers && shard.slotCount() > 0 && masterPid(shard.index()) > 0)
                 .map(shard -> port(shard.index()))
                 .toList();
         entry.routeTo(targets, local.all().keySet().stream().map(this::port).toList());

@@ -58,6 +58,15 @@ public record DataAdvice(SourceOutlook outlook, String dataName) {
                         + ". Follow that set instead, which needs an approved full sync";
     }
 
+    /// Like [#forClosedSource], for a sharded set, which cannot move to another cluster.
+    public static String forClosedCluster(SourceOutlook outlook) {
+        return outlook.closure() == SourceOutlook.Closure.OWN
+                        || outlook.closedBy().isEmpty()
+                ? forClosedSource("the source", outlook)
+                : "No more writes arrive, because the source has yielded to " + outlook.closedBy()
+                        + ". Import that set into a new sharded set";
+    }
+
     private static String keys(long count) {
         return count + (count == 1 ? " key" : " keys");
     }

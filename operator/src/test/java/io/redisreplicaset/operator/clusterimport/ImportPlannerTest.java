@@ -377,6 +377,7 @@ final class ImportPlannerTest {
 
         assertThat(refusal(plan)).contains("already yielded to shop/west");
         assertThat(plan.state()).isEqualTo(SourceState.SOURCE_CLOSED);
+        assertThat(plan.message()).endsWith("Import that set into a new sharded set");
         assertThat(plan.survey()).contains(Kind.READ);
         assertThat(stored.cutover()).isEmpty();
     }

@@ -299,7 +299,8 @@ final class PossibleLossTest {
 
         assertThat(blocked.saved()).isEmpty();
         assertThat(blocked.events()).contains(Reason.DATA_LOSS_RISK);
-        assertThat(blocked.step().phaseReason()).contains("had a master before its status was lost");
+        assertThat(blocked.step().phaseReason())
+                .contains("had a master before its status was lost", "raise spec.replicas first");
 
         set.allowDataLoss = OptionalLong.of(0);
 

@@ -71,6 +71,8 @@ final class LocalShardedCutOverIT {
                     .as("a second set cannot take the yield for its own")
                     .isEqualTo("-YIELDED This set has already yielded to cache");
         }
+        east.awaitPrinted("has yielded its writes to cache");
+        assertThat(TestNodeClient.ask(east.port(), "PING")).isEqualTo("PONG");
         east.skipOutput();
         UnixSignal.KILL.to(TestNodeClient.pid(port(east, 1)));
         east.awaitPrinted("FailoverCompleted");
