@@ -11,9 +11,6 @@ import java.util.Optional;
 /// The setting has no effect below three voters. Replacing the only data node for it would interrupt the service, and
 /// without a volume the update would halt for good.
 public final class LeftoverIsolation {
-    /// The revision label of a pod whose leftover setting would take effect.
-    private static final String OUTDATED = "isolation-changed";
-
     private LeftoverIsolation() {}
 
     /// Returns the revision label that the pod must get; empty if its label is right.
@@ -24,12 +21,9 @@ public final class LeftoverIsolation {
         }
         String label = pod.getMetadata().getLabels().get(Labels.REVISION);
         String wanted = PodRevision.of(spec, image, tls);
-        if (spec.replicas() >= Bounds.MIN_REPLICAS_FOR_QUORUM) {
-            return Optional.of(OUTDATED).filter(_ -> wanted.equals(label));
-        }
-        return Optional.of(wanted)
-                .filter(_ -> spec.replicas() == 1
-                        && PodRevision.with(Isolation.CLOSE_WRITES, spec, image, tls)
-                                .equals(label));
+        String leftover = PodRevision.with(Isolation.CLOSE_WRITES, spec, image, tls);
+        return spec.replicas() >= Bounds.MIN_REPLICAS_FOR_QUORUM
+                ? Optional.of(leftover).filter(_ -> wanted.equals(label))
+                : Optional.of(wanted).filter(_ -> spec.replicas() == 1 && leftover.equals(label));
     }
 }

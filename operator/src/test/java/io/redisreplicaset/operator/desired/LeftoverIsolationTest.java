@@ -37,6 +37,6 @@ final class LeftoverIsolationTest {
         assertThat(revisionFor("replicas: 1")).isEmpty();
         assertThat(revisionFor("replicas: 2")).isEmpty();
         assertThat(revisionFor("{replicas: 3, failover: {isolation: KeepWriting}}"))
-                .hasValueSatisfying(label -> assertThat(label).isNotEqualTo(kept));
+                .contains(PodRevision.of(three.getSpec(), IMAGE));
     }
 }

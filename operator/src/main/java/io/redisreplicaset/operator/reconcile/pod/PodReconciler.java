@@ -111,13 +111,13 @@ public final class PodReconciler {
         Pod wanted = NodePods.pod(set, ordinal, NodeRole.JOINING, image, tls);
         // Leave the role and reachable labels alone. Other code sets and removes them as the data node's state changes.
         wanted.getMetadata().getLabels().keySet().removeAll(Set.of(Labels.ROLE, Labels.REACHABLE));
-        if (RestartRequest.isDue(set, pod)) {
-            markForRestart(wanted, pod);
-            return;
-        }
         Optional<String> revision = LeftoverIsolation.revisionFor(pod, set.getSpec(), image, tls);
         if (revision.isPresent()) {
             pods.setRevision(pod, revision.get());
+            return;
+        }
+        if (RestartRequest.isDue(set, pod)) {
+            markForRestart(wanted, pod);
             return;
         }
         switch (PodResize.between(
