@@ -102,20 +102,6 @@ final class SlotMigrationIT {
     }
 
     @Test
-    void both_shards_announce_that_they_would_refuse_a_yield_during_a_migration() {
-        repeat(20, "SET {a}key# #");
-        Migration migration = startStalled();
-
-        for (int shard : List.of(source, target)) {
-            assertThat(ok(shard, "INFO replicaset")).contains("yield_obstacle:it is migrating slots");
-            assertThat(call(set.master(shard), "REPLICASET YIELD")).startsWith("-TRYAGAIN");
-        }
-
-        ok(source, "FLUSHALL");
-        assertThat(set.awaitOutcome(migration)).isFalse();
-    }
-
-    @Test
     void a_slot_migration_preserves_every_data_type_with_ttls_and_consumer_groups() {
         String filler = "x".repeat(300);
         repeat(500, "SET {a}plain# #");

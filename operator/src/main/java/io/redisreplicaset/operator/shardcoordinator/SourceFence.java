@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Closes one node of the Redis Cluster being imported to writes. The closure names the importing set, if `access`
 /// has its ID, so that a second set cannot take it for its own. See `docs/development/node-protocol.md`.
@@ -59,7 +60,16 @@ final class SourceFence {
                     .formatted(set.getOrDefault("successor_name", SourceStatus.UNKNOWN_SUCCESSOR)));
         } else if (!hasYielded(set) && !obstacle.isEmpty()) {
             throw new ProtocolException("it could not commit a yield: %.200s".formatted(obstacle));
+        } else if (!hasYielded(set) && movesSlots(set)) {
+            throw new ProtocolException("it is migrating slots or deleting their keys; wait until that has ended");
         }
+    }
+
+    /// Such a shard refuses to yield, or changes the slots that the import follows.
+    private static boolean movesSlots(Map<String, String> set) {
+        return "master".equals(set.get("set_role"))
+                && Stream.of("slots_migrating", "slots_hidden_keys")
+                        .anyMatch(field -> !set.getOrDefault(field, "0").equals("0"));
     }
 
     /// Whether the node would accept writes as a master. A replica of a set does not show its stage.

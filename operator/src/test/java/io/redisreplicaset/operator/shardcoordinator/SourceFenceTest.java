@@ -165,6 +165,14 @@ final class SourceFenceTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"slots_migrating:8192", "slots_hidden_keys:1"})
+    void a_shard_that_is_moving_slots_fails_the_check(String field) {
+        node.setInfo = OPEN_SET + field + "\r\n";
+
+        assertThat(west.survey(Kind.CHECK)).contains("it is migrating slots");
+    }
+
     @Test
     void a_set_that_could_not_commit_a_yield_fails_the_check() {
         node.setInfo = MASTER + "yield_obstacle:it needs 2 data nodes\r\n";

@@ -12,7 +12,6 @@ import io.redisreplicaset.datanode.engine.replica.UpstreamConnection;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.membership.SourceSide;
 import io.redisreplicaset.datanode.membership.SourceStage;
-import io.redisreplicaset.datanode.slots.SlotRecord;
 import io.redisreplicaset.datanode.source.CommitWatch;
 import io.redisreplicaset.datanode.source.ImportRecord;
 import io.redisreplicaset.datanode.source.SourceAccess;
@@ -139,12 +138,6 @@ public final class Importer implements EventLoopTask {
                 .quorumShortfall(env.clock().nanos())
                 .or(() -> Optional.of("its latest writes have not reached a quorum")
                         .filter(_ -> commits.isStalled()));
-    }
-
-    /// A shard that has yielded writes no slot record, so it could not finish a migration.
-    boolean movesSlots() {
-        SlotRecord record = dataset.runtimeState().slotRecord().current();
-        return !record.isAbsent() && (record.isMigrating() || dataset.keyspace().keysIn(record.hidden()) > 0);
     }
 
     /// A short name for the current data set, taken from its replication ID. It changes with each new master and
@@ -290,9 +283,7 @@ public final class Importer implements EventLoopTask {
         report().ifPresent(report -> report.describe(lines));
         SourceSide side = member.side();
         if (side.masterEpoch() > 0) {
-            lines.add(
-                    "yield_obstacle",
-                    commitObstacle().orElse(movesSlots() ? "it is migrating slots; wait until that has ended" : ""));
+            lines.add("yield_obstacle", commitObstacle().orElse(""));
         }
         boolean isFinal = side.stage()
                 .map(stage -> !stage.needsSource() && side.isStageCommitted())

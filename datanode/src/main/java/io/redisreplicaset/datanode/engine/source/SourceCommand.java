@@ -9,6 +9,7 @@ import io.redisreplicaset.datanode.membership.Effect;
 import io.redisreplicaset.datanode.membership.Outcome;
 import io.redisreplicaset.datanode.membership.SourceSide;
 import io.redisreplicaset.datanode.membership.SourceStage;
+import io.redisreplicaset.datanode.slots.SlotRecord;
 import io.redisreplicaset.datanode.source.SourceAccess;
 import io.redisreplicaset.datanode.source.Successor;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -84,7 +85,7 @@ public final class SourceCommand {
             requireSuccessor(asking);
             return;
         }
-        if (importer.movesSlots()) {
+        if (movesSlots()) {
             throw new ErrorReply("TRYAGAIN A slot migration or its cleanup is running");
         }
         if (in.node().clients().all().stream().noneMatch(each -> each.isReplica() && !each.isControl())) {
@@ -135,6 +136,12 @@ public final class SourceCommand {
     /// Releases the blocked clients, because the writes that they wait for now go to the other set.
     private void dropBlockedClients() {
         clients.dropBlockedClients("UNBLOCKED This set was cut over to another one");
+    }
+
+    /// A shard that has yielded writes no slot record, so it could not finish a migration.
+    private boolean movesSlots() {
+        SlotRecord record = dataset.runtimeState().slotRecord().current();
+        return !record.isAbsent() && (record.isMigrating() || dataset.keyspace().keysIn(record.hidden()) > 0);
     }
 
     private void change(Outcome outcome) {
