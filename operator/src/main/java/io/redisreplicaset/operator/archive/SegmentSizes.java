@@ -1,7 +1,6 @@
 package io.redisreplicaset.operator.archive;
 
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -14,7 +13,7 @@ public final class SegmentSizes {
 
     private record Sum(long files, long bytes) {}
 
-    private final NavigableMap<Long, Sum> blocks = new TreeMap<>();
+    private final Map<Long, Sum> blocks = new TreeMap<>();
     private long lastNumber;
 
     /// The first number in a segment's block, which names the block.
@@ -40,10 +39,9 @@ public final class SegmentSizes {
         return lastNumber;
     }
 
-    /// A copy with the blocks from this one on.
-    public SegmentSizes since(long block) {
+    public SegmentSizes copy() {
         SegmentSizes copy = new SegmentSizes();
-        copy.blocks.putAll(blocks.tailMap(block, true));
+        copy.blocks.putAll(blocks);
         copy.lastNumber = lastNumber;
         return copy;
     }

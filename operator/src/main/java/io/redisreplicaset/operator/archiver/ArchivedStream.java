@@ -153,13 +153,8 @@ final class ArchivedStream implements SegmentWriter.Listener {
         sizes.remove(segment.number(), bytes);
     }
 
-    /// The number of the last stored segment; 0 if there is none.
-    synchronized long lastNumber() {
-        return sizes.lastNumber();
-    }
-
-    synchronized SegmentSizes sizesSince(long block) {
-        return sizes.since(block);
+    synchronized SegmentSizes sizes() {
+        return sizes.copy();
     }
 
     synchronized void add(Base base) {

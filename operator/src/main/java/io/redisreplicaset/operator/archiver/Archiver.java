@@ -221,9 +221,21 @@ final class Archiver {
         worker(Problems.Part.STORE, "cuts: ", STORE_BACKOFF).start(publisher::publishNext);
         RetentionTimer retention = new RetentionTimer("cuts: ");
         worker(Problems.Part.BASE, "cuts: ", BASE_BACKOFF).start(() -> {
-            Thread.sleep(RETENTION_RETRY);
-            retention.runIfDue(() -> publisher.expire(floorMillis()));
+            for (long left = StreamAudit.MAX_INTERVAL.dividedBy(RETENTION_RETRY); left > 0; left--) {
+                Thread.sleep(RETENTION_RETRY);
+                retention.runIfDue(() -> publisher.expire(floorMillis()));
+            }
+            checkCuts(publisher);
         });
+    }
+
+    private void checkCuts(CutPublisher publisher) {
+        try {
+            publisher.expire(Optional.empty());
+            problems.succeeded(Problems.Part.AUDIT, "cuts: ");
+        } catch (IOException failed) {
+            problems.failed(Problems.Part.AUDIT, "cuts: ", "cannot check the files: " + PlainReason.of(failed));
+        }
     }
 
     /// The label of the present, from the first shard whose clock is in no doubt.

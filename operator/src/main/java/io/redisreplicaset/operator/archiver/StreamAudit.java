@@ -23,6 +23,9 @@ final class StreamAudit {
     /// The budget of the checks, which thus cost a third of the uploads at the default interval.
     private static final Duration TIME_PER_REQUEST = Duration.ofSeconds(30);
 
+    /// Overrides that budget in a large archive.
+    static final Duration MAX_INTERVAL = Duration.ofMinutes(10);
+
     /// One for the bases, and one for the segments.
     private static final int MIN_REQUESTS = 2;
 
@@ -50,7 +53,7 @@ final class StreamAudit {
         postpone(MIN_REQUESTS);
     }
 
-    /// Checks all bases and the two newest directories of segments, and returns whether that was due.
+    /// Checks the names and sizes of all bases and segments, and returns whether that was due.
     boolean checkIfDue() throws IOException {
         if (stream.now().steadyMillis() < dueMillis) {
             return false;
@@ -61,15 +64,9 @@ final class StreamAudit {
         int requests = requests(StreamDirectory.FILES_PER_BASE * missing.size());
         stream.directory().bases().forEach(missing::remove);
 
-        long newest = stream.lastNumber() / Segment.PER_DIRECTORY * Segment.PER_DIRECTORY;
-        long first = Math.max(0, newest - Segment.PER_DIRECTORY);
-        Comparison sizes = new Comparison(stream.sizesSince(first));
-        for (long number = first; number <= sizes.expected.lastNumber(); number += Segment.PER_DIRECTORY) {
-            int before = sizes.files;
-            stream.directory().forEachSegment(Segment.directory(number), sizes);
-            requests += requests(sizes.files - before);
-        }
-        postpone(requests);
+        Comparison sizes = new Comparison(stream.sizes());
+        stream.directory().forEachSegment(Segment.DIRECTORY, sizes);
+        postpone(requests + requests(sizes.files));
         if (!missing.isEmpty() || !sizes.damaged().isEmpty() || !suspects.isEmpty()) {
             checkAll();
         }
@@ -81,7 +78,8 @@ final class StreamAudit {
     }
 
     private void postpone(int requests) {
-        dueMillis = stream.now().steadyMillis() + Math.max(MIN_REQUESTS, requests) * TIME_PER_REQUEST.toMillis();
+        long millis = Math.max(MIN_REQUESTS, requests) * TIME_PER_REQUEST.toMillis();
+        dueMillis = stream.now().steadyMillis() + Math.min(millis, MAX_INTERVAL.toMillis());
     }
 
     /// Lists all files anew, and marks those that have changed.
@@ -111,7 +109,7 @@ final class StreamAudit {
         Windows before = stream.read(
                         known -> known.windows().until(known.latestMillis().orElse(0L)))
                 .since(applied.map(Expiry::floorMillis).orElse(0L));
-        Comparison sizes = new Comparison(stream.sizesSince(0));
+        Comparison sizes = new Comparison(stream.sizes());
         stream.reload(sizes);
         suspects.addAll(sizes.damaged());
         before.firstMissingIn(stream.read(Timeline::windows))

@@ -95,10 +95,7 @@ final class StoreFaultsTest {
     @Test
     void deleted_bases_are_reported_and_replaced_within_two_minutes_for_two_requests_a_minute(@TempDir Path spool)
             throws IOException, InterruptedException {
-        ModelFeed archiver = new ModelFeed(
-                new SimulatedArchiver(
-                        archive, SimulatedSet.ID, spool, () -> new ArchiveClock.Now(nowMillis, nowMillis)),
-                set);
+        ModelFeed archiver = start(spool);
         run(archiver, 10);
         store.listedPages = 0;
         run(archiver, 600);
@@ -110,6 +107,32 @@ final class StoreFaultsTest {
 
         assertThat(archiver.report().warning()).contains("missing or truncated");
         assertThat(archiver.report().windows()).singleElement().matches(window -> window.fromMillis() > lostMillis);
+    }
+
+    @Test
+    void a_lost_segment_is_reported_within_minutes_even_if_20_000_have_followed_it(@TempDir Path spool)
+            throws IOException, InterruptedException {
+        run(start(spool.resolve("first")), 60);
+        List<String> early = store.paths(".*/log/.*");
+        String last = early.getLast();
+        byte[] copy = store.read(last).orElseThrow().readAllBytes();
+        String later = last.replaceFirst("log/\\d+/\\d+", "log/00000002/000000025000");
+        store.write(later, new ByteArrayInputStream(copy), copy.length);
+        ModelFeed archiver = start(spool.resolve("second"));
+        run(archiver, 30);
+        assertThat(archiver.report().warning()).isEmpty();
+
+        store.lose(early.get(early.size() / 2));
+        run(archiver, 120);
+
+        assertThat(archiver.report().warning()).contains("missing or truncated");
+    }
+
+    private ModelFeed start(Path spool) throws IOException, InterruptedException {
+        return new ModelFeed(
+                new SimulatedArchiver(
+                        archive, SimulatedSet.ID, spool, () -> new ArchiveClock.Now(nowMillis, nowMillis)),
+                set);
     }
 
     private void run(ModelFeed archiver, int seconds) throws IOException, InterruptedException {
