@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /// Applies a user's edits to the desired state.
-final class IntentChange {
+public final class IntentChange {
     private StorageKind disks;
     private int replicas;
     private Durability durability;
@@ -59,7 +59,7 @@ final class IntentChange {
         return edit(intent, next -> next.writeQuorum = quorum);
     }
 
-    static SetIntent allowDataLoss(SetIntent intent, long epoch) {
+    public static SetIntent allowDataLoss(SetIntent intent, long epoch) {
         return edit(intent, next -> next.allowDataLoss = OptionalLong.of(epoch));
     }
 

@@ -5,7 +5,7 @@ import static io.redisreplicaset.operator.sim.engine.Timeline.SECOND;
 
 import java.util.List;
 
-/// The events that sets which follow each other must survive. None of them loses an acknowledged write.
+/// The events that sets which follow each other must survive. None of them loses a write of the primary.
 final class SetsFaults {
     /// Longer than the detection timeout, so that the operator and the master have noticed a fault.
     private static final long REACTION_NANOS = 2_500 * MS;
@@ -57,6 +57,16 @@ final class SetsFaults {
             new Faults(world, set).delete(pod);
             checks.awaitHealthy(set);
         }
+    }
+
+    /// Empties every volume of a set that is not the primary, and approves the loss.
+    void loseAllData(SimCluster set) {
+        world.trace().add("faults", "all data lost", set.name());
+        set.pods().forEach(new Faults(world, set)::loseVolume);
+        time.runFor(REACTION_NANOS);
+        set.allowDataLoss();
+        checks.awaitHealthy(set);
+        time.runFor(REACTION_NANOS);
     }
 
     /// Leaves the set degraded until [#heal].

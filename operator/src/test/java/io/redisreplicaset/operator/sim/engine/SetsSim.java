@@ -65,6 +65,22 @@ final class SetsSim {
             archive.noteShownTimes();
         }
         archive.restoreShownTimes();
+        loseOtherSet();
+    }
+
+    /// A standby or a set that has yielded must stay read-only without its data. This comes last, because it takes
+    /// that set's standbys and archive with it.
+    private void loseOtherSet() {
+        if (time.oneIn(2)) {
+            cutOver();
+            primary = checks.awaitPrimary();
+        }
+        List<SimCluster> others =
+                all.stream().filter(set -> !set.equals(primary)).toList();
+        others.forEach(set -> set.source().expectDivergence());
+        faults.loseAllData(time.anyOf(others));
+        primary = checks.awaitPrimary();
+        checks.awaitConvergence(primary, List.of());
     }
 
     /// A new set follows the primary, or sometimes a standby.

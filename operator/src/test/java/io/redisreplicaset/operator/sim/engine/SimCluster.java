@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.sim.engine;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.coordinator.RuntimeNode;
+import io.redisreplicaset.operator.sim.IntentChange;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.SetRecord;
@@ -17,7 +18,7 @@ final class SimCluster {
 
     private final World world;
     private final String name;
-    private final SetIntent intent;
+    private SetIntent intent;
     private final List<Pod> pods;
     private final InetSocketAddress service;
     private final SourceResource source;
@@ -124,11 +125,18 @@ final class SimCluster {
         }
     }
 
+    /// Approves the loss of all volumes, which is then no false alarm.
+    void allowDataLoss() {
+        intent = IntentChange.allowDataLoss(intent, record.epoch());
+    }
+
     /// The quorum modes promise to survive all [Rounds], so a reported loss is either real or a false alarm.
     private void checkNoLossIsReported(Action.SaveRecord save) {
         boolean isReported = save.record().lastDataLoss().isPresent()
                 || save.events().stream().anyMatch(event -> event.reason() == Reason.DATA_LOST);
-        if (isReported && world.scenario().durability().waitsForQuorum()) {
+        if (isReported
+                && intent.allowDataLoss().isEmpty()
+                && world.scenario().durability().waitsForQuorum()) {
             throw new AssertionError("the operator reported DataLost within the tolerated faults");
         }
     }

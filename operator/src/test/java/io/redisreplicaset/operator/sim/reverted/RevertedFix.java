@@ -123,6 +123,26 @@ record RevertedFix(String fault, Simulation simulation, String symptom, List<Sou
                             "self.filter(own -> own.id().equals(successor.id())).isEmpty()",
                             "false")),
             new RevertedFix(
+                    "a set that has yielded reopens when it loses its data",
+                    SETS,
+                    "two primaries|lost write",
+                    new SourceEdit(
+                            "operator.source.SourceMemory",
+                            "public WriteFence writeFence(boolean mayCutOver) {",
+                            "public WriteFence writeFence(boolean mayCutOver) { if (true) return WriteFence.NONE;"),
+                    new SourceEdit(
+                            "operator.source.SourcePlanner",
+                            "return report.stage() == Stage.NONE && memory.needsCutover();",
+                            "return false;")),
+            new RevertedFix(
+                    "a window is shown for an hour although its files are gone",
+                    SETS,
+                    "was shown, but cannot be restored",
+                    new SourceEdit(
+                            "operator.archiver.StreamAudit",
+                            "boolean checkIfDue() throws IOException {",
+                            "boolean checkIfDue() throws IOException { if (true) return false;")),
+            new RevertedFix(
                     "a clock that is behind changes what earlier times restore",
                     SETS,
                     "restores .*, which was sent at",
