@@ -101,6 +101,18 @@ final class SlotMigrationIT {
         return migration;
     }
 
+    /// The operator reads this field before it closes a source.
+    @Test
+    void a_source_shows_a_migration_in_info_while_it_copies() {
+        repeat(20, "SET {a}key# #");
+        Migration migration = startStalled();
+
+        assertThat(ok(source, "INFO replicaset")).contains("slots_migrating:8192", "slots_hidden_keys:");
+
+        ok(source, "FLUSHALL");
+        assertThat(set.awaitOutcome(migration)).isFalse();
+    }
+
     @Test
     void a_slot_migration_preserves_every_data_type_with_ttls_and_consumer_groups() {
         String filler = "x".repeat(300);

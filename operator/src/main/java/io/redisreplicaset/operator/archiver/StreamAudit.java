@@ -20,7 +20,7 @@ import java.util.TreeSet;
 /// truncated file leaves the timeline, which ends its window and makes a base due. Confined to the thread that takes
 /// the bases, so that retention cannot delete the segments of a base that is still being saved.
 final class StreamAudit {
-    /// The budget of the checks, which thus cost a third of the uploads at the default interval.
+    /// The budget of the checks, which limits their cost in a small archive.
     private static final Duration TIME_PER_REQUEST = Duration.ofSeconds(30);
 
     /// Overrides that budget in a large archive.
@@ -65,8 +65,12 @@ final class StreamAudit {
         stream.directory().bases().forEach(missing::remove);
 
         Comparison sizes = new Comparison(stream.sizes());
-        stream.directory().forEachSegment(Segment.DIRECTORY, sizes);
-        postpone(requests + requests(sizes.files));
+        try {
+            stream.directory().forEachSegment(Segment.DIRECTORY, sizes);
+        } finally {
+            // A listing that fails late must not start again at once.
+            postpone(requests + requests(sizes.files));
+        }
         if (!missing.isEmpty() || !sizes.damaged().isEmpty() || !suspects.isEmpty()) {
             checkAll();
         }
