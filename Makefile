@@ -170,6 +170,10 @@ clients-shards: build ## Run Redis Cluster clients through a resharding and a fa
 bench: build ## Measure the node against Valkey 9.1 and Redis 8.8 in the same run, about 20 minutes (ARGS=--help: options).
 	@config/bench/throughput $(ARGS)
 
+.PHONY: bench-latency
+bench-latency: build ## Measure latency at an ordinary load under CPU limits against Valkey 9.1, as root, over two hours (ARGS=--help: options).
+	@config/bench/latency $(ARGS)
+
 .PHONY: bench-writes
 bench-writes: build ## Measure replicated and durable writes against Valkey 9.1, fresh and warm, about 15 minutes (ARGS=--help: options).
 	@config/bench/writes $(ARGS)

@@ -1,4 +1,4 @@
-"""Creates and reads memory cgroups, v1 and v2."""
+"""Creates and reads memory and CPU cgroups, v1 and v2."""
 import contextlib
 import os
 import signal
@@ -27,20 +27,20 @@ class Cgroup:
     path: Path
 
     @staticmethod
-    def of_process(pid: int | str) -> "Cgroup":
+    def of_process(pid: int | str, controller: str = "memory") -> "Cgroup":
         for line in Path(f"/proc/{pid}/cgroup").read_text().splitlines():
             _, controllers, path = line.split(":", 2)
-            if ("" if IS_V2 else "memory") in controllers.split(","):
+            if ("" if IS_V2 else controller) in controllers.split(","):
                 return Cgroup(ROOT / controllers / path.lstrip("/"))
-        raise Failure(f"process {pid} has no memory cgroup")
+        raise Failure(f"process {pid} has no {controller} cgroup")
 
     @staticmethod
-    def create(name: str) -> "Cgroup":
-        """Creates it below the caller's cgroup. v2 needs an ancestor that delegates the memory controller."""
-        parent = Cgroup.of_process("self").path
-        while IS_V2 and "memory" not in (parent / "cgroup.subtree_control").read_text().split():
+    def create(name: str, controllers: tuple[str, ...] = ("memory",)) -> "Cgroup":
+        """Creates it below the caller's cgroup. v1 takes one controller; v2 needs an ancestor that delegates all."""
+        parent = Cgroup.of_process("self", controllers[0]).path
+        while IS_V2 and (off := set(controllers) - set((parent / "cgroup.subtree_control").read_text().split())):
             if parent == ROOT:
-                raise Failure(f"the memory controller is off: add +memory to {ROOT}/cgroup.subtree_control")
+                raise Failure(f"the {min(off)} controller is off: add +{min(off)} to {ROOT}/cgroup.subtree_control")
             parent = parent.parent
         (parent / name).mkdir()
         return Cgroup(parent / name)
@@ -55,6 +55,10 @@ class Cgroup:
         for name, value in (("memory.swap.max", 0), ("memory.memsw.limit_in_bytes", limit), ("memory.swappiness", 0)):
             if (self.path / name).exists():
                 (self.path / name).write_text(str(value))
+
+    def set_cpu_limit(self, millicores: int) -> None:
+        """Keeps the default period of 100 ms, as Kubernetes does."""
+        (self.path / ("cpu.max" if IS_V2 else "cpu.cfs_quota_us")).write_text(str(millicores * 100))
 
     def wrap(self, command: list[str]) -> list[str]:
         """The command joins the cgroup before it starts, so that the JVM sees the limit."""

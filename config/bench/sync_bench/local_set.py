@@ -1,10 +1,11 @@
-"""A set under `rrs local`, whose data nodes have the memory limit, JVM options and storage of pods."""
+"""A set under `rrs local`, whose data nodes have the limits, JVM options and storage of pods."""
 
 import json
 import os
 import shlex
 import signal
 import time
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
@@ -19,16 +20,19 @@ POD = Path(__file__).with_name("pod")
 class LocalSet:
     """`service` routes to the master. `members` has one entry for each of `pods`, whether it runs or not."""
 
-    def __init__(self, bed: Testbed, name: str, pods: int, volumes: bool) -> None:
+    def __init__(self, bed: Testbed, name: str, pods: int, volumes: bool, directives: Mapping[str, str] = {}) -> None:
         self._bed, self._name = bed, name
         home = bed.directory / name
         self._data = home / name
         names = [f"{name}-{ordinal}" for ordinal in range(pods)]
-        cgroups = [bed.create_pod(self._data / each) for each in names]
-        command = ["env", f"JDK_JAVA_OPTIONS={bed.java_options()}", POD, str(cgroups[0].path).removesuffix(names[0])]
+        for each in names:
+            cgroups = bed.create_pod(self._data / each)
+            (self._data / f"{each}.cgroups").write_text("".join(f"{cgroup.path}\n" for cgroup in cgroups))
+        command = ["env", f"JDK_JAVA_OPTIONS={bed.java_options()}", POD]
         command += ["volume" if volumes else "emptyDir", bed.node_program]
         launcher = home / "rrs-node"
-        launcher.write_text(f'#!/bin/sh\nexec {shlex.join(map(str, command))} "$@"\n')
+        flags = [word for directive, value in directives.items() for word in (f"--{directive}", value)]
+        launcher.write_text(f'#!/bin/sh\nexec {shlex.join(map(str, command))} "$@" {shlex.join(flags)}\n')
         launcher.chmod(0o755)
         program = bed.options.checkout / RRS.relative_to(PROJECT)
         self._rrs = RrsLocal(home, options=["--node-program", launcher], program=program)

@@ -5,12 +5,11 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 from lib.ports import HOST, free_port
-from memory_bench.deployment import output_of
 
 from . import catch_up
 from .link import Link
 from .result import CatchUp, Row
-from .testbed import MB, Server, Testbed
+from .testbed import MB, Server, Testbed, tls_config
 from .writer import Writer
 
 # The highest rate, in MB/s, at which the longest wait has a target.
@@ -25,9 +24,9 @@ class Chain:
         self._bed = bed
         self.servers: list[Server] = []
         self._upstream_ports: list[int] = []
-        tls_config = _tls_config(bed.directory) if tls else {}
+        files = tls_config(bed.directory) if tls else {}
         for name in ["master", *(f"replica-{number + 1}" for number in range(replicas))]:
-            config = tls_config | {"tls-port": str(free_port())} if tls else {}
+            config = files | {"tls-port": str(free_port())} if tls else {}
             self.servers.append(start(name, config))
             port = int(config.get("tls-port", self.servers[-1].port))
             if bed.load.link:
@@ -79,11 +78,3 @@ def _peer_row(ours: CatchUp, theirs: CatchUp) -> Row:
     ratio = ours.seconds / theirs.seconds
     missed = ["catch up as fast as Valkey"] if ratio > 1 else []
     return Row("Valkey", [*theirs.figures(), f"time, node ÷ Valkey {ratio:.2f}"], missed)
-
-
-def _tls_config(directory: Path) -> dict[str, str]:
-    key, certificate = str(directory / "tls.key"), str(directory / "tls.crt")
-    request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1 -subj /CN=bench".split()
-    output_of("openssl", *request, "-addext", f"subjectAltName=IP:{HOST}", "-keyout", key, "-out", certificate)
-    files = {"tls-key-file": key, "tls-cert-file": certificate, "tls-ca-cert-file": certificate}
-    return files | {"tls-replication": "yes"}

@@ -13,8 +13,9 @@ from typing import Any
 from lib.paths import NODE, PROJECT
 from lib.ports import HOST, free_port
 from lib.waiting import retry_until
-from memory_bench.cgroup import Cgroup
+from memory_bench.cgroup import IS_V2, Cgroup
 from memory_bench.client import REPLY_SECONDS, Address, Client, Failure
+from memory_bench.deployment import output_of
 from memory_bench.processes import operator_java_options
 from memory_bench.run import VALKEY_SHARE
 
@@ -28,13 +29,14 @@ STANDALONE_CONFIG = CACHE_CONFIG | {"bind": HOST, "save": "", "repl-diskless-syn
 
 @dataclass(frozen=True)
 class Load:
-    """`mib` is each server's memory limit, and `fill` a share of maxmemory. `rate` and `link` are in MB/s."""
+    """`mib` and `millicores` are each server's limits, `fill` is a share of maxmemory, `rate` and `link` are MB/s."""
 
     workload: Callable[[], Workload]
     mib: int
-    fill: float
-    rate: float
+    fill: float = 0
+    rate: float = 0
     link: float | None = None
+    millicores: int | None = None
 
 
 @dataclass(frozen=True)
@@ -70,15 +72,22 @@ class Testbed(contextlib.ExitStack):
     def java_options(self) -> str:
         return operator_java_options(self.node_program, self.load.mib << 20)
 
-    def create_pod(self, data: Path) -> Cgroup:
-        """Creates a server's data directory, and a cgroup whose name ends with that of the directory."""
+    def create_pod(self, data: Path) -> list[Cgroup]:
+        """Creates a server's data directory, and the cgroups that it must join. The first has the memory limit."""
         data.mkdir(parents=True)
         self.callback(shutil.rmtree, data)
-        cgroup = Cgroup.create(f"rrs-bench-{os.getpid()}-{data.name}")
-        self._cgroups.append(cgroup)
-        self.callback(self._remove, cgroup)
-        cgroup.set_limit(self.load.mib << 20)
-        return cgroup
+        controllers = ("memory", "cpu") if self.load.millicores else ("memory",)
+        cgroups = []
+        for hierarchy in [controllers] if IS_V2 else [(each,) for each in controllers]:
+            cgroups.append(Cgroup.create(f"rrs-bench-{os.getpid()}-{data.name}", hierarchy))
+            self.callback(cgroups[-1].remove)
+            self.callback(cgroups[-1].kill_all)
+        self._cgroups.append(cgroups[0])
+        self.callback(self._cgroups.remove, cgroups[0])
+        cgroups[0].set_limit(self.load.mib << 20)
+        if self.load.millicores:
+            cgroups[-1].set_cpu_limit(self.load.millicores)
+        return cgroups
 
     def start_node(self, name: str, config: dict[str, str]) -> Server:
         return self._start(self.node_program, name, config)
@@ -87,10 +96,16 @@ class Testbed(contextlib.ExitStack):
         maxmemory = f"{int(self.load.mib * VALKEY_SHARE)}mb"
         return self._start(self.options.valkey, f"valkey-{name}", config | {"maxmemory": maxmemory})
 
+    def kill(self, server: Server) -> None:
+        """Stops a standalone server, if it still runs."""
+        if process := self._processes.pop(server.name, None):
+            process.kill()
+            process.wait()
+
     def oom_kills(self) -> int:
         return sum(cgroup.usage().oom_kills for cgroup in self._cgroups)
 
-    def wait_for(self, what: str, condition: Callable[[], object]) -> None:
+    def wait_for(self, what: str, condition: Callable[[], object], interval: float = POLL_SECONDS) -> None:
         """Raises Failure as soon as a server is OOM-killed, or a standalone one exits."""
 
         def is_met() -> object:
@@ -101,27 +116,26 @@ class Testbed(contextlib.ExitStack):
                     raise Failure(f"{name} exited with code {process.returncode}")
             return condition()
 
-        retry_until(what, is_met, POLL_SECONDS, self.options.timeout * max(1, self.load.mib / 1024))
+        retry_until(what, is_met, interval, self.options.timeout * max(1, self.load.mib / 1024))
 
     def _start(self, program: Path, name: str, config: dict[str, str]) -> Server:
         server, data = Server(name, free_port()), self.directory / name
-        cgroup = self.create_pod(data)
         command = [str(program), "--port", str(server.port), "--dir", str(data)]
         for directive, value in (STANDALONE_CONFIG | config).items():
             command += [f"--{directive}", value]
+        for cgroup in self.create_pod(data):
+            command = cgroup.wrap(command)
         environment = os.environ | {"JDK_JAVA_OPTIONS": self.java_options()}
         with open(self.directory / f"{name}.log", "ab") as log:
-            self._processes[name] = subprocess.Popen(cgroup.wrap(command), stdout=log, stderr=log, env=environment)
-        self.callback(self._kill, name)
+            self._processes[name] = subprocess.Popen(command, stdout=log, stderr=log, env=environment)
+        self.callback(self.kill, server)
         self.wait_for(f"{name} to start", lambda: server.call("PING"))
         return server
 
-    def _kill(self, name: str) -> None:
-        process = self._processes.pop(name)
-        process.kill()
-        process.wait()
 
-    def _remove(self, cgroup: Cgroup) -> None:
-        self._cgroups.remove(cgroup)
-        cgroup.kill_all()
-        cgroup.remove()
+def tls_config(directory: Path) -> dict[str, str]:
+    key, certificate = str(directory / "tls.key"), str(directory / "tls.crt")
+    request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1 -subj /CN=bench".split()
+    output_of("openssl", *request, "-addext", f"subjectAltName=IP:{HOST}", "-keyout", key, "-out", certificate)
+    files = {"tls-key-file": key, "tls-cert-file": certificate, "tls-ca-cert-file": certificate}
+    return files | {"tls-replication": "yes"}
