@@ -21,7 +21,8 @@ class QuorumSet(Processes):
             password_file.write_text(PASSWORD)
         directives = {"id": SET_ID, "name": name, "password-file": password_file, "durability": "quorum"}
         directives |= {f"{kind}-timeout": TIMEOUT_MILLIS for kind in ("detection", "isolation", "quorum")}
-        return [word for key, value in directives.items() for word in (f"--replicaset-{key}", str(value))]
+        words = [word for key, value in directives.items() for word in (f"--replicaset-{key}", str(value))]
+        return [*words, "--jit-warm-up", "no"]
 
     def _assign_roles(self) -> None:
         master, replica = self.nodes

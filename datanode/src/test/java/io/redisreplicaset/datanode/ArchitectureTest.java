@@ -19,7 +19,7 @@ import io.redisreplicaset.datanode.engine.limits.WriteThrottle;
 import io.redisreplicaset.datanode.engine.propagation.BackPressure;
 import io.redisreplicaset.datanode.engine.state.PauseGate;
 import io.redisreplicaset.datanode.transport.OutgoingConnection;
-import io.redisreplicaset.datanode.transport.client.LoopbackClient;
+import io.redisreplicaset.datanode.transport.listener.LoopbackClient;
 import io.redisreplicaset.testing.ArchitectureRules;
 import java.io.File;
 import java.nio.channels.FileChannel;
@@ -43,6 +43,7 @@ final class ArchitectureTest extends ArchitectureRules {
             row("resp", "buffer", "text"),
             row("linux"),
             row("heap", "linux"),
+            row("cpu", "linux"),
             row("slots"),
             row("memory", "buffer", "linux"),
             row("structure", "memory", "text"),
@@ -54,7 +55,7 @@ final class ArchitectureTest extends ArchitectureRules {
             row("replication", "buffer", "login", "resp"),
             row("membership", "replication"),
             row("source", "membership", "replication"),
-            row("persistence", "buffer", "keyspace", "linux", "replication", "resp", "text", "value"),
+            row("persistence", "buffer", "cpu", "keyspace", "linux", "replication", "resp", "text", "value"),
             row("script", "buffer", "resp", "text"),
             row("sentinel", "config", "membership", "resp", "text"),
             row(
@@ -81,6 +82,7 @@ final class ArchitectureTest extends ArchitectureRules {
                     "acl",
                     "command",
                     "config",
+                    "cpu",
                     "heap",
                     "keyspace",
                     "linux",
@@ -113,7 +115,7 @@ final class ArchitectureTest extends ArchitectureRules {
                     "source",
                     "text",
                     "tls"),
-            row("warmup", "command", "config", "engine", "resp", "script", "slots", "text", "transport"),
+            row("warmup", "command", "config", "cpu", "engine", "resp", "script", "slots", "text", "transport"),
             row(
                     "check",
                     "heap",
@@ -136,6 +138,7 @@ final class ArchitectureTest extends ArchitectureRules {
                     "engine",
                     "command",
                     "config",
+                    "cpu",
                     "heap",
                     "keyspace",
                     "linux",

@@ -330,6 +330,12 @@ public final class Directives {
     /// When to run a master's code on scratch data, so that the JVM compiles it before clients need it.
     public static final Directive<String> JIT_WARM_UP = choice("jit-warm-up", "auto", Change.LIVE, "auto", "yes", "no");
 
+    /// Whether background work pauses before it uses up the cgroup's CPU quota.
+    public static final Directive<Boolean> CPU_BUDGET = yesNo("cpu-budget", true, Change.LIVE);
+
+    /// Whether the CPU budget also pauses the JIT compilers, which it does with a signal.
+    public static final Directive<Boolean> JIT_PACING = yesNo("jit-pacing", true, Change.LIVE);
+
     // The settings below configure this node's membership in a replica set, and its admin port for health probes.
     public static final Directive<String> REPLICASET_ID = text("replicaset-id", "", Change.START);
     public static final Directive<String> REPLICASET_NAME = text("replicaset-name", "", Change.START);

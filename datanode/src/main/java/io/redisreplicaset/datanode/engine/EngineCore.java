@@ -38,6 +38,7 @@ import io.redisreplicaset.datanode.engine.propagation.ReplyGate;
 import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.engine.state.BusyClock;
 import io.redisreplicaset.datanode.engine.state.ClientState;
+import io.redisreplicaset.datanode.engine.state.CpuState;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.engine.state.DatasetState;
 import io.redisreplicaset.datanode.engine.state.Diagnostics;
@@ -103,7 +104,8 @@ public final class EngineCore {
                 new LatencyMonitor(),
                 new BusyClock(),
                 new RuntimeChanges(),
-                new NodeIdentity(env.newId(), clock.unixMillis()));
+                new NodeIdentity(env.newId(), clock.unixMillis()),
+                new CpuState());
         ClientRegistry clients =
                 new ClientRegistry(BufferMemory.lazily(() -> memoryLimits().reservations()));
         DatasetState state = new DatasetState();

@@ -52,6 +52,11 @@ public final class CFunction {
         return Linker.nativeLinker().defaultLookup().find(name).map(_ -> new CFunction(name));
     }
 
+    /// The function as a C function pointer.
+    long address() {
+        return address.address();
+    }
+
     public Result call(long... arguments) {
         long[] six = Arrays.copyOf(arguments, REGISTERS);
         MemorySegment state = STATE.get();

@@ -3,13 +3,17 @@ package io.redisreplicaset.datanode.linux;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 
-/// A process's cgroup v2. Under cgroup v1 and on other systems it has no limit and no charges.
+/// A process's cgroup. Only cgroup v2 has a memory limit and charges here; [CpuController] reads both versions.
 ///
 /// @param root the mount point. In a container this is usually the container's own cgroup
 public record Cgroup(Path root, Path directory) {
     public static final long UNLIMITED = Long.MAX_VALUE;
-    public static final Cgroup OF_PROCESS = of(Path.of("/sys/fs/cgroup"), read(Path.of("/proc/self/cgroup")));
+    static final Path MOUNTS = Path.of("/sys/fs/cgroup");
+    static final String MEMBERSHIP = read(Path.of("/proc/self/cgroup"));
+    public static final Cgroup OF_PROCESS = of(MOUNTS, MEMBERSHIP);
 
     /// Kernel memory that counts against the limit, and that the kernel cannot reclaim.
     public record KernelCharges(long socketBytes, long slabBytes) {
@@ -18,15 +22,29 @@ public record Cgroup(Path root, Path directory) {
 
     /// @param membership the content of `/proc/self/cgroup`
     static Cgroup of(Path root, String membership) {
-        String prefix = "0::/";
-        Path directory = membership
+        return at(root, pathOf(membership, "").orElse("/"));
+    }
+
+    /// The process's cgroup in the v1 hierarchy of a controller; empty if the controller has no such hierarchy.
+    static Optional<Cgroup> ofV1(Path mounts, String membership, String controller) {
+        return pathOf(membership, controller).map(path -> at(mounts.resolve(controller), path));
+    }
+
+    /// Parses lines such as `3:cpu,cpuacct:/path`. The line of cgroup v2 names no controller.
+    private static Optional<String> pathOf(String membership, String controller) {
+        return membership
                 .lines()
-                .filter(line -> line.startsWith(prefix))
-                .map(line -> root.resolve(line.substring(prefix.length())).normalize())
-                .filter(path -> path.startsWith(root) && Files.isDirectory(path))
-                .findFirst()
-                .orElse(root);
-        return new Cgroup(root, directory);
+                .map(line -> line.split(":", 3))
+                .filter(fields ->
+                        fields.length == 3 && List.of(fields[1].split(",", -1)).contains(controller))
+                .map(fields -> fields[2])
+                .findFirst();
+    }
+
+    /// Without a cgroup namespace, a container sees its path on the host, but has only its own cgroup mounted.
+    private static Cgroup at(Path root, String path) {
+        Path directory = Path.of(root.toString(), path).normalize();
+        return new Cgroup(root, directory.startsWith(root) && Files.isDirectory(directory) ? directory : root);
     }
 
     /// The lowest limit of the visible ancestors, such as a systemd slice. Other processes share it.
@@ -52,7 +70,7 @@ public record Cgroup(Path root, Path directory) {
         return limit.isEmpty() || limit.equals("max") ? UNLIMITED : Long.parseLong(limit);
     }
 
-    private static String read(Path file) {
+    static String read(Path file) {
         try {
             return Files.readString(file);
         } catch (IOException absent) {

@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 /// Kernel scheduling statistics of the thread that creates this object; only that thread may read them. The constants
 /// are the same on x86-64 and ARM.
 public final class ThreadUsage {
-    private static final int CLOCK_THREAD_CPUTIME_ID = 3;
     private static final int RUSAGE_THREAD = 1;
 
     /// The size of `struct rusage` in longs. `ru_nvcsw` is the second to last.
@@ -27,13 +26,13 @@ public final class ThreadUsage {
     /// A holder class that looks up the libc functions on first use. Doing so at startup would make the main thread
     /// wait for another thread, which is initialising native calls.
     private static final class Calls {
-        static final CFunction CLOCK_GET_TIME = new CFunction("clock_gettime");
         static final CFunction GET_USAGE = new CFunction("getrusage");
     }
 
     /// The thread's `schedstat` file: CPU time as of the last tick, run queue wait time, number of time slices.
     private final RandomAccessFile schedulerStats;
 
+    private final CpuClock clock = new CpuClock();
     private final MemorySegment answer = Arena.ofAuto().allocate(JAVA_LONG, RUSAGE_LONGS);
     private final byte[] line = new byte[64];
 
@@ -43,8 +42,7 @@ public final class ThreadUsage {
     }
 
     public Reading read() throws IOException {
-        Calls.CLOCK_GET_TIME.call(CLOCK_THREAD_CPUTIME_ID, answer.address());
-        long runNanos = answer.getAtIndex(JAVA_LONG, 0) * 1_000_000_000 + answer.getAtIndex(JAVA_LONG, 1);
+        long runNanos = clock.currentThreadNanos();
         Calls.GET_USAGE.call(RUSAGE_THREAD, answer.address());
         return new Reading(runNanos, queuedNanos(), answer.getAtIndex(JAVA_LONG, RUSAGE_LONGS - 2));
     }

@@ -5,7 +5,9 @@ import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.family.AllCommands;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.ReplicaSetTlsMode;
 import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.cpu.CpuBudget;
 import io.redisreplicaset.datanode.engine.ConfigChanges;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
@@ -13,6 +15,8 @@ import io.redisreplicaset.datanode.engine.port.InfoSource;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.engine.shutdown.TerminationGrace;
 import io.redisreplicaset.datanode.heap.JavaHeap;
+import io.redisreplicaset.datanode.linux.CpuController;
+import io.redisreplicaset.datanode.linux.ThreadHold;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.persistence.disk.Disks;
 import io.redisreplicaset.datanode.persistence.disk.SegmentFiles;
@@ -22,6 +26,7 @@ import io.redisreplicaset.datanode.server.files.AclStartupLoader;
 import io.redisreplicaset.datanode.server.files.ConfigOnDisk;
 import io.redisreplicaset.datanode.server.member.ProfileFiles;
 import io.redisreplicaset.datanode.server.process.AbortReport;
+import io.redisreplicaset.datanode.server.process.CpuWatch;
 import io.redisreplicaset.datanode.server.process.Exit;
 import io.redisreplicaset.datanode.server.process.GcTrigger;
 import io.redisreplicaset.datanode.server.process.JvmMemory;
@@ -116,15 +121,15 @@ final class DataNode {
                         line.file().orElseThrow(),
                         line.sentinel().orElseThrow(),
                         files.directory()));
-        NodeWiring.ProcessParts parts = processParts(line, tls, score);
+        NodeWiring.ProcessParts parts = processParts(line, tls, List.of(score, watchCpu()));
         CommandTable commands =
                 rename(sentinel.map(SentinelService::commands).orElseGet(AllCommands::table), line.renamedCommands());
         listeners = wiring.connect(commands, profiles, parts);
         listen(config, tls);
     }
 
-    private NodeWiring.ProcessParts processParts(CommandLine line, TlsService tls, OomScore score) {
-        List<EventLoopTask> monitors = new ArrayList<>(List.of(score));
+    private NodeWiring.ProcessParts processParts(CommandLine line, TlsService tls, List<EventLoopTask> watches) {
+        List<EventLoopTask> monitors = new ArrayList<>(watches);
         monitors.addAll(watchMemory());
         List<InfoSource> info = List.of(new ServerInfoSection(transport, line.file(), systemd), tls);
         if (sentinel.isPresent()) {
@@ -133,6 +138,19 @@ final class DataNode {
         WarmUpScheduler warmUp = warmUpScheduler();
         monitors.add(warmUp);
         return new NodeWiring.ProcessParts(List.of(), monitors, info, List.of(warmUp));
+    }
+
+    /// Call it before the listeners and I/O threads take the low file descriptors, of which [ThreadHold] needs one.
+    private CpuWatch watchCpu() {
+        CpuWatch.Ports ports =
+                new CpuWatch.Ports(CpuController.ofProcess()::read, ThreadHold.install(), wiring.admin()::wasReady);
+        return new CpuWatch(core.env(), CpuBudget.OF_PROCESS, core.diagnostics().cpu(), ports);
+    }
+
+    /// Whether the data node loads data or catches up with its master, which the JIT warm-up must not slow down.
+    private boolean isSyncing() {
+        return core.dataset().state().isLoading()
+                || (wiring.replication().isReplica() && !wiring.admin().wasReady());
     }
 
     /// Connects the memory limits to the container and the JVM, and returns the tasks that keep them current.
@@ -153,12 +171,21 @@ final class DataNode {
 
     private WarmUpScheduler warmUpScheduler() {
         WarmUpScheduler.Ports ports = new WarmUpScheduler.Ports(
-                wiring.replication()::isReplica,
+                wiring.replication()::producesStream,
+                this::isSyncing,
+                () -> core.diagnostics().stats().commandsProcessed,
                 core.memoryLimits().use()::freeBytes,
                 WarmUpScheduler::suitsThisJvm,
-                cores -> WarmUpRun.start(
-                        () -> ScratchNode.start(transport, core.cluster().isEnabled()), WarmUpRun.ROUNDS, cores));
-        return new WarmUpScheduler(settings, log, ports, loop.nanos());
+                new WarmUpRun(this::startScratchNode, WarmUpRun.ROUNDS, CpuBudget.OF_PROCESS));
+        return new WarmUpScheduler(settings, log, core.diagnostics().cpu(), ports, loop.nanos());
+    }
+
+    /// Runs on the warm-up's thread, so it reads only settings that cannot change.
+    private ScratchNode startScratchNode() {
+        Optional<TlsPolicy> tls = Optional.of(loop.encryption())
+                .filter(_ -> ReplicaSetTlsMode.of(settings).encryptsLinks());
+        return ScratchNode.start(
+                new ScratchNode.Traits(transport, core.cluster().isEnabled(), settings.needsQuorum(), tls));
     }
 
     private void listen(ConfigChanges config, TlsService tls) throws IOException, ConfigException {

@@ -4,6 +4,7 @@ import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directive;
 import io.redisreplicaset.datanode.config.Directives;
 import java.io.IOException;
+import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.MessageDigest;
@@ -20,6 +21,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -152,6 +154,14 @@ public final class TlsContext {
     /// not.
     public SSLEngine clientEngine() {
         return engine(client, true);
+    }
+
+    /// Starts TLS as the client on a connected socket, which it then owns.
+    public Socket clientSocket(Socket connected) throws IOException {
+        SSLSocket socket =
+                (SSLSocket) client.getSocketFactory().createSocket(connected, null, connected.getPort(), true);
+        socket.setSSLParameters(clientEngine().getSSLParameters());
+        return socket;
     }
 
     private SSLEngine engine(SSLContext context, boolean isClient) {

@@ -7,35 +7,40 @@ import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.port.InfoSource;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.engine.state.CpuState;
 import java.lang.management.ManagementFactory;
 import java.util.Locale;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.DoubleFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Decides when the JIT warm-up starts and stops, according to `jit-warm-up`.
+/// Decides when the JIT warm-up runs, according to `jit-warm-up`.
 ///
 /// A replica runs no scripts and serves no writes. Without a warm-up, the JVM would compile that code right after a
-/// promotion, while all clients reconnect.
+/// promotion, while all clients reconnect. A busy master needs none, because its clients' requests do the same.
 ///
 /// ```
 ///   pending <--> running --> done, failed
 /// ```
 public final class WarmUpScheduler implements EventLoopTask, InfoSource {
-    /// With `auto`, a data node must have been an eligible replica for this long. Short-lived processes thus never
-    /// pay for a warm-up, and it does not compete with a rolling update.
-    static final long AUTO_DELAY_NANOS = TimeUnit.MINUTES.toNanos(5);
+    /// With `auto`, a standalone data node must have been a replica for this long, so that short-lived processes never
+    /// pay for a warm-up.
+    static final long STANDALONE_DELAY_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-    /// A warm-up starts only with this much of the memory budget free, and is cancelled below half of it.
+    /// A member starts, and any data node resumes, once nothing has been in the way for this long. A new member has
+    /// usually begun its full sync by then, which comes first.
+    static final long DELAY_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /// A warm-up starts only with this much of the memory budget free, and is interrupted below half of it.
     static final long MIN_FREE_BYTES = 48L << 20;
 
-    /// A cancelled warm-up starts again from the beginning, so the number of starts bounds the total cost.
-    static final int MAX_STARTS = 3;
+    /// A master is busy from this many commands within a second. Its own set sends far fewer.
+    static final long BUSY_COMMANDS = 200;
 
-    private static final double AUTO_CORES = 0.25;
+    private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final double AUTO_CORES = 0.5;
     private static final double FORCED_CORES = 1;
 
     private enum State {
@@ -45,103 +50,148 @@ public final class WarmUpScheduler implements EventLoopTask, InfoSource {
         FAILED
     }
 
+    /// @param commands the number of commands processed so far
     /// @param freeBytes the unused part of the memory budget
-    /// @param suitsJvm see [#suitsThisJvm]
-    /// @param starter starts a warm-up that may use the given number of cores
+    /// @param suitsJvm see [#suitsThisJvm]; asked at most once
     public record Ports(
-            BooleanSupplier isReplica,
+            BooleanSupplier isMaster,
+            BooleanSupplier isSyncing,
+            LongSupplier commands,
             LongSupplier freeBytes,
             BooleanSupplier suitsJvm,
-            DoubleFunction<Future<?>> starter) {}
+            WarmUp work) {}
 
     private final Settings settings;
     private final NodeLog log;
+    private final CpuState report;
     private final Ports ports;
+    private final boolean isMember;
     private State state = State.PENDING;
     private @Nullable Future<?> run;
-    private int starts;
+    private @Nullable Boolean suitsJvm;
+    private boolean hasStarted;
     private long waitingSinceNanos;
+    private long secondBeganNanos;
+    private long commandsBeforeSecond;
+    private boolean wasBusy;
 
-    public WarmUpScheduler(Settings settings, NodeLog log, Ports ports, long nowNanos) {
+    public WarmUpScheduler(Settings settings, NodeLog log, CpuState report, Ports ports, long nowNanos) {
         this.settings = settings;
         this.log = log;
+        this.report = report;
         this.ports = ports;
+        this.isMember = !settings.get(Directives.REPLICASET_ID).isEmpty();
         this.waitingSinceNanos = nowNanos;
+        this.secondBeganNanos = nowNanos;
     }
 
-    /// Whether the JVM has the optimizing compiler and more than one CPU. Under a CPU limit of one core or less,
-    /// the compiler's bursts would get the main thread throttled.
+    /// Whether the JVM has the optimizing compiler.
     public static boolean suitsThisJvm() {
-        String highestTier = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+        return ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
                 .getVMOption("TieredStopAtLevel")
-                .getValue();
-        return highestTier.equals("4") && Runtime.getRuntime().availableProcessors() > 1;
+                .getValue()
+                .equals("4");
     }
 
     @Override
     public void tick(long nowNanos) {
+        if (state == State.DONE || state == State.FAILED) {
+            return;
+        }
+        measureLoad(nowNanos);
+        boolean mayRun = isExpected() && !ports.isSyncing().getAsBoolean();
         if (run != null) {
             waitingSinceNanos = nowNanos;
-            supervise(run);
-        } else if (state != State.PENDING || !isEligible(MIN_FREE_BYTES)) {
+            supervise(run, mayRun);
+        } else if (!mayRun) {
             waitingSinceNanos = nowNanos;
-        } else if (hasMode("yes")) {
-            start(FORCED_CORES);
-        } else if (nowNanos - waitingSinceNanos >= AUTO_DELAY_NANOS) {
-            // If the JVM is unsuitable, check again after another delay: a pod's CPU limit can change.
-            waitingSinceNanos = nowNanos;
-            if (ports.suitsJvm().getAsBoolean()) {
-                start(AUTO_CORES);
-            }
+        } else if (nowNanos - waitingSinceNanos >= delayNanos()) {
+            start();
         }
+        report.warmUp(stage());
+    }
+
+    private void measureLoad(long nowNanos) {
+        long commands = ports.commands().getAsLong();
+        boolean isBusy = commands - commandsBeforeSecond >= BUSY_COMMANDS;
+        wasBusy |= isBusy;
+        if (nowNanos - secondBeganNanos >= SECOND_NANOS) {
+            wasBusy = isBusy;
+            secondBeganNanos = nowNanos;
+            commandsBeforeSecond = commands;
+        }
+    }
+
+    private CpuState.WarmUp stage() {
+        if (state == State.DONE || state == State.FAILED || !isExpected()) {
+            return CpuState.WarmUp.NONE;
+        }
+        return ports.work().isPrimed() ? CpuState.WarmUp.OPTIMIZING : CpuState.WarmUp.PRIMING;
+    }
+
+    /// Whether the warm-up runs now, or will after a delay and a sync.
+    private boolean isExpected() {
+        return isWanted() && ports.freeBytes().getAsLong() >= (run == null ? MIN_FREE_BYTES : MIN_FREE_BYTES / 2);
+    }
+
+    private boolean isWanted() {
+        if (!hasMode("auto")) {
+            return hasMode("yes");
+        }
+        if (ports.isMaster().getAsBoolean() && (!isMember || wasBusy)) {
+            return false;
+        }
+        if (suitsJvm == null) {
+            suitsJvm = ports.suitsJvm().getAsBoolean();
+        }
+        return suitsJvm;
     }
 
     private boolean hasMode(String mode) {
         return settings.get(Directives.JIT_WARM_UP).equals(mode);
     }
 
-    private boolean isWanted() {
-        return hasMode("yes") || (hasMode("auto") && ports.isReplica().getAsBoolean());
+    private long delayNanos() {
+        if (hasMode("yes") && !hasStarted) {
+            return 0;
+        }
+        return isMember || hasStarted ? DELAY_NANOS : STANDALONE_DELAY_NANOS;
     }
 
-    private boolean isEligible(long minFreeBytes) {
-        return isWanted() && ports.freeBytes().getAsLong() >= minFreeBytes;
-    }
-
-    private void start(double cores) {
-        log.notice("JIT warm-up started on scratch data");
-        starts++;
+    private void start() {
+        if (!hasStarted) {
+            log.notice("JIT warm-up started on scratch data");
+        }
+        hasStarted = true;
         state = State.RUNNING;
-        run = ports.starter().apply(cores);
+        run = ports.work().start(hasMode("yes") ? FORCED_CORES : AUTO_CORES);
     }
 
-    private void supervise(Future<?> running) {
-        if (!isEligible(MIN_FREE_BYTES / 2)) {
+    private void supervise(Future<?> running, boolean mayRun) {
+        if (!mayRun) {
             running.cancel(false);
         }
         switch (running.state()) {
             case RUNNING -> {}
-            case SUCCESS -> end(State.DONE, "finished");
-            case FAILED -> end(State.FAILED, "failed, which does not affect the data: " + running.exceptionNow());
-            case CANCELLED -> {
-                if (starts < MAX_STARTS) {
-                    end(State.PENDING, "cancelled: " + cancellationCause());
-                } else {
-                    end(State.FAILED, "cancelled: " + cancellationCause() + ". It will not run again until a restart");
-                }
-            }
+            case SUCCESS -> end(State.DONE, NodeLog.Level.NOTICE, "finished");
+            case FAILED ->
+                end(
+                        State.FAILED,
+                        NodeLog.Level.NOTICE,
+                        "failed, which does not affect the data: " + running.exceptionNow());
+            case CANCELLED -> end(State.PENDING, NodeLog.Level.VERBOSE, "interrupted: " + obstacle());
         }
     }
 
-    private String cancellationCause() {
-        if (isWanted()) {
-            return "memory is short";
+    private String obstacle() {
+        if (!isWanted()) {
+            return hasMode("no") ? "jit-warm-up is no" : "this data node serves as the master";
         }
-        return hasMode("no") ? "jit-warm-up is no" : "this data node is a master";
+        return isExpected() ? "this data node loads data or catches up" : "memory is short";
     }
 
-    private void end(State next, String outcome) {
-        log.notice("JIT warm-up " + outcome);
+    private void end(State next, NodeLog.Level level, String outcome) {
+        log.log(level, "JIT warm-up " + outcome);
         state = next;
         run = null;
     }
@@ -149,7 +199,8 @@ public final class WarmUpScheduler implements EventLoopTask, InfoSource {
     @Override
     public void describe(String section, InfoLines lines) {
         if (section.equals("server")) {
-            lines.add("jit_warm_up", state.name().toLowerCase(Locale.ROOT));
+            lines.add("jit_warm_up", state.name().toLowerCase(Locale.ROOT))
+                    .add("jit_warm_up_expected", report.warmUp() != CpuState.WarmUp.NONE);
         }
     }
 }

@@ -91,8 +91,13 @@ public final class NodeProcess implements Server {
 
     /// Starts a node and does not wait.
     public static NodeProcess started(LaunchOptions launch) throws IOException {
+        return started(List.of(), launch);
+    }
+
+    /// @param launcher a command that executes its remaining arguments in the same process
+    public static NodeProcess started(List<String> launcher, LaunchOptions launch) throws IOException {
         int port = launch.port == ANY_PORT ? PeerServer.freePort() : launch.port;
-        List<String> command = new ArrayList<>();
+        List<String> command = new ArrayList<>(launcher);
         if (launch.maxFileKilobytes != NO_LIMIT) {
             command.addAll(List.of("/bin/bash", "-c", "ulimit -f " + launch.maxFileKilobytes + "; exec \"$0\" \"$@\""));
         }

@@ -2,12 +2,14 @@ package io.redisreplicaset.datanode.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.cpu.CpuBudget;
 import io.redisreplicaset.datanode.transport.TransportKind;
 import io.redisreplicaset.datanode.warmup.ScriptRehearsal;
 import io.redisreplicaset.datanode.warmup.WarmUpRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,14 +22,15 @@ final class WarmUpRunTest {
             List.of("stats", "commandstats", "errorstats", "keyspace", "replication", "clients");
 
     @ParameterizedTest
-    @CsvSource({"auto, false", "nio, false", "auto, true"})
+    @CsvSource({"auto, false, false", "nio, false, true", "auto, true, true"})
     void the_jit_warm_up_succeeds_without_affecting_the_real_engine(
-            String transport, boolean isClusterMode, @TempDir Path directory) {
+            String transport, boolean isClusterMode, boolean needsQuorum, @TempDir Path directory) {
         WiredNode real = WiredNode.standalone(directory);
         String before = real.engine.control.info(SECTIONS);
 
-        TransportKind kind = TransportKind.choose(transport);
-        Future<?> run = WarmUpRun.start(() -> ScratchNode.start(kind, isClusterMode), 100, UNLIMITED_CORES);
+        var traits =
+                new ScratchNode.Traits(TransportKind.choose(transport), isClusterMode, needsQuorum, Optional.empty());
+        Future<?> run = new WarmUpRun(() -> ScratchNode.start(traits), 300, new CpuBudget()).start(UNLIMITED_CORES);
 
         assertThat(run).succeedsWithin(Duration.ofMinutes(1));
         assertThat(real.engine.control.info(SECTIONS)).isEqualTo(before);

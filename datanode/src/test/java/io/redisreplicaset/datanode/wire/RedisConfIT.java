@@ -28,7 +28,9 @@ final class RedisConfIT {
     private static final Set<String> OUR_OWN = Set.of(
             "admin-bind",
             "admin-port",
+            "cpu-budget",
             "exit-when-stdin-closes",
+            "jit-pacing",
             "jit-warm-up",
             "linearizable-reads",
             "dir-max-size",

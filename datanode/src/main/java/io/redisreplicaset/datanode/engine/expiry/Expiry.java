@@ -23,6 +23,7 @@ import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.value.HashValue;
 import java.util.Arrays;
+import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -106,7 +107,8 @@ public final class Expiry implements KeyLookup, InfoSource {
         this.deletionsSuspended =
                 () -> deletionsSuspended.getAsBoolean() || env.settings().isOn(Directives.IMPORT_MODE);
         this.expiresLocalKeys = expiresLocalKeys;
-        this.random = env.random();
+        // Sampling needs no secure numbers, which cost a hash and a system call.
+        this.random = new SplittableRandom(env.random().nextLong());
         this.keyCursors = new int[keyspace.databaseCount()];
         this.hashCursors = new int[keyspace.databaseCount()];
     }

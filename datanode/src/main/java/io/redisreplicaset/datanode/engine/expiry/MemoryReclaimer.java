@@ -1,9 +1,13 @@
 package io.redisreplicaset.datanode.engine.expiry;
 
 import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.cpu.BackgroundWork;
+import io.redisreplicaset.datanode.cpu.CpuBudget;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /// Reclaims memory in time slices between event-loop iterations: lazy free, active defragmentation, and returning empty
 /// pages to the OS.
@@ -38,12 +42,27 @@ public final class MemoryReclaimer {
     private final NodeStats stats;
     private final MemoryUse use;
     private final Clock clock;
+    private final CpuBudget.Share cpuShare;
+    private long workedNanos;
+    private long cpuPauseEndNanos;
     private long nextPassNanos;
     private long pauseEndNanos;
     private long commandsAtLastSlice;
     private long lastSliceEndNanos;
 
     public MemoryReclaimer(Clock clock, NodeStats stats, Keyspace keyspace, MemoryUse memoryUse) {
+        this(clock, stats, keyspace, memoryUse, worked -> CpuBudget.OF_PROCESS.shareOf(BackgroundWork.RECLAIM, worked));
+    }
+
+    /// @param cpuShare creates the share of the CPU budget, from the time that the slices have taken
+    MemoryReclaimer(
+            Clock clock,
+            NodeStats stats,
+            Keyspace keyspace,
+            MemoryUse memoryUse,
+            Function<LongSupplier, CpuBudget.Share> cpuShare) {
+        this.cpuShare = cpuShare.apply(() -> workedNanos);
+        this.cpuPauseEndNanos = clock.nanos();
         this.keyspace = keyspace;
         this.stats = stats;
         this.pauseEndNanos = clock.nanos();
@@ -79,7 +98,12 @@ public final class MemoryReclaimer {
         if (!hasWork()) {
             return Long.MAX_VALUE;
         }
-        return hasMemoryToFree() ? 0 : pauseLeftNanos(nowNanos);
+        return Math.max(cpuPauseLeftNanos(nowNanos), hasMemoryToFree() ? 0 : pauseLeftNanos(nowNanos));
+    }
+
+    /// Urgent work does not keep to the CPU budget, because writes may be waiting for it.
+    private long cpuPauseLeftNanos(long nowNanos) {
+        return use.isDefragUrgent() ? 0 : Math.max(0, cpuPauseEndNanos - nowNanos);
     }
 
     private boolean hasMemoryToFree() {
@@ -95,8 +119,19 @@ public final class MemoryReclaimer {
         if (!hasWork()) {
             return;
         }
+        long startNanos = clock.nanos();
+        if (cpuPauseLeftNanos(startNanos) == 0) {
+            cpuPauseEndNanos = startNanos + cpuShare.pauseNanos();
+        }
+        if (cpuPauseLeftNanos(startNanos) == 0) {
+            runSlice(startNanos);
+            workedNanos += clock.nanos() - startNanos;
+        }
+    }
+
+    private void runSlice(long startNanos) {
         if (hasMemoryToFree()) {
-            free(clock.nanos() + SLICE_NANOS);
+            free(startNanos + SLICE_NANOS);
         }
         long now = clock.nanos();
         if (keyspace.isCompacting() && !keyspace.hasPendingLazyFree() && pauseLeftNanos(now) == 0) {

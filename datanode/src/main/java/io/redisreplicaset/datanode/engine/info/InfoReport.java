@@ -11,6 +11,7 @@ import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Percentiles;
 import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.cpu.CpuReport;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.InfoLines;
@@ -291,7 +292,7 @@ public final class InfoReport {
         ALWAYS_ZERO.forEach(name -> lines.add(name, 0));
     }
 
-    private static void processor(InfoLines lines) {
+    private void processor(InfoLines lines) {
         CpuTime time = CpuTime.now();
         lines.add("used_cpu_sys", seconds(time.system()))
                 .add("used_cpu_user", seconds(time.user()))
@@ -301,6 +302,11 @@ public final class InfoReport {
         CpuTime mainThreadTime = CpuTime.ofThisThread();
         lines.add("used_cpu_sys_main_thread", seconds(mainThreadTime.system()))
                 .add("used_cpu_user_main_thread", seconds(mainThreadTime.user()));
+        CpuReport cpu = diagnostics.cpu().report();
+        lines.add("cpu_limit_millicores", cpu.limit().millicores())
+                .add("cpu_throttled_periods", cpu.throttledPeriods())
+                .add("cpu_throttled_seconds", seconds(Duration.ofNanos(cpu.throttledNanos())))
+                .add("cpu_limit_too_low", cpu.isLimitTooLow());
     }
 
     private static String seconds(Duration time) {

@@ -17,8 +17,10 @@ import io.redisreplicaset.datanode.membership.ReplicaSide;
 import io.redisreplicaset.datanode.membership.Role;
 import io.redisreplicaset.datanode.membership.SourcePosition;
 import io.redisreplicaset.datanode.membership.SourceSide;
+import io.redisreplicaset.datanode.replication.replica.AckPacer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /// Applies the replica set's rules to replication. It decides whose data this node accepts, and which replicas may sync
 /// from it.
@@ -28,9 +30,17 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
     private final Dataset dataset;
     private final InternalPassword password;
     private final MemberMachine machine;
+    private final BooleanSupplier mayDelayAcks;
     private boolean beganWithBackup;
 
-    MemberHistory(Clock clock, NodeLog log, Dataset dataset, InternalPassword password, MemberMachine machine) {
+    MemberHistory(
+            Clock clock,
+            NodeLog log,
+            Dataset dataset,
+            InternalPassword password,
+            MemberMachine machine,
+            BooleanSupplier mayDelayAcks) {
+        this.mayDelayAcks = mayDelayAcks;
         this.clock = clock;
         this.log = log;
         this.dataset = dataset;
@@ -116,6 +126,11 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
     @Override
     public boolean acksEagerly() {
         return !machine.acksAfterFsync();
+    }
+
+    @Override
+    public long ackIntervalNanos() {
+        return mayDelayAcks.getAsBoolean() ? AckPacer.THRIFTY_INTERVAL_NANOS : 0;
     }
 
     @Override
@@ -230,15 +245,15 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
     @Override
     public String onReplicaHello(ReplicaHello hello) {
         NodeMembership membership = machine.membership();
-        return switch (membership.onReplicaHello(hello, clock.nanos())) {
-            case Outcome.Refused(String error) -> "-" + error;
-            case Outcome.Accepted(List<Effect> effects) -> {
-                machine.applyEffects(effects);
-                dataset.runtimeState().replicaAttached();
-                machine.shard().ifPresent(ShardControl::replicaAttached);
-                yield "+REPLICASET " + membership.upstreamEpoch() + " " + membership.nodeId();
-            }
-        };
+        // Avoids a type switch, which the JVM would link while a new master's first clients wait.
+        Outcome outcome = membership.onReplicaHello(hello, clock.nanos());
+        if (outcome instanceof Outcome.Refused(String error)) {
+            return "-" + error;
+        }
+        machine.applyEffects(((Outcome.Accepted) outcome).effects());
+        dataset.runtimeState().replicaAttached();
+        machine.shard().ifPresent(ShardControl::replicaAttached);
+        return "+REPLICASET " + membership.upstreamEpoch() + " " + membership.nodeId();
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.replica.LinkReport;
 import io.redisreplicaset.datanode.engine.replication.MemberReplication;
 import io.redisreplicaset.datanode.engine.source.SourceReport;
+import io.redisreplicaset.datanode.engine.state.CpuState;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.engine.state.DatasetState;
 import io.redisreplicaset.datanode.engine.state.Diagnostics;
@@ -25,6 +26,7 @@ import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.resp.ServerVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /// Builds the reply to REPLICASET STATUS: this node's role, replication state and health. See
@@ -123,6 +125,7 @@ final class MemberStatus {
         fields.integer("memoryLimit", memoryUse.containerLimitBytes());
         fields.flag("memoryFull", memoryUse.isFull());
         fields.text("maxMemoryPolicy", settings.get(Directives.MAX_MEMORY_POLICY));
+        cpu(fields, diagnostics.cpu());
         restore.ifPresent(check -> check.write(fields, status.role() == Role.MASTER));
         certificates(fields, diagnostics.identity().certificates());
         fields.texts("runtimeSettings", diagnostics.runtimeChanges().settings());
@@ -145,6 +148,16 @@ final class MemberStatus {
         int percent = loadProgress.percent();
         boolean hasNotBegun = datasetState.isLoading() && percent == 100;
         return hasNotBegun ? 0 : percent;
+    }
+
+    private static void cpu(MapWriter fields, CpuState cpu) {
+        if (!cpu.report().limit().isNone()) {
+            fields.integer("cpuLimit", cpu.report().limit().millicores());
+            fields.flag("cpuLimitTooLow", cpu.report().isLimitTooLow());
+        }
+        if (cpu.warmUp() != CpuState.WarmUp.NONE) {
+            fields.text("warmUp", cpu.warmUp().name().toLowerCase(Locale.ROOT));
+        }
     }
 
     private static void certificates(MapWriter fields, Certificates certificates) {

@@ -24,6 +24,7 @@ import io.redisreplicaset.datanode.engine.source.SourceCommand;
 import io.redisreplicaset.datanode.engine.source.SourcePorts;
 import io.redisreplicaset.datanode.engine.source.SourceReport;
 import io.redisreplicaset.datanode.engine.state.ClientState;
+import io.redisreplicaset.datanode.engine.state.CpuState;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.engine.state.Diagnostics;
 import io.redisreplicaset.datanode.login.InternalPassword;
@@ -40,6 +41,7 @@ import io.redisreplicaset.datanode.membership.WriteVerdict;
 import io.redisreplicaset.datanode.persistence.disk.DiskWorker;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// Makes this node part of a replica set. The rest of the server calls it to check whether reads and writes are
@@ -96,7 +98,10 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         this.config = config;
         machine = new MemberMachine(
                 env, diagnostics, dataset, writePath, memoryLimits.use(), clientState.pubSub(), config);
-        history = new MemberHistory(env.clock(), env.log(), dataset, password, machine);
+        CpuState cpu = diagnostics.cpu();
+        BooleanSupplier mayDelayAcks =
+                () -> !config.holdsReplies() && !cpu.report().limit().isNone();
+        history = new MemberHistory(env.clock(), env.log(), dataset, password, machine, mayDelayAcks);
         busy = new MemberBusy(env.settings(), diagnostics.busy(), writePath.replyGate(), machine);
         diagnostics.busy().onReturn(busy);
         responder = new BusyResponder(

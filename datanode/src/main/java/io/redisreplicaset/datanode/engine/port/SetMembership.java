@@ -65,6 +65,11 @@ public interface SetMembership {
     /// Whether to acknowledge after each event-loop iteration that applied commands, instead of once per second.
     boolean acksEagerly();
 
+    /// The shortest time between two of those acks.
+    default long ackIntervalNanos() {
+        return 0;
+    }
+
     /// The stream was applied up to this offset.
     void applied(long endOffset);
 

@@ -12,6 +12,7 @@ import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
+import io.redisreplicaset.datanode.replication.replica.AckPacer;
 import io.redisreplicaset.datanode.replication.replica.LineReader;
 import io.redisreplicaset.datanode.replication.replica.LinkAction;
 import io.redisreplicaset.datanode.replication.replica.LinkEvent;
@@ -40,6 +41,7 @@ public final class UpstreamFollower {
     private final SetMembership membership;
     private final UpstreamConnection.Connector connector;
     private final UpstreamWriter writer;
+    private final AckPacer acks = new AckPacer();
     private final DiskErrorHold diskErrors;
     private final StreamStall stall;
     private final UpstreamLink link = new UpstreamLink();
@@ -554,9 +556,11 @@ public final class UpstreamFollower {
             }
         }
         UpstreamStream flowing = stream;
-        boolean hasUnackedData =
-                flowing != null && flowing.hasApplied() && link.upstreamIsMember() && membership.acksEagerly();
-        if (hasUnackedData || writer.isAckWanted()) {
+        if (flowing != null && flowing.hasApplied() && link.upstreamIsMember() && membership.acksEagerly()) {
+            acks.applied();
+        }
+        if (acks.nanosUntilDue(nowNanos) == 0 || writer.isAckWanted()) {
+            acks.acked(nowNanos, flowing == null || flowing.tracksCommits() ? 0 : membership.ackIntervalNanos());
             ack();
         }
         writer.sendRelayed(connection);
@@ -565,6 +569,7 @@ public final class UpstreamFollower {
     public long nanosUntilNextRun(long nowNanos) {
         long nanos =
                 link.retryAtNanos() == Long.MAX_VALUE ? Long.MAX_VALUE : Math.max(0, link.retryAtNanos() - nowNanos);
+        nanos = Math.min(nanos, acks.nanosUntilDue(nowNanos));
         UpstreamLoad running = load;
         return running == null ? nanos : Math.min(nanos, running.nanosUntilNextRun(nowNanos));
     }

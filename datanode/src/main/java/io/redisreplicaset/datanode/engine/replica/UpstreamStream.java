@@ -147,6 +147,12 @@ final class UpstreamStream implements StreamReader.Applier {
         return answer;
     }
 
+    /// Whether the master has said that its replies wait for acks. It can differ from this replica in that, while a
+    /// rolling update changes the durability.
+    boolean tracksCommits() {
+        return commitOffset != CommitNotice.UNTRACKED;
+    }
+
     /// Whether this replica still has to ask its master to report when a quorum has `offset`. A master that has
     /// never sent such a report is not asked. It may be an older release, which would disconnect on the unknown
     /// request.

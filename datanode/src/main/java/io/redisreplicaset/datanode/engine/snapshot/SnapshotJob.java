@@ -123,7 +123,7 @@ final class SnapshotJob implements SnapshotExecutor.Job {
         keyDelayNanos = nanos;
     }
 
-    /// Stops the job from yielding the CPU.
+    /// Stops the job from yielding the CPU, and from pausing for the CPU budget.
     void stopYielding() {
         isHurried = true;
     }
@@ -175,6 +175,7 @@ final class SnapshotJob implements SnapshotExecutor.Job {
             if (!isHurried) {
                 worker.yieldCpu();
             }
+            keepToCpuBudget();
         }
         checkNotCancelled();
         target.write(writer.buffer(), writer.size());
@@ -185,6 +186,17 @@ final class SnapshotJob implements SnapshotExecutor.Job {
         if (isLast) {
             stage = Stage.STORING;
             onStageChange.run();
+        }
+    }
+
+    private void keepToCpuBudget() {
+        while (!isHurried && !isCancelled) {
+            long nanos = worker.cpuPauseNanos();
+            if (nanos == 0) {
+                return;
+            }
+            worker.pause(Math.min(MAX_SLEEP_NANOS, nanos));
+            noteProgress();
         }
     }
 

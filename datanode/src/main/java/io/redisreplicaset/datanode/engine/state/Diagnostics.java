@@ -12,4 +12,5 @@ public record Diagnostics(
         LatencyMonitor latency,
         BusyClock busy,
         RuntimeChanges runtimeChanges,
-        NodeIdentity identity) {}
+        NodeIdentity identity,
+        CpuState cpu) {}

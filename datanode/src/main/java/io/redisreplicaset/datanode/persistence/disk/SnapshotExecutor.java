@@ -20,6 +20,11 @@ public interface SnapshotExecutor {
     /// it risks starving.
     void yieldCpu();
 
+    /// Called by a snapshot job: how long it must pause to keep to the CPU budget, before it asks again.
+    default long cpuPauseNanos() {
+        return 0;
+    }
+
     /// Blocks until a job finishes or `nanos` have elapsed.
     ///
     /// @throws IOException if the calling thread is interrupted

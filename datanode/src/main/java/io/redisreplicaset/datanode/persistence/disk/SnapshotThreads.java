@@ -1,5 +1,7 @@
 package io.redisreplicaset.datanode.persistence.disk;
 
+import io.redisreplicaset.datanode.cpu.BackgroundWork;
+import io.redisreplicaset.datanode.cpu.CpuBudget;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +25,19 @@ public final class SnapshotThreads implements SnapshotExecutor {
     /// Limits how much CPU time the running snapshot job yields. Guarded by `jobLock`.
     private final YieldBudget yieldBudget = new YieldBudget(System.nanoTime());
 
+    private final CpuBudget cpuBudget;
+
+    /// The running job's part of the CPU budget. Guarded by `jobLock`.
+    private CpuBudget.Share cpuShare = CpuBudget.Share.UNLIMITED;
+
+    public SnapshotThreads() {
+        this(CpuBudget.OF_PROCESS);
+    }
+
+    SnapshotThreads(CpuBudget cpuBudget) {
+        this.cpuBudget = cpuBudget;
+    }
+
     @Override
     public boolean begin(Job job) {
         if (threads.get() >= MAX_THREADS) {
@@ -42,9 +57,15 @@ public final class SnapshotThreads implements SnapshotExecutor {
         }
     }
 
+    @Override
+    public long cpuPauseNanos() {
+        return cpuShare.pauseNanos();
+    }
+
     private void run(Job job) {
         jobLock.lock();
         try {
+            cpuShare = cpuBudget.shareOfThread(BackgroundWork.SNAPSHOT);
             boolean hasMore = true;
             while (hasMore) {
                 hasMore = job.step();

@@ -178,6 +178,7 @@ public final class Admin implements EventLoopTask {
                 membership.map(present -> present.member().shardStats()).orElse(ShardControl.Stats.NONE),
                 new NodeView.Delays(
                         replication.link(), diagnostics.stats().busyMillis, diagnostics.stats().scriptsKilled),
+                diagnostics.cpu().report(),
                 diagnostics.identity().certificates());
     }
 
@@ -242,6 +243,11 @@ public final class Admin implements EventLoopTask {
                 diagnostics.stats().partialSyncs,
                 diagnostics.stats().fullSyncLog().totals(),
                 replication.backlogReport());
+    }
+
+    /// Whether the data node was ready for clients at the last tick.
+    public boolean wasReady() {
+        return view.service().isReady();
     }
 
     /// Why the readiness probe fails; empty if it passes. Main thread only.

@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.redisreplicaset.datanode.cpu.CpuReport;
 import io.redisreplicaset.datanode.engine.member.Activity;
 import io.redisreplicaset.datanode.engine.member.ShardControl;
 import io.redisreplicaset.datanode.engine.port.Certificates;
@@ -36,6 +37,7 @@ final class NodeMetrics {
         describeShard(new Group<>(NodeView::shard));
         describeActivity(new Group<>(_ -> activity.get()));
         describeDelays(new Group<>(NodeView::delays));
+        describeCpu(new Group<>(NodeView::cpu));
         new Group<>(NodeView::certificates)
                 .gauge(
                         "rrs.node.tls.certificate.expiry.timestamp.seconds",
@@ -273,6 +275,21 @@ final class NodeMetrics {
                 "rrs.node.scripts.killed",
                 "Scripts that the data node killed by itself.",
                 NodeView.Delays::scriptsKilled);
+    }
+
+    private static void describeCpu(Group<CpuReport> cpu) {
+        cpu.gauge(
+                "rrs.node.cpu.limit.cores",
+                "The CPU limit; 0 without one.",
+                now -> now.limit().cores());
+        cpu.counter(
+                "rrs.node.cpu.throttled.seconds",
+                "Time for which the CPU limit stopped the process, summed over the CPUs.",
+                now -> now.throttledNanos() / 1e9);
+        cpu.counter(
+                "rrs.node.cpu.throttled.periods",
+                "Periods in which the process used up its CPU quota.",
+                CpuReport::throttledPeriods);
     }
 
     private static double oneIf(boolean value) {

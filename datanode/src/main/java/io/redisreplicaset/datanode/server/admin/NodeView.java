@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.server.admin;
 
+import io.redisreplicaset.datanode.cpu.CpuReport;
 import io.redisreplicaset.datanode.engine.member.ShardControl;
 import io.redisreplicaset.datanode.engine.port.Certificates;
 import io.redisreplicaset.datanode.engine.replica.LinkReport;
@@ -21,6 +22,7 @@ record NodeView(
         Source source,
         ShardControl.Stats shard,
         Delays delays,
+        CpuReport cpu,
         Certificates certificates) {
     /// The node's role and readiness.
     ///
@@ -114,6 +116,7 @@ record NodeView(
                 Source.NONE,
                 ShardControl.Stats.NONE,
                 new Delays(new LinkReport("none", -1, ""), 0, 0),
+                CpuReport.NONE,
                 Certificates.NONE);
     }
 }

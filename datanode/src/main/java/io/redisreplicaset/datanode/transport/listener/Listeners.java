@@ -35,6 +35,7 @@ import io.redisreplicaset.datanode.transport.socket.SocketOptions;
 import io.redisreplicaset.datanode.transport.standby.ConnectionSorter;
 import io.redisreplicaset.datanode.transport.standby.StandbyLoop;
 import io.redisreplicaset.datanode.transport.tls.TlsDetectionHandler;
+import io.redisreplicaset.datanode.transport.tls.TlsPolicy;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
@@ -323,19 +324,21 @@ public final class Listeners {
         return new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {
-                SocketOptions.tune(channel, sessions.settings());
-                ClientSocket.install(channel, sessions.pressure().sockets());
-                // Keep the connection open when the client shuts down its output, so that the session can answer the
-                // requests already received before closing.
-                channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
-                if (tls.isPresent()) {
-                    channel.pipeline()
-                            .addLast(new TlsDetectionHandler(
-                                    mainLoop.encryption().handshakes(), tls.get()));
-                }
+                prepare(channel, sessions, mainLoop.encryption(), tls);
                 finish.accept(channel);
             }
         };
+    }
+
+    static void prepare(Channel channel, Sessions sessions, TlsPolicy policy, Optional<TlsDetectionHandler.Plain> tls) {
+        SocketOptions.tune(channel, sessions.settings());
+        ClientSocket.install(channel, sessions.pressure().sockets());
+        // Keep the connection open when the client shuts down its output, so that the session can answer the requests
+        // already received before closing.
+        channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        if (tls.isPresent()) {
+            channel.pipeline().addLast(new TlsDetectionHandler(policy.handshakes(), tls.get()));
+        }
     }
 
     private void attach(Channel channel, ChannelInboundHandler session) {

@@ -12,6 +12,8 @@ import io.redisreplicaset.datanode.heap.HeapSize;
 import io.redisreplicaset.datanode.tls.TlsContext;
 import io.redisreplicaset.datanode.transport.socket.ChannelActions;
 import io.redisreplicaset.datanode.transport.socket.ConnectionAddresses;
+import java.io.IOException;
+import java.net.Socket;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -119,6 +121,10 @@ final class Handshakes {
             failed(ctx.channel(), INPUT_BUDGET_ERROR);
             ChannelActions.close(ctx.channel());
         }
+    }
+
+    Socket secureClient(Socket connected) throws IOException {
+        return context.get().clientSocket(connected);
     }
 
     HandshakeQueue queue() {

@@ -7,6 +7,8 @@ import io.redisreplicaset.datanode.config.ReplicaSetTlsMode;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.tls.TlsContext;
+import java.io.IOException;
+import java.net.Socket;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,11 @@ public final class TlsPolicy {
             handshakes().secureProxyConnection(link);
         }
         return link;
+    }
+
+    /// Starts TLS as the client on a blocking socket, with the certificates of an outgoing connection.
+    public Socket secureClient(Socket connected) throws IOException {
+        return handshakes().secureClient(connected);
     }
 
     public boolean isOnLinks(Directive<Boolean> asks) {

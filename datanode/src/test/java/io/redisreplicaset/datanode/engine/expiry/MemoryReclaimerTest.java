@@ -2,10 +2,13 @@ package io.redisreplicaset.datanode.engine.expiry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.cpu.CpuBudget;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.memory.Memory;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 final class MemoryReclaimerTest {
@@ -93,6 +96,56 @@ final class MemoryReclaimerTest {
         reclaimer.tick(node.core.env().clock().nanos() + 5_000_000_000L);
         assertThat(node.core.dataset().keyspace().isCompacting()).isTrue();
         assertThat(reclaimer.untilNextNanos(node.core.env().clock().nanos())).isZero();
+    }
+
+    @Test
+    void lazy_free_pauses_for_the_cpu_budget_and_then_finishes() {
+        EngineUnderTest node = new EngineUnderTest();
+        Keyspace keyspace = node.core.dataset().keyspace();
+        AtomicLong nextPauseNanos = new AtomicLong(5_000_000);
+        MemoryReclaimer reclaimer = withCpuShare(node, () -> nextPauseNanos.getAndSet(0));
+        fragmentMemory(node, "key");
+        keyspace.clear();
+
+        reclaimer.endOfIteration();
+        assertThat(reclaimer.untilNextNanos(node.clock.nanos())).isEqualTo(5_000_000);
+
+        node.clock.advanceMillis(4);
+        reclaimer.endOfIteration();
+        assertThat(reclaimer.untilNextNanos(node.clock.nanos())).isEqualTo(1_000_000);
+        assertThat(keyspace.hasPendingLazyFree()).isTrue();
+
+        node.clock.advanceMillis(1);
+        reclaimer.endOfIteration();
+        assertThat(keyspace.hasPendingLazyFree()).isFalse();
+    }
+
+    @Test
+    void urgent_defragmentation_does_not_pause_for_the_cpu_budget() {
+        EngineUnderTest node = new EngineUnderTest();
+        Keyspace keyspace = node.core.dataset().keyspace();
+        MemoryReclaimer reclaimer = withCpuShare(node, () -> 5_000_000);
+        beginCompaction(node, "key");
+        reclaimer.endOfIteration();
+        assertThat(keyspace.isCompacting()).isTrue();
+
+        keyspace.memory().allocate(16 * MB);
+        long taken = keyspace.memory().takenBytes();
+        node.core.memoryLimits().use().budget(MemoryBudget.ofStore(taken + 100_000));
+        assertThat(node.core.memoryLimits().use().isDefragUrgent()).isTrue();
+
+        assertThat(reclaimer.untilNextNanos(node.clock.nanos())).isZero();
+        reclaimer.endOfIteration();
+        assertThat(keyspace.isCompacting()).isFalse();
+    }
+
+    private static MemoryReclaimer withCpuShare(EngineUnderTest node, CpuBudget.Share share) {
+        return new MemoryReclaimer(
+                node.core.env().clock(),
+                node.core.diagnostics().stats(),
+                node.core.dataset().keyspace(),
+                node.core.memoryLimits().use(),
+                _ -> share);
     }
 
     private static void beginCompaction(EngineUnderTest node, String prefix) {

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.persistence.disk;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /// A `SnapshotExecutor` without threads: snapshot jobs advance only when the test runs them or a caller awaits them.
 public final class ManualSnapshotExecutor implements SnapshotExecutor {
@@ -14,6 +15,9 @@ public final class ManualSnapshotExecutor implements SnapshotExecutor {
 
     /// Simulates that all snapshot threads are busy, so new jobs are rejected.
     public boolean isFull;
+
+    /// Simulates the CPU budget: the pause that a snapshot job gets each time it asks.
+    public LongSupplier cpuPause = () -> 0;
 
     public int yieldCount;
     public long longestPauseNanos;
@@ -31,6 +35,11 @@ public final class ManualSnapshotExecutor implements SnapshotExecutor {
     @Override
     public void yieldCpu() {
         yieldCount++;
+    }
+
+    @Override
+    public long cpuPauseNanos() {
+        return cpuPause.getAsLong();
     }
 
     @Override

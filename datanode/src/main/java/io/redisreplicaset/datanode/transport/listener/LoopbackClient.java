@@ -1,14 +1,20 @@
-package io.redisreplicaset.datanode.transport.client;
+package io.redisreplicaset.datanode.transport.listener;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.redisreplicaset.datanode.engine.Sessions;
 import io.redisreplicaset.datanode.resp.ReplyParser;
 import io.redisreplicaset.datanode.resp.RespValue;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
+import io.redisreplicaset.datanode.transport.client.ClientSession;
+import io.redisreplicaset.datanode.transport.client.SessionHandoff;
+import io.redisreplicaset.datanode.transport.tls.TlsDetectionHandler;
+import io.redisreplicaset.datanode.transport.tls.TlsPolicy;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -35,18 +41,20 @@ public final class LoopbackClient implements Closeable {
         this.socket = socket;
     }
 
-    /// Connects to `engine`, whose `loop` must be running on another thread.
-    public static LoopbackClient connect(Sessions sessions, MainEventLoop loop) throws IOException {
+    /// Connects to an engine whose `loop` is running on another thread. The engine's side has the handlers of a
+    /// connection that a listener has accepted.
+    ///
+    /// @param tls the certificates for both sides; empty for plaintext
+    public static LoopbackClient connect(Sessions sessions, MainEventLoop loop, Optional<TlsPolicy> tls)
+            throws IOException {
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             listener.setSoTimeout(TIMEOUT_MILLIS);
             ChannelFuture dialing = new Bootstrap()
                     .group(loop.eventLoop())
                     .channelFactory(loop.kind()::client)
-                    .option(ChannelOption.TCP_NODELAY, true)
                     .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
                     .option(ChannelOption.RECVBUF_ALLOCATOR, loop.readBuffer())
-                    .option(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                    .handler(new ClientSession(sessions, loop, new SessionHandoff(sessions, Optional.empty())))
+                    .handler(engineSide(sessions, loop, tls))
                     .connect(listener.getLocalSocketAddress());
             if (!dialing.awaitUninterruptibly(TIMEOUT_MILLIS) || !dialing.isSuccess()) {
                 throw new IOException("can't connect over the loopback interface", dialing.cause());
@@ -58,8 +66,24 @@ public final class LoopbackClient implements Closeable {
             }
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.setTcpNoDelay(true);
-            return new LoopbackClient(socket);
+            return new LoopbackClient(tls.isPresent() ? tls.get().secureClient(socket) : socket);
         }
+    }
+
+    private static ChannelInitializer<Channel> engineSide(
+            Sessions sessions, MainEventLoop loop, Optional<TlsPolicy> tls) {
+        return new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel channel) {
+                Listeners.prepare(
+                        channel,
+                        sessions,
+                        tls.orElse(loop.encryption()),
+                        tls.map(_ -> TlsDetectionHandler.Plain.REFUSED));
+                channel.pipeline()
+                        .addLast(new ClientSession(sessions, loop, new SessionHandoff(sessions, Optional.empty())));
+            }
+        };
     }
 
     /// Sends the requests as one pipeline. Their replies must fit in the socket's buffers.
@@ -97,6 +121,11 @@ public final class LoopbackClient implements Closeable {
             reply = replies.next();
         }
         return reply;
+    }
+
+    /// Discards the input that has arrived on a plaintext connection, and returns its size. It does not block.
+    public long discardInput() throws IOException {
+        return socket.getInputStream().skip(socket.getInputStream().available());
     }
 
     @Override
