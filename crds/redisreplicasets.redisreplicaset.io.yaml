@@ -2950,6 +2950,7 @@ spec:
                       - Archiving
                       - BackedUp
                       - ConfigApplied
+                      - CpuLimitFits
                       - DataLossRisk
                       - DataMismatch
                       - FaultTolerant

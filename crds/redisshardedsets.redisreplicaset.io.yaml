@@ -3562,6 +3562,7 @@ spec:
                       - Archiving
                       - BackedUp
                       - ConfigApplied
+                      - CpuLimitFits
                       - DataLossRisk
                       - DataMismatch
                       - FaultTolerant

@@ -20,7 +20,8 @@ provisioner: redisreplicaset.io/folder
 volumeBindingMode: WaitForFirstConsumer
 reclaimPolicy: Delete
 ---
-# Data nodes get the JVM options that their namespace names, so that a test can run a guide's manifests unchanged.
+# Data nodes get the JVM options and `jit-warm-up no` if their namespace asks, so that a test can run a guide's
+# manifests unchanged.
 apiVersion: admissionregistration.k8s.io/v1beta1
 kind: MutatingAdmissionPolicy
 metadata: {name: java-options}
@@ -33,6 +34,8 @@ spec:
   variables:
     - name: options
       expression: namespaceObject.metadata.?annotations[?'test.redisreplicaset.io/java-options'].orValue('')
+    - name: warmUp
+      expression: namespaceObject.metadata.?annotations[?'test.redisreplicaset.io/jit-warm-up'].orValue('')
   mutations:
     - patchType: JSONPatch
       jsonPatch:
@@ -42,6 +45,12 @@ spec:
             path: '/spec/containers/0/env/-',
             value: {'name': 'JAVA_TOOL_OPTIONS', 'value': string(variables.options)}
           }]
+    - patchType: JSONPatch
+      jsonPatch:
+        expression: >
+          variables.warmUp != 'no' || object.spec.containers[0].name != 'node' ? [] : [
+            JSONPatch{op: 'add', path: '/spec/containers/0/args/-', value: '--jit-warm-up'},
+            JSONPatch{op: 'add', path: '/spec/containers/0/args/-', value: 'no'}]
 ---
 apiVersion: admissionregistration.k8s.io/v1beta1
 kind: MutatingAdmissionPolicyBinding

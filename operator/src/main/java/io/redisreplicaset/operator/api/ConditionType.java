@@ -42,6 +42,10 @@ public enum ConditionType {
     @JsonProperty("MaxMemoryFits")
     MAX_MEMORY_FITS("MaxMemoryFits"),
 
+    /// The CPU limit rarely throttles any data node. Absent without a limit.
+    @JsonProperty("CpuLimitFits")
+    CPU_LIMIT_FITS("CpuLimitFits"),
+
     /// The data nodes have the desired configuration, users and passwords.
     @JsonProperty("ConfigApplied")
     CONFIG_APPLIED("ConfigApplied"),

@@ -142,6 +142,8 @@ public enum Reason {
             "StaleMasterDemoted", Severity.WARNING, "A node that still thought it was master was demoted."),
     MASTER_UPDATE_WAITING(
             "MasterUpdateWaiting", Severity.NORMAL, "The replicas are updated; the master waits for approval."),
+    WARM_UP_AWAITED(
+            "WarmUpAwaited", Severity.NORMAL, "The replicas are updated; the switchover waits for a JIT warm-up."),
     HIBERNATING("Hibernating", Severity.NORMAL, "The nodes save and shut down, the master first; their PVCs are kept."),
     GRACE_PERIOD_SHORT("GracePeriodShort", Severity.WARNING, "A node may be killed before its last save is done."),
     DISK_FILLING("DiskFilling", Severity.WARNING, "A volume is 85 % full or more."),
@@ -188,6 +190,7 @@ public enum Reason {
             "ReplicaMoved", Severity.NORMAL, "A data node is restarted so that it can move away from the others."),
     RESOURCES_MISSING(
             "ResourcesMissing", Severity.WARNING, "The pods request no CPU or no memory; set spec.resources."),
+    CPU_THROTTLED("CpuThrottled", Severity.WARNING, "The CPU limit is too low for the load, and delays requests."),
     MEMORY_FULL("MemoryFull", Severity.WARNING, "The master refuses commands that add data with -OOM."),
     MAX_MEMORY_CAPPED(
             "MaxMemoryCapped",

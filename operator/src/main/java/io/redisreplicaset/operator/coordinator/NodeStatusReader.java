@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.node.RespReply;
 import io.redisreplicaset.operator.node.StatusMap;
 import io.redisreplicaset.operator.topology.model.Activity;
+import io.redisreplicaset.operator.topology.model.CpuStatus;
 import io.redisreplicaset.operator.topology.model.DiskSpace;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.PeerReport;
@@ -114,7 +115,17 @@ final class NodeStatusReader {
                         map.has("runtimeSettings") ? map.texts("runtimeSettings") : List.of(),
                         map.has("runtimeUsers") ? map.texts("runtimeUsers") : List.of()),
                 map.has("shard") ? OptionalInt.of((int) map.integer("shard")) : OptionalInt.empty(),
-                ReplicationReportReader.read(map));
+                ReplicationReportReader.read(map),
+                cpu(map));
+    }
+
+    private static CpuStatus cpu(StatusMap map) throws StatusMap.MissingField {
+        CpuStatus.WarmUp warmUp = switch (map.text("warmUp", "")) {
+            case "" -> CpuStatus.WarmUp.NONE;
+            case "priming" -> CpuStatus.WarmUp.PRIMING;
+            default -> CpuStatus.WarmUp.OPTIMIZING;
+        };
+        return new CpuStatus(map.integer("cpuLimit", 0), map.flag("cpuLimitTooLow", false), warmUp);
     }
 
     private static Optional<NodeStatus.HeldPermit> permit(StatusMap map) throws StatusMap.MissingField {

@@ -60,7 +60,8 @@ public final class StatusDiff {
                 status.durability(),
                 status.runtimeChanges(),
                 status.shard(),
-                status.replication().withoutReach());
+                status.replication().withoutReach(),
+                status.cpu());
     }
 
     /// Returns the memory figures whose change should trigger a reconcile. Only the master's figures affect status

@@ -16,6 +16,7 @@ import io.redisreplicaset.operator.topology.model.Observation;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.plan.TopologyPlanner;
+import io.redisreplicaset.operator.topology.plan.WarmUpWait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -143,21 +144,25 @@ final class MasterlessState {
             }
             case ElectionResult.Superseded _ -> throw new IllegalStateException("a forecast cannot be superseded");
             case ElectionResult.Won won ->
-                memory.isBackingOff(view.now())
-                        ? backingOff("bootstrap")
-                        : new AttemptDraft(
-                                        FailoverKind.BOOTSTRAP,
-                                        FailoverStage.FENCING,
-                                        Optional.empty(),
-                                        view.fresh(won.target())
-                                                .filter(NodeStatus::hasHistory)
-                                                .map(_ -> won.target()),
-                                        Optional.empty(),
-                                        (won.dataLoss().isPresent() ? "bootstrap after data loss: " : "bootstrap: ")
-                                                + won.target().name() + " " + won.how(),
-                                        0)
-                                .begin(view, memory, List.of());
+                WarmUpWait.ofFirstMaster(view, won.target())
+                        .filter(_ -> won.dataLoss().isEmpty())
+                        .map(why -> waitWithoutMaster(
+                                Phase.CREATING, why, view.now().plus(Deadlines.COMMAND_RETRY), List.of()))
+                        .orElseGet(() -> memory.isBackingOff(view.now()) ? backingOff("bootstrap") : begin(won));
         };
+    }
+
+    private FailoverStep begin(ElectionResult.Won won) {
+        return new AttemptDraft(
+                        FailoverKind.BOOTSTRAP,
+                        FailoverStage.FENCING,
+                        Optional.empty(),
+                        view.fresh(won.target()).filter(NodeStatus::hasHistory).map(_ -> won.target()),
+                        Optional.empty(),
+                        (won.dataLoss().isPresent() ? "bootstrap after data loss: " : "bootstrap: ")
+                                + won.target().name() + " " + won.how(),
+                        0)
+                .begin(view, memory, List.of());
     }
 
     /// An election on an earlier set's data needs every vote to rule out a loss, so a load is worth waiting for.

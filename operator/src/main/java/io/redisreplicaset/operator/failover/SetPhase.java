@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.MasterFault;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.plan.WarmUpWait;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,7 +24,8 @@ final class SetPhase {
         String count = serving + " of " + wanted + " nodes serve";
         String reason = view.record()
                 .updatingTo()
-                .map(revision -> count + ", updating to " + revision)
+                .map(revision -> count + ", updating to " + revision
+                        + WarmUpWait.ofUpdate(view).map(why -> "; " + why).orElse(""))
                 .orElse(isShrinking(view) ? "nodes are being removed" : count);
         return new FailoverStep(
                 actions,

@@ -63,7 +63,11 @@ public final class MemoryReport {
     /// Returns an Event for each size problem in the status `after` that is new, or whose message has changed
     /// since `before`.
     public static List<Action.Emit> events(RedisReplicaSetStatus before, RedisReplicaSetStatus after) {
-        return Stream.of(Reason.MAX_MEMORY_CAPPED, Reason.MEMORY_FULL, Reason.EPHEMERAL_STORAGE_LOW)
+        return Stream.of(
+                        Reason.MAX_MEMORY_CAPPED,
+                        Reason.MEMORY_FULL,
+                        Reason.EPHEMERAL_STORAGE_LOW,
+                        Reason.CPU_THROTTLED)
                 .flatMap(reason -> messages(after, reason)
                         .filter(message -> messages(before, reason).noneMatch(message::equals))
                         .map(message -> Action.emit(reason, message)))

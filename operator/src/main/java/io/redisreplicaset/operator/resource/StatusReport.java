@@ -55,7 +55,8 @@ public final class StatusReport {
         for (SetCondition condition : ConditionReport.of(view, step, generation)) {
             builder.condition(condition);
         }
-        return MemoryReport.describe(builder, view, generation).build();
+        return CpuReport.describe(MemoryReport.describe(builder, view, generation), view, generation)
+                .build();
     }
 
     public static RedisReplicaSetStatus paused(

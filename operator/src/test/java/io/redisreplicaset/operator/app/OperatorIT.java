@@ -100,6 +100,8 @@ final class OperatorIT {
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(set.status().conditions())
                         .filteredOn(condition -> condition.status() == ConditionStatus.TRUE)
+                        // The data nodes inherit the machine's CPU limit, if it has one.
+                        .filteredOn(condition -> condition.type() != ConditionType.CPU_LIMIT_FITS)
                         .extracting(condition -> condition.type())
                         .containsExactlyInAnyOrder(
                                 ConditionType.ACCEPTED,

@@ -22,7 +22,7 @@ final class ClusterBench {
     private static final Duration IDLE = Duration.ofSeconds(65);
 
     @RegisterExtension
-    static final KubernetesCluster CLUSTER = new KubernetesCluster();
+    static final KubernetesCluster CLUSTER = KubernetesCluster.withWarmUp();
 
     private final UserSet set = CLUSTER.set("orders");
 

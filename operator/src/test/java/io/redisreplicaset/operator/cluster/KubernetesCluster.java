@@ -30,24 +30,32 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /// A JUnit extension that provides one cluster with the operator per test run, and one namespace per test class. The
 /// namespace is deleted after the class.
 public final class KubernetesCluster implements BeforeAllCallback, AfterAllCallback {
-    /// The development cluster's admission policy reads this annotation of a namespace.
+    /// The development cluster's admission policy reads these annotations of a namespace.
     private static final String JAVA_OPTIONS = "test.redisreplicaset.io/java-options";
+
+    private static final String JIT_WARM_UP = "test.redisreplicaset.io/jit-warm-up";
 
     private final Map<String, String> annotations;
     private @Nullable Running running;
     private @Nullable String namespace;
     private @Nullable Workers workers;
 
-    /// Data nodes run with the image's own JVM options.
+    /// Data nodes run with the image's own JVM options, but with `jit-warm-up no`. The warm-up costs each pod half a
+    /// minute of CPU time, and a rolling update would wait for it.
     public KubernetesCluster() {
-        this(Map.of());
+        this(Map.of(JIT_WARM_UP, "no"));
     }
 
     private KubernetesCluster(Map<String, String> annotations) {
         this.annotations = annotations;
     }
 
-    /// For tests that start many pods, which would spend most of their lives on the JIT warm-up.
+    /// For benchmarks: data nodes run exactly as in production.
+    static KubernetesCluster withWarmUp() {
+        return new KubernetesCluster(Map.of());
+    }
+
+    /// For tests that start many pods, which would spend most of their lives compiling.
     static KubernetesCluster withShortLivedNodes() {
         return new KubernetesCluster(Map.of(JAVA_OPTIONS, ShortLivedJvm.OPTIONS));
     }

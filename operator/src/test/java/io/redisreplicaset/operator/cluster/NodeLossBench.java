@@ -35,7 +35,7 @@ final class NodeLossBench {
     private static final int VOLUME_WAIT_SECONDS = Integer.getInteger("rrs.bench.volumeWaitSeconds", 60);
 
     @RegisterExtension
-    static final KubernetesCluster CLUSTER = new KubernetesCluster();
+    static final KubernetesCluster CLUSTER = KubernetesCluster.withWarmUp();
 
     @AfterEach
     void deleteSets() throws IOException, InterruptedException {

@@ -8,6 +8,7 @@ import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.coordinator.NodeStatusReader.Reading;
 import io.redisreplicaset.operator.node.RespReply;
 import io.redisreplicaset.operator.topology.model.Activity;
+import io.redisreplicaset.operator.topology.model.CpuStatus;
 import io.redisreplicaset.operator.topology.model.DiskSpace;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.PeerReport;
@@ -79,7 +80,8 @@ final class NodeStatusReaderTest {
                         Optional.of(Durability.ASYNC),
                         RuntimeChanges.NONE,
                         OptionalInt.empty(),
-                        ReplicationReport.NONE)));
+                        ReplicationReport.NONE,
+                        CpuStatus.NONE)));
     }
 
     @Test
@@ -161,7 +163,8 @@ final class NodeStatusReaderTest {
                         Optional.empty(),
                         RuntimeChanges.NONE,
                         OptionalInt.empty(),
-                        ReplicationReport.NONE));
+                        ReplicationReport.NONE,
+                        CpuStatus.NONE));
     }
 
     static List<String> fieldsThatMatter() {
@@ -187,6 +190,16 @@ final class NodeStatusReaderTest {
         fields.put("stallReason", text("a script runs"));
 
         assertThat(parsed().activity()).isEqualTo(new Activity(work, 2_500, 2_400, "a script runs"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"priming, PRIMING", "optimizing, OPTIMIZING", "a-later-stage, OPTIMIZING"})
+    void parses_the_cpu_limit_and_the_warm_up(String word, CpuStatus.WarmUp stage) {
+        fields.put("cpuLimit", integer(250));
+        fields.put("cpuLimitTooLow", integer(1));
+        fields.put("warmUp", text(word));
+
+        assertThat(parsed().cpu()).isEqualTo(new CpuStatus(250, true, stage));
     }
 
     @Test

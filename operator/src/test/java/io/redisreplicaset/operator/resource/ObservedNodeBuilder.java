@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.topology.model.Activity;
 import io.redisreplicaset.operator.topology.model.Address;
+import io.redisreplicaset.operator.topology.model.CpuStatus;
 import io.redisreplicaset.operator.topology.model.DiskSpace;
 import io.redisreplicaset.operator.topology.model.NodeFailure;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
@@ -53,6 +54,7 @@ public final class ObservedNodeBuilder {
     private String revision = ViewFixture.REVISION;
 
     private ReplicationReport replication = ReplicationReport.NONE;
+    private CpuStatus cpu = CpuStatus.NONE;
 
     private ObservedNodeBuilder(int ordinal) {
         this.ordinal = ordinal;
@@ -194,6 +196,11 @@ public final class ObservedNodeBuilder {
         return this;
     }
 
+    public ObservedNodeBuilder withCpuLimit(long millicores, boolean isTooLow) {
+        cpu = new CpuStatus(millicores, isTooLow, CpuStatus.WarmUp.NONE);
+        return this;
+    }
+
     public ObservedNodeBuilder withBacklog(long seconds, String error, String throttledBy) {
         replication = new ReplicationReport(
                 replication.fullSyncs(),
@@ -301,7 +308,8 @@ public final class ObservedNodeBuilder {
                 Optional.empty(),
                 runtimeChanges,
                 OptionalInt.empty(),
-                replication);
+                replication,
+                cpu);
     }
 
     private List<PeerReport> peers() {

@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.membership.PeerStatus;
 import io.redisreplicaset.datanode.membership.Role;
 import io.redisreplicaset.datanode.membership.Upstream;
 import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.topology.model.CpuStatus;
 import io.redisreplicaset.operator.topology.model.DiskSpace;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.PeerReport;
@@ -57,7 +58,8 @@ final class NodeStatusOf {
                 Optional.of(sim.durabilityOf(node.pod())),
                 RuntimeChanges.NONE,
                 OptionalInt.empty(),
-                ReplicationReport.NONE);
+                ReplicationReport.NONE,
+                CpuStatus.NONE);
         return sim.mutation().reportedStatus(reported, sim.intent());
     }
 

@@ -288,6 +288,7 @@ enum ProtocolBug implements Mutation {
                 reportedStatus.durability(),
                 RuntimeChanges.NONE,
                 reportedStatus.shard(),
-                reportedStatus.replication());
+                reportedStatus.replication(),
+                reportedStatus.cpu());
     }
 }

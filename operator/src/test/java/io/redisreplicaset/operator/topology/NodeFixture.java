@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.topology.model.Activity;
 import io.redisreplicaset.operator.topology.model.Address;
+import io.redisreplicaset.operator.topology.model.CpuStatus;
 import io.redisreplicaset.operator.topology.model.DiskSpace;
 import io.redisreplicaset.operator.topology.model.NodeFailure;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
@@ -82,6 +83,7 @@ public final class NodeFixture {
     public Activity activity = Activity.IDLE;
     public SourceReport source = SourceReport.NONE;
     public ReplicationReport replication = ReplicationReport.NONE;
+    public CpuStatus cpu = CpuStatus.NONE;
     public Optional<Durability> durability = Optional.empty();
 
     NodeFixture(int ordinal) {
@@ -266,7 +268,8 @@ public final class NodeFixture {
                 durability,
                 RuntimeChanges.NONE,
                 shard,
-                replication);
+                replication,
+                cpu);
     }
 
     public ObservedNode observed() {

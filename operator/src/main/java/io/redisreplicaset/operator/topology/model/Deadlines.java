@@ -63,8 +63,14 @@ public final class Deadlines {
     /// `replica-priority`, which may need time to catch up.
     public static final Duration PREFERRED_MASTER = Duration.ofMinutes(1);
 
-    /// The warm-up time after which a new process runs at full speed.
+    /// How long a new process is slow if it reports no JIT warm-up.
     public static final Duration WARM = Duration.ofSeconds(5);
+
+    /// How long after its start a rolling update waits for the JIT warm-up of the next master.
+    public static final Duration WARM_UP = Duration.ofMinutes(5);
+
+    /// How long after its start the first master of an empty set may stay in the first stage of its JIT warm-up.
+    public static final Duration FIRST_WARM_UP = Duration.ofSeconds(30);
 
     /// How long a rolling update waits for a restarted data node to start resyncing.
     public static final Duration RESYNC_START = Duration.ofSeconds(30);

@@ -37,7 +37,8 @@ public record NodeStatus(
         Optional<Durability> durability,
         RuntimeChanges runtimeChanges,
         OptionalInt shard,
-        ReplicationReport replication) {
+        ReplicationReport replication,
+        CpuStatus cpu) {
     /// `used_memory` and the `maxmemory` in force, in bytes. Used for reports only.
     ///
     /// @param budget empty for a release that does not report it
@@ -237,7 +238,8 @@ public record NodeStatus(
                 durability,
                 runtimeChanges,
                 shard,
-                replication);
+                replication,
+                cpu);
     }
 
     public HistoryPosition position() {

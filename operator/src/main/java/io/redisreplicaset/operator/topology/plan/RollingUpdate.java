@@ -191,6 +191,10 @@ final class RollingUpdate {
             }
             return waitOrHalt(view);
         }
+        Optional<String> wait = WarmUpWait.ofUpdate(view);
+        if (wait.isPresent()) {
+            return emitting(Reason.WARM_UP_AWAITED, "The replicas are updated; " + wait.get(), master.name());
+        }
         return new Plan(
                 List.of(),
                 Optional.of(

@@ -64,7 +64,7 @@ public final class SwitchoverTargets {
     /// - has a non-zero `replica-priority`;
     /// - runs the desired pod revision;
     /// - has the best `replica-priority`;
-    /// - has run long enough to warm up;
+    /// - has warmed up;
     /// - has the lowest ordinal.
     public static Optional<Voter> best(ClusterView view) {
         return best(view, INDIFFERENT);
@@ -104,11 +104,13 @@ public final class SwitchoverTargets {
                 .isPresent();
     }
 
-    /// Whether the process has warmed up. It is slow in its first seconds, which clients would notice.
+    /// A process is slow in its first seconds and until its JIT warm-up has ended, which clients would notice.
     private static boolean isWarm(ClusterView view, Voter voter) {
         return view.observed()
                 .node(voter.name())
                 .filter(node -> view.hasBeenReady(node, Deadlines.WARM))
+                .flatMap(view::fresh)
+                .filter(status -> !status.cpu().isWarmingUp())
                 .isPresent();
     }
 }
