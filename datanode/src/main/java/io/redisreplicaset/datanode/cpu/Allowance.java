@@ -13,7 +13,7 @@ final class Allowance {
     }
 
     /// Debt beyond one period's quota is forgiven, so that work resumes soon after an overload.
-    void settle(CpuLimit limit, long elapsedNanos, long usedNanos) {
+    void update(CpuLimit limit, long elapsedNanos, long usedNanos) {
         long earnedNanos = (long) (elapsedNanos * limit.cores() * share);
         balanceNanos = Math.clamp(
                 balanceNanos + earnedNanos - usedNanos, -limit.quotaNanos(), (long) (limit.quotaNanos() * BURST_SHARE));

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.cpu;
 
 import io.redisreplicaset.datanode.linux.CpuClock;
 import io.redisreplicaset.datanode.linux.ThreadHold;
+import io.redisreplicaset.datanode.linux.ThreadScheduling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -60,11 +61,14 @@ public final class CompilerPacer {
                 new Compiler(BackgroundWork.QUICK_COMPILER, CompilerThreads.quick()),
                 new Compiler(BackgroundWork.OPTIMIZING_COMPILER, CompilerThreads.optimizing()));
         while (true) {
-            CpuLimit present = limit.get();
-            if (present.isNone()) {
-                LockSupport.park();
-            } else {
+            // Otherwise a compiler would preempt the main thread at the end of each hold.
+            compilers.forEach(compiler -> compiler.threads.schedule(ThreadScheduling.BATCH));
+            for (CpuLimit present = limit.get(); !present.isNone(); present = limit.get()) {
                 step(compilers, present);
+            }
+            compilers.forEach(compiler -> compiler.threads.schedule(ThreadScheduling.NORMAL));
+            while (limit.get().isNone()) {
+                LockSupport.park();
             }
         }
     }

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.cpu;
 
 import io.redisreplicaset.datanode.linux.CpuClock;
 import io.redisreplicaset.datanode.linux.ProcSelf;
+import io.redisreplicaset.datanode.linux.ThreadScheduling;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,12 @@ public final class CompilerThreads {
             totalNanos += Math.max(0, nanos - thread.setValue(nanos));
         }
         return totalNanos;
+    }
+
+    /// Applies to the present threads. The JVM starts further ones from these, which inherit the policy.
+    void schedule(ThreadScheduling scheduling) {
+        scanIfDue();
+        ids().forEach(scheduling::applyTo);
     }
 
     /// The kernel's IDs of the threads.

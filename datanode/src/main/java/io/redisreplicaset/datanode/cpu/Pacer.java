@@ -23,8 +23,8 @@ final class Pacer {
     /// because other threads use CPU time meanwhile.
     long pauseNanos(CpuLimit limit, Reading now) {
         long elapsedNanos = now.nowNanos - last.nowNanos;
-        process.settle(limit, elapsedNanos, now.processNanos - last.processNanos);
-        own.settle(limit, elapsedNanos, now.workNanos - last.workNanos);
+        process.update(limit, elapsedNanos, now.processNanos - last.processNanos);
+        own.update(limit, elapsedNanos, now.workNanos - last.workNanos);
         last = now;
         return Math.min(process.nanosUntilRepaid(limit), own.nanosUntilRepaid(limit));
     }

@@ -17,6 +17,7 @@ import io.redisreplicaset.datanode.engine.shutdown.TerminationGrace;
 import io.redisreplicaset.datanode.heap.JavaHeap;
 import io.redisreplicaset.datanode.linux.CpuController;
 import io.redisreplicaset.datanode.linux.ThreadHold;
+import io.redisreplicaset.datanode.linux.ThreadScheduling;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.persistence.disk.Disks;
 import io.redisreplicaset.datanode.persistence.disk.SegmentFiles;
@@ -142,8 +143,11 @@ final class DataNode {
 
     /// Call it before the listeners and I/O threads take the low file descriptors, of which [ThreadHold] needs one.
     private CpuWatch watchCpu() {
-        CpuWatch.Ports ports =
-                new CpuWatch.Ports(CpuController.ofProcess()::read, ThreadHold.install(), wiring.admin()::wasReady);
+        CpuWatch.Ports ports = new CpuWatch.Ports(
+                CpuController.ofProcess()::read,
+                ThreadHold.install(),
+                scheduling -> scheduling.applyTo(ThreadScheduling.CURRENT_THREAD),
+                wiring.admin()::wasReady);
         return new CpuWatch(core.env(), CpuBudget.OF_PROCESS, core.diagnostics().cpu(), ports);
     }
 

@@ -64,6 +64,7 @@ final class ScratchNode implements ScratchMaster {
     private final MainEventLoop loop;
     private final EngineCore core;
     private final EngineWiring engine;
+    private final ScratchSnapshots snapshots;
 
     /// Starts a scratch node on a new thread, and waits until it is built.
     static ScratchNode start(Traits traits) {
@@ -123,6 +124,7 @@ final class ScratchNode implements ScratchMaster {
                 Optional.empty());
         engine = new EngineWiring(core, AllCommands.table(), ports, new Client(0, new NullConnection("?:0"), 0));
         services.replication().connect(engine);
+        snapshots = new ScratchSnapshots(core.env(), core.dataset(), services.scheduler(), loop.tasks());
         // The warm-up's replica then needs no full sync, which would write a file.
         core.writePath().stream().enableBacklog();
     }
@@ -150,6 +152,7 @@ final class ScratchNode implements ScratchMaster {
         try {
             loop.run(engine.scheduler());
         } finally {
+            snapshots.close();
             loop.close();
             core.writePath().stream().disableBacklog();
             core.dataset().keyspace().memory().close();
@@ -166,6 +169,11 @@ final class ScratchNode implements ScratchMaster {
     @Override
     public LoopbackClient connectPlaintext() throws IOException {
         return LoopbackClient.connect(engine.sessions(), loop, Optional.empty());
+    }
+
+    @Override
+    public void beginSnapshot() {
+        snapshots.request();
     }
 
     /// Stops the thread, and waits until it has freed the data and closed the sockets.

@@ -10,6 +10,9 @@ public interface ScratchMaster extends AutoCloseable {
 
     LoopbackClient connectPlaintext() throws IOException;
 
+    /// Starts a snapshot that is written nowhere, unless one is running.
+    void beginSnapshot();
+
     @Override
     void close();
 }

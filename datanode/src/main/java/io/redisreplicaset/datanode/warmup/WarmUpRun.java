@@ -23,6 +23,7 @@ public final class WarmUpRun implements WarmUp {
     private static final int PRIMING_SHARE_DIVISOR = 3;
 
     private static final int ROUNDS_PER_SLICE = 100;
+    private static final int ROUNDS_PER_SNAPSHOT = 4 * ROUNDS_PER_SLICE;
 
     /// Lets the warm-up finish even if the process's real work alone exceeds the CPU target.
     private static final long MAX_PAUSE_NANOS = 1_000_000_000;
@@ -30,7 +31,7 @@ public final class WarmUpRun implements WarmUp {
     private static final long TRICKLE_PAUSE_NANOS = 20_000_000;
     private static final int ROUNDS_PER_POLL = 24;
 
-    /// The compiler counts as idle if it uses less than this during a poll, which is half of its floor at 100m.
+    /// The compiler counts as idle if it uses less than this during a poll, which is a quarter of its floor at 100m.
     private static final long IDLE_COMPILER_NANOS = 1_200_000;
 
     /// Real traffic can keep a compiler busy for much longer than the warm-up's own methods do.
@@ -85,6 +86,9 @@ public final class WarmUpRun implements WarmUp {
         try (ScratchMaster node = master.get()) {
             WarmUpWorkload.prepare(node);
             while (roundsDone < rounds) {
+                if (roundsDone % ROUNDS_PER_SNAPSHOT == ROUNDS_PER_SLICE) {
+                    node.beginSnapshot();
+                }
                 workload.run(node, roundsDone, roundsDone + ROUNDS_PER_SLICE, isPrimed, pauses::keepToBudget);
                 roundsDone += ROUNDS_PER_SLICE;
                 if (!isPrimed && roundsDone >= rounds / PRIMING_SHARE_DIVISOR) {

@@ -29,9 +29,13 @@ public final class WarmUpScheduler implements EventLoopTask, InfoSource {
     /// pay for a warm-up.
     static final long STANDALONE_DELAY_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-    /// A member starts, and any data node resumes, once nothing has been in the way for this long. A new member has
+    /// A member starts, and any data node first resumes, once nothing has been in the way for this long. A new member
+    /// has
     /// usually begun its full sync by then, which comes first.
     static final long DELAY_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /// The delay doubles with each interruption up to this, because each start builds a new scratch master.
+    static final long MAX_DELAY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /// A warm-up starts only with this much of the memory budget free, and is interrupted below half of it.
     static final long MIN_FREE_BYTES = 48L << 20;
@@ -70,6 +74,7 @@ public final class WarmUpScheduler implements EventLoopTask, InfoSource {
     private @Nullable Future<?> run;
     private @Nullable Boolean suitsJvm;
     private boolean hasStarted;
+    private long resumeDelayNanos;
     private long waitingSinceNanos;
     private long secondBeganNanos;
     private long commandsBeforeSecond;
@@ -152,10 +157,10 @@ public final class WarmUpScheduler implements EventLoopTask, InfoSource {
     }
 
     private long delayNanos() {
-        if (hasMode("yes") && !hasStarted) {
-            return 0;
+        if (hasStarted) {
+            return resumeDelayNanos;
         }
-        return isMember || hasStarted ? DELAY_NANOS : STANDALONE_DELAY_NANOS;
+        return hasMode("yes") ? 0 : isMember ? DELAY_NANOS : STANDALONE_DELAY_NANOS;
     }
 
     private void start() {
@@ -163,6 +168,7 @@ public final class WarmUpScheduler implements EventLoopTask, InfoSource {
             log.notice("JIT warm-up started on scratch data");
         }
         hasStarted = true;
+        resumeDelayNanos = Math.clamp(2 * resumeDelayNanos, DELAY_NANOS, MAX_DELAY_NANOS);
         state = State.RUNNING;
         run = ports.work().start(hasMode("yes") ? FORCED_CORES : AUTO_CORES);
     }

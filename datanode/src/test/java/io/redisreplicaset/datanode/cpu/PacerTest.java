@@ -126,6 +126,16 @@ final class PacerTest {
     }
 
     @Test
+    void all_kinds_of_work_together_cause_no_throttling_at_a_load_of_a_third_of_the_limit() {
+        for (BackgroundWork work : BackgroundWork.values()) {
+            start(work);
+        }
+        run(1 / 3.0);
+
+        assertThat(run(1 / 3.0)).isLessThanOrEqualTo(limit.quotaNanos());
+    }
+
+    @Test
     void a_resize_applies_from_the_next_period() {
         Worker worker = start(BackgroundWork.SNAPSHOT);
         double expected = expectedShare(BackgroundWork.SNAPSHOT, LIGHT_LOAD);

@@ -94,6 +94,23 @@ final class WarmUpSchedulerTest {
     }
 
     @Test
+    void each_interruption_doubles_the_delay_up_to_a_limit() {
+        becomeMember();
+        advance(DELAY_NANOS);
+        for (int seconds : List.of(2, 4, 8, 16, 32, 60, 60)) {
+            int started = runs.size();
+            isSyncing = true;
+            advance(1);
+            isSyncing = false;
+
+            advance(seconds * SECOND - 1);
+            assertThat(runs).hasSize(started);
+            advance(1);
+            assertThat(runs).hasSize(started + 1);
+        }
+    }
+
+    @Test
     void the_master_of_a_set_warms_up_only_while_it_has_few_requests() {
         becomeMember();
         isMaster = true;

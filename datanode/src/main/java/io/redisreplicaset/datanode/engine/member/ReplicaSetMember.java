@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.engine.member;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.MembershipControl;
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.port.ClientService;
@@ -99,8 +100,9 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         machine = new MemberMachine(
                 env, diagnostics, dataset, writePath, memoryLimits.use(), clientState.pubSub(), config);
         CpuState cpu = diagnostics.cpu();
-        BooleanSupplier mayDelayAcks =
-                () -> !config.holdsReplies() && !cpu.report().limit().isNone();
+        BooleanSupplier mayDelayAcks = () -> !config.holdsReplies()
+                && !cpu.report().limit().isNone()
+                && env.settings().isOn(Directives.CPU_BUDGET);
         history = new MemberHistory(env.clock(), env.log(), dataset, password, machine, mayDelayAcks);
         busy = new MemberBusy(env.settings(), diagnostics.busy(), writePath.replyGate(), machine);
         diagnostics.busy().onReturn(busy);

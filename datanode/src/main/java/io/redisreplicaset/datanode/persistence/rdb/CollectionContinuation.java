@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 /// The unwritten remainder of a collection. Long elements are written in chunks, like long strings, so a snapshot needs
 /// little heap regardless of the data.
 abstract class CollectionContinuation implements ValueContinuation {
+    /// Small, because a snapshot job can yield the CPU or pause only between two parts.
+    private static final int FIRST_PART_BYTES = 4096;
+
     private @Nullable ValueContinuation longString;
     private Consumer<RdbOutput> afterLongString = _ -> {};
 
@@ -19,7 +22,7 @@ abstract class CollectionContinuation implements ValueContinuation {
     ///
     /// @return the object that writes the rest, or null if nothing is left
     final @Nullable ValueContinuation begin(RdbOutput out) {
-        return write(out, RdbOutput.MAX_CHUNK_BYTES) ? null : this;
+        return write(out, FIRST_PART_BYTES) ? null : this;
     }
 
     @Override

@@ -12,8 +12,10 @@ import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.state.CpuState;
 import io.redisreplicaset.datanode.linux.CpuController;
 import io.redisreplicaset.datanode.linux.ThreadHold;
+import io.redisreplicaset.datanode.linux.ThreadScheduling;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Reads the cgroup's CPU limit once a second, applies it to the [CpuBudget], and reports the throttling.
@@ -22,11 +24,13 @@ public final class CpuWatch implements EventLoopTask {
 
     /// @param bandwidth reads the cgroup
     /// @param hold stops the JIT compilers; empty if this system cannot
+    /// @param mainThread changes how the kernel schedules the main thread
     /// @param isServing false while the data node starts, loads data or catches up. No client then waits for it, so
     ///     it may use all its quota
     public record Ports(
             Supplier<Optional<CpuController.Bandwidth>> bandwidth,
             Optional<ThreadHold> hold,
+            Consumer<ThreadScheduling> mainThread,
             BooleanSupplier isServing) {}
 
     private final Environment env;
@@ -72,13 +76,20 @@ public final class CpuWatch implements EventLoopTask {
             periods = Math.max(0, now.get().throttledPeriods() - last.get().throttledPeriods());
             nanos = Math.max(0, now.get().throttledNanos() - last.get().throttledNanos());
             boolean isServing = ports.isServing().getAsBoolean();
-            history.addSecond(isServing && periods > 0);
+            history.addSecond(isServing && periods > 0 && !warmsUpUnpaced());
             overload.addSecond(isServing ? (double) periods * limit.periodNanos() / INTERVAL_NANOS : 0);
         }
         last = now;
         CpuReport before = state.report();
         state.report(new CpuReport(
                 limit, before.throttledPeriods() + periods, before.throttledNanos() + nanos, history.isLimitTooLow()));
+    }
+
+    /// Whether the warm-up may exceed the limit by itself, so that throttling says nothing about the load.
+    private boolean warmsUpUnpaced() {
+        return state.warmUp() != CpuState.WarmUp.NONE
+                && !(env.settings().isOn(Directives.CPU_BUDGET)
+                        && env.settings().isOn(Directives.JIT_PACING));
     }
 
     private void log(CpuLimit limit) {
@@ -100,7 +111,11 @@ public final class CpuWatch implements EventLoopTask {
     private void apply() {
         boolean hasBudget =
                 env.settings().isOn(Directives.CPU_BUDGET) && ports.isServing().getAsBoolean();
-        budget.limit(hasBudget ? state.report().limit() : CpuLimit.NONE);
+        CpuLimit limit = hasBudget ? state.report().limit() : CpuLimit.NONE;
+        if (limit.isNone() != budget.limit().isNone()) {
+            ports.mainThread().accept(limit.isNone() ? ThreadScheduling.NORMAL : ThreadScheduling.PROMPT);
+        }
+        budget.limit(limit);
         CpuLimit wanted = pacesCompilers() ? budget.limit() : CpuLimit.NONE;
         if (!wanted.equals(compilerLimit)) {
             compilerLimit = wanted;

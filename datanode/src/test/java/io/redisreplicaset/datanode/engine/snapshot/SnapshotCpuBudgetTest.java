@@ -2,13 +2,17 @@ package io.redisreplicaset.datanode.engine.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFixture.RecordingTarget;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotJob.End;
 import io.redisreplicaset.datanode.persistence.disk.ManualSnapshotExecutor;
+import io.redisreplicaset.datanode.persistence.rdb.RdbWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,6 +66,24 @@ final class SnapshotCpuBudgetTest {
         ManualSnapshotExecutor.finish(job);
 
         assertThat(progress).hasSize(PAUSES).isSorted().doesNotHaveDuplicates();
+    }
+
+    @Test
+    void a_job_can_pause_after_the_first_kilobytes_of_a_large_collection() {
+        EngineUnderTest engine = new EngineUnderTest();
+        ClientUnderTest client = engine.client();
+        for (int i = 0; i < 5000; i++) {
+            client.send("ZADD", "k", "1", "member:" + i);
+        }
+        RdbWriter writer = new RdbWriter(true, true);
+        writer.begin();
+        writer.database(0, 1, 0);
+
+        writer.entry(Objects.requireNonNull(
+                engine.core.dataset().keyspace().database(0).find(new byte[] {'k'})));
+
+        assertThat(writer.hasRest()).isTrue();
+        assertThat(writer.size()).isLessThan(16 * 1024);
     }
 
     @Test

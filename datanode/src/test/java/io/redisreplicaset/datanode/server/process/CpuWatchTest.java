@@ -11,6 +11,7 @@ import io.redisreplicaset.datanode.engine.VirtualClock;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.state.CpuState;
 import io.redisreplicaset.datanode.linux.CpuController.Bandwidth;
+import io.redisreplicaset.datanode.linux.ThreadScheduling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,7 @@ final class CpuWatchTest {
     private final Settings settings = new Settings();
     private final VirtualClock clock = new VirtualClock();
     private final List<String> logged = new ArrayList<>();
+    private final List<ThreadScheduling> mainThread = new ArrayList<>();
     private final CpuBudget budget = new CpuBudget();
     private final CpuState state = new CpuState();
     private CpuLimit cgroupLimit = HALF_CORE;
@@ -34,7 +36,7 @@ final class CpuWatchTest {
             new Environment(settings, clock, (level, line) -> logged.add(level + " " + line), new Random(1)),
             budget,
             state,
-            new CpuWatch.Ports(this::bandwidth, Optional.empty(), () -> isServing));
+            new CpuWatch.Ports(this::bandwidth, Optional.empty(), mainThread::add, () -> isServing));
 
     private Optional<Bandwidth> bandwidth() {
         if (cgroupLimit.isNone()) {
@@ -131,6 +133,31 @@ final class CpuWatchTest {
         isServing = true;
         tickAfter(100);
         assertThat(budget.limit()).isEqualTo(HALF_CORE);
+    }
+
+    @Test
+    void a_warm_up_without_a_budget_does_not_make_the_limit_too_low_but_a_later_load_does() {
+        settings.set(Directives.CPU_BUDGET, false);
+        state.warmUp(CpuState.WarmUp.OPTIMIZING);
+        tickAfter(0);
+        throttleFor(60);
+        assertThat(state.report().isLimitTooLow()).isFalse();
+
+        state.warmUp(CpuState.WarmUp.NONE);
+        throttleFor(60);
+        assertThat(state.report().isLimitTooLow()).isTrue();
+    }
+
+    @Test
+    void the_main_thread_preempts_others_only_while_the_budget_applies() {
+        tickAfter(0);
+        cgroupLimit = ONE_CORE;
+        tickAfter(1000);
+        assertThat(mainThread).containsExactly(ThreadScheduling.PROMPT);
+
+        settings.set(Directives.CPU_BUDGET, false);
+        tickAfter(100);
+        assertThat(mainThread).containsExactly(ThreadScheduling.PROMPT, ThreadScheduling.NORMAL);
     }
 
     @Test
