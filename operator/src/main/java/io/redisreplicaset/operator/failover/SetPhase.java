@@ -1,12 +1,12 @@
 package io.redisreplicaset.operator.failover;
 
 import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.MasterFault;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.plan.WarmUpWait;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,14 +24,22 @@ final class SetPhase {
         String count = serving + " of " + wanted + " nodes serve";
         String reason = view.record()
                 .updatingTo()
-                .map(revision -> count + ", updating to " + revision
-                        + WarmUpWait.ofUpdate(view).map(why -> "; " + why).orElse(""))
+                .map(revision -> count + ", updating to " + revision + warmUpClause(actions))
                 .orElse(isShrinking(view) ? "nodes are being removed" : count);
         return new FailoverStep(
                 actions,
                 memory,
                 fault.isEmpty() && isWhole(view, serving) ? Phase.RUNNING : whileChanging(view),
                 reason + fault.map(found -> clause(view, found)).orElse(""));
+    }
+
+    private static String warmUpClause(List<Action> actions) {
+        for (Action action : actions) {
+            if (action instanceof Action.Emit event && event.reason() == Reason.WARM_UP_AWAITED) {
+                return "; " + event.message();
+            }
+        }
+        return "";
     }
 
     /// Whether only an [external][MasterFault#isExternal] fault keeps the set from `Running`.

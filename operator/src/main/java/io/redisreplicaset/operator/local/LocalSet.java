@@ -24,7 +24,7 @@ import io.redisreplicaset.operator.page.DashboardSet;
 import io.redisreplicaset.operator.page.SetJournal;
 import io.redisreplicaset.operator.resource.HealthReport;
 import io.redisreplicaset.operator.resource.IntentReader;
-import io.redisreplicaset.operator.resource.MemoryReport;
+import io.redisreplicaset.operator.resource.SizeEvents;
 import io.redisreplicaset.operator.resource.StatusRecordCodec;
 import io.redisreplicaset.operator.resource.StatusReport;
 import io.redisreplicaset.operator.source.SourceAccess;
@@ -291,7 +291,7 @@ final class LocalSet implements SetRuntime {
         RedisReplicaSetStatus status =
                 StatusReport.of(now.status(), view, step, generation, Labels.selectorText(setName()));
         replaceStatus(now, describeChanges.apply(status));
-        MemoryReport.events(now.status(), state.state().status()).forEach(this::emit);
+        SizeEvents.between(now.status(), state.state().status()).forEach(this::emit);
     }
 
     private RedisReplicaSetStatus withHealth(RedisReplicaSetStatus status) {

@@ -10,7 +10,7 @@ import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.NodeImage;
 import io.redisreplicaset.operator.failover.FailoverStep;
 import io.redisreplicaset.operator.reconcile.kube.Obstacles;
-import io.redisreplicaset.operator.resource.MemoryReport;
+import io.redisreplicaset.operator.resource.SizeEvents;
 import io.redisreplicaset.operator.resource.StatusReport;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
@@ -65,7 +65,7 @@ final class StatusSteps {
         RedisReplicaSetStatus after = parts.status.stored().getStatus();
         parts.verify.finishIfStored(set, after);
         parts.requests.warn(set, before.getStatus(), after);
-        MemoryReport.events(before.getStatus(), after).forEach(events);
+        SizeEvents.between(before.getStatus(), after).forEach(events);
         sourced.usedUp().ifPresent(annotation -> parts.commands.remove(before, annotation));
     }
 

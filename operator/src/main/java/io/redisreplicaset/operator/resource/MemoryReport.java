@@ -2,17 +2,13 @@ package io.redisreplicaset.operator.resource;
 
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Reason;
-import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.api.StatusBuilder;
 import io.redisreplicaset.operator.desired.MemorySizing;
-import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Builds the conditions `MemoryAvailable` and `MaxMemoryFits`, and their Events, from the master's memory usage. Pure.
 ///
@@ -58,26 +54,6 @@ public final class MemoryReport {
     /// that field.
     static String phaseNote(ClusterView view) {
         return view.servingMaster().filter(master -> master.memory().isFull()).isPresent() ? "; memory is full" : "";
-    }
-
-    /// Returns an Event for each size problem in the status `after` that is new, or whose message has changed
-    /// since `before`.
-    public static List<Action.Emit> events(RedisReplicaSetStatus before, RedisReplicaSetStatus after) {
-        return Stream.of(
-                        Reason.MAX_MEMORY_CAPPED,
-                        Reason.MEMORY_FULL,
-                        Reason.EPHEMERAL_STORAGE_LOW,
-                        Reason.CPU_THROTTLED)
-                .flatMap(reason -> messages(after, reason)
-                        .filter(message -> messages(before, reason).noneMatch(message::equals))
-                        .map(message -> Action.emit(reason, message)))
-                .toList();
-    }
-
-    private static Stream<String> messages(RedisReplicaSetStatus status, Reason reason) {
-        return status.conditions().stream()
-                .filter(condition -> condition.reason().equals(reason.word()))
-                .map(SetCondition::message);
     }
 
     private SetCondition memoryAvailable() {

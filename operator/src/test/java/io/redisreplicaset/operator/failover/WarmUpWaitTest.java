@@ -75,15 +75,13 @@ final class WarmUpWaitTest {
     @EnumSource(names = {"PRIMING", "OPTIMIZING"})
     void an_update_waits_for_a_warming_successor_and_reports_why(WarmUp stage) {
         SetFixture set = updating(stage, Duration.ofMinutes(1));
-        String why = "the switchover waits up to " + Deadlines.WARM_UP.toMinutes()
-                + " minutes for the JIT warm-up of cache-1";
+        String why = "cache-1 takes over after its JIT warm-up, for which the update waits up to 5 minutes";
 
         StepUnderTest step = StepUnderTest.of(set);
 
         assertThat(switchoverReason(set)).isEmpty();
         assertThat(step.saved()).isEmpty();
-        assertThat(step.all(Action.Emit.class))
-                .containsExactly(Action.emit(Reason.WARM_UP_AWAITED, "The replicas are updated; " + why, "cache-0"));
+        assertThat(step.all(Action.Emit.class)).containsExactly(Action.emit(Reason.WARM_UP_AWAITED, why, "cache-0"));
         assertThat(step.step().phase()).isEqualTo(Phase.UPDATING);
         assertThat(step.step().phaseReason()).isEqualTo("3 of 3 nodes serve, updating to r2; " + why);
     }
@@ -121,6 +119,13 @@ final class WarmUpWaitTest {
     }
 
     @Test
+    void an_update_that_another_replica_holds_up_does_not_blame_the_warm_up() {
+        StepUnderTest step = StepUnderTest.of(waitingUpdate().killed(2));
+
+        assertThat(step.step().phaseReason()).isEqualTo("2 of 3 nodes serve, updating to r2");
+    }
+
+    @Test
     void an_update_does_not_wait_while_the_master_is_full() {
         SetFixture set = waitingUpdate();
         NodeStatus.MemoryBudget full = new NodeStatus.MemoryBudget(0, 256L << 20, "noeviction", true);
@@ -152,7 +157,8 @@ final class WarmUpWaitTest {
         SetFixture set = waitingUpdate().with(0, node -> node.deleting = true);
 
         assertThat(switchoverReason(set)).contains("cache-0 is shutting down");
-        assertThat(WarmUpWait.ofUpdate(set.view())).isEmpty();
+        assertThat(StepUnderTest.of(set).all(Action.Emit.class))
+                .noneMatch(event -> event.reason() == Reason.WARM_UP_AWAITED);
     }
 
     @Test

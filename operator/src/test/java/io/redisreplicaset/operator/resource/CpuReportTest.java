@@ -30,7 +30,7 @@ final class CpuReportTest {
                 report(EMPTY, ObservedNodeBuilder.master(0).withCpuLimit(250, false));
 
         assertThat(condition(status, ConditionType.CPU_LIMIT_FITS).status()).isEqualTo(ConditionStatus.TRUE);
-        assertThat(MemoryReport.events(EMPTY, status)).isEmpty();
+        assertThat(SizeEvents.between(EMPTY, status)).isEmpty();
     }
 
     @Test
@@ -60,11 +60,11 @@ final class CpuReportTest {
         RedisReplicaSetStatus first = report(EMPTY, throttled());
         RedisReplicaSetStatus second = report(first, throttled());
 
-        assertThat(MemoryReport.events(EMPTY, first))
+        assertThat(SizeEvents.between(EMPTY, first))
                 .extracting(Action.Emit::reason)
                 .containsExactly(Reason.CPU_THROTTLED);
         assertThat(second).isEqualTo(first);
-        assertThat(MemoryReport.events(first, second)).isEmpty();
+        assertThat(SizeEvents.between(first, second)).isEmpty();
     }
 
     @Test
@@ -72,7 +72,7 @@ final class CpuReportTest {
         RedisReplicaSetStatus fenced =
                 report(report(EMPTY, throttled()), ObservedNodeBuilder.master(0).fenced(2));
 
-        assertThat(MemoryReport.events(fenced, report(fenced, throttled()))).isEmpty();
+        assertThat(SizeEvents.between(fenced, report(fenced, throttled()))).isEmpty();
     }
 
     @Test

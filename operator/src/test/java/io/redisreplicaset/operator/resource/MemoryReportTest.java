@@ -70,11 +70,11 @@ final class MemoryReportTest {
         RedisReplicaSetStatus first = report(EMPTY, capped().using(80).full());
         RedisReplicaSetStatus second = report(first, capped().using(81).full());
 
-        assertThat(MemoryReport.events(EMPTY, first))
+        assertThat(SizeEvents.between(EMPTY, first))
                 .extracting(Action.Emit::reason)
                 .containsExactly(Reason.MAX_MEMORY_CAPPED, Reason.MEMORY_FULL);
         assertThat(second).isEqualTo(first);
-        assertThat(MemoryReport.events(first, second)).isEmpty();
+        assertThat(SizeEvents.between(first, second)).isEmpty();
     }
 
     @Test
@@ -90,7 +90,7 @@ final class MemoryReportTest {
     void memory_events_are_not_repeated_after_the_set_briefly_had_no_master() {
         RedisReplicaSetStatus fenced = report(report(EMPTY, capped().full()), capped().fenced(2));
 
-        assertThat(MemoryReport.events(fenced, report(fenced, capped().full()))).isEmpty();
+        assertThat(SizeEvents.between(fenced, report(fenced, capped().full()))).isEmpty();
     }
 
     @Test

@@ -193,7 +193,7 @@ final class RollingUpdate {
         }
         Optional<String> wait = WarmUpWait.ofUpdate(view);
         if (wait.isPresent()) {
-            return emitting(Reason.WARM_UP_AWAITED, "The replicas are updated; " + wait.get(), master.name());
+            return emitting(Reason.WARM_UP_AWAITED, wait.get(), master.name());
         }
         return new Plan(
                 List.of(),

@@ -6,7 +6,6 @@ import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.MasterFault;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
-import io.redisreplicaset.operator.topology.model.RolloutGates;
 import io.redisreplicaset.operator.topology.model.Voter;
 import java.util.Optional;
 
@@ -15,26 +14,18 @@ import java.util.Optional;
 public final class WarmUpWait {
     private WarmUpWait() {}
 
-    /// Returns why the rolling update does not switch over yet; empty if it need not wait, or has other steps left.
-    public static Optional<String> ofUpdate(ClusterView view) {
-        boolean isOnlyMasterOutdated = view.wantedNodes().stream()
-                .allMatch(node -> view.isUpToDate(node) != view.record().isMaster(node.name()));
-        RolloutGates gates = view.intent().maintenance().rolloutGates();
-        if (!gates.masterIsApproved() || gates.hold().isPresent()) {
-            return Optional.empty();
-        }
+    /// Returns why a rolling update that has only the master left does not switch over yet; empty if it need not wait.
+    static Optional<String> ofUpdate(ClusterView view) {
         // The update may be what fixes a faulty master, as a higher memory limit does.
-        if (!isOnlyMasterOutdated
-                || SwitchoverTargets.isUrgent(view)
-                || MasterFault.of(view).isPresent()) {
+        if (SwitchoverTargets.isUrgent(view) || MasterFault.of(view).isPresent()) {
             return Optional.empty();
         }
         return SwitchoverTargets.best(view)
                 .flatMap(target -> view.observed().disk(target))
                 .filter(node -> cpu(view, node).isWarmingUp()
                         && node.seenSince().plus(Deadlines.WARM_UP).isAfter(view.now()))
-                .map(node -> "the switchover waits up to " + Deadlines.WARM_UP.toMinutes()
-                        + " minutes for the JIT warm-up of " + node.name());
+                .map(node -> node.name() + " takes over after its JIT warm-up, for which the update waits up to "
+                        + Deadlines.WARM_UP.toMinutes() + " minutes");
     }
 
     /// Returns why an empty set does not elect its first master yet; empty if it need not wait. Without a CPU limit, a
