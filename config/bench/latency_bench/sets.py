@@ -33,7 +33,7 @@ class NodeSet:
     def __init__(self, bed: Testbed, case: Case, tls: dict[str, str]) -> None:
         self._bed = bed
         # `rrs local` has no TLS of its own, so the data nodes must also accept plaintext.
-        directives = tls | {"replicaset-tls": "preferred"} if tls else {}
+        directives = tls | {"replicaset-tls": "preferred", "tls-replication": "no"} if tls else {}
         self._set = LocalSet(bed, "cache", MEMBERS, volumes=False, directives=directives)
         self._set.start(durability=case.durability, config=CONFIG)
 
