@@ -5,8 +5,7 @@ package io.redisreplicaset.datanode.cpu;
 /// Work runs while the whole process uses less than its *ceiling*, so a higher ceiling is a higher priority. The rest
 /// of the limit is for bursts of requests, and for quota that the kernel has handed to another CPU. Above its ceiling,
 /// work still gets its *floor*, so that it finishes under any load. The floors are small, because they add up, and come
-/// on
-/// top of a load that is close to the limit; see also [Overload].
+/// on top of a load that is close to the limit; see also [Overload].
 public enum BackgroundWork {
     /// The quick JIT compiler, C1, comes first. It has little to do, and makes interpreted code several times cheaper.
     QUICK_COMPILER(0.82, 0.10),

@@ -30,8 +30,7 @@ public final class WarmUpScheduler implements EventLoopTask, InfoSource {
     static final long STANDALONE_DELAY_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     /// A member starts, and any data node first resumes, once nothing has been in the way for this long. A new member
-    /// has
-    /// usually begun its full sync by then, which comes first.
+    /// has usually begun its full sync by then, which comes first.
     static final long DELAY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /// The delay doubles with each interruption up to this, because each start builds a new scratch master.
