@@ -48,11 +48,12 @@ public final class ThreadHold {
 
     /// Installs the signal handler for the life of the process. Call it before sockets take the low file descriptors.
     ///
-    /// @return empty if the system lacks a function, or no suitable signal and file descriptor are free
+    /// @return empty if the system lacks a function, has no free signal and file descriptor, or refuses the signal
     public static Optional<ThreadHold> install() {
         Optional<CFunction> sendSignal = CFunction.find("tgkill");
         Optional<CFunction> handler = CFunction.find("eventfd_read");
-        if (sendSignal.isEmpty() || handler.isEmpty()) {
+        Optional<CFunction> ownId = CFunction.find("gettid");
+        if (sendSignal.isEmpty() || handler.isEmpty() || ownId.isEmpty()) {
             return Optional.empty();
         }
         CFunction close = new CFunction("close");
@@ -66,7 +67,8 @@ public final class ThreadHold {
         ThreadHold hold = new ThreadHold(signal, sendSignal.get());
         // A read from a timer that was never set would block forever.
         if (signal >= FIRST_SIGNAL && signal <= LAST_SIGNAL && hold.expireIn(1) && handle(signal, handler.get())) {
-            return Optional.of(hold);
+            // The timer has expired, so this trial does not stop the caller.
+            return hold.send(ownId.get().call().asInt()) ? Optional.of(hold) : Optional.empty();
         }
         var _ = close.call(signal);
         return Optional.empty();
@@ -91,9 +93,13 @@ public final class ThreadHold {
     public void hold(Collection<Integer> threadIds, long nanos) {
         if (expireIn(nanos)) {
             for (int threadId : threadIds) {
-                var _ = sendSignal.call(processId, threadId, signal);
+                boolean _ = send(threadId);
             }
         }
+    }
+
+    private boolean send(int threadId) {
+        return sendSignal.call(processId, threadId, signal).asInt() == 0;
     }
 
     private boolean expireIn(long nanos) {

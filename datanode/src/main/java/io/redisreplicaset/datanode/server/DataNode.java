@@ -15,6 +15,7 @@ import io.redisreplicaset.datanode.engine.port.InfoSource;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.engine.shutdown.TerminationGrace;
 import io.redisreplicaset.datanode.heap.JavaHeap;
+import io.redisreplicaset.datanode.linux.CpuClock;
 import io.redisreplicaset.datanode.linux.CpuController;
 import io.redisreplicaset.datanode.linux.ThreadHold;
 import io.redisreplicaset.datanode.linux.ThreadScheduling;
@@ -147,6 +148,7 @@ final class DataNode {
                 CpuController.ofProcess()::read,
                 ThreadHold.install(),
                 scheduling -> scheduling.applyTo(ThreadScheduling.CURRENT_THREAD),
+                new CpuClock()::currentThreadNanos,
                 wiring.admin()::wasReady);
         return new CpuWatch(core.env(), CpuBudget.OF_PROCESS, core.diagnostics().cpu(), ports);
     }

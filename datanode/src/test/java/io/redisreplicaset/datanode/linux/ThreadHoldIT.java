@@ -17,16 +17,25 @@ import org.junit.jupiter.api.condition.OS;
 final class ThreadHoldIT {
     @Test
     void a_held_thread_stops_and_resumes_by_itself_even_after_many_signals() throws IOException, InterruptedException {
+        assertThat(outputOfChild("true")).isEqualTo("held\nresumed\n");
+    }
+
+    @Test
+    void there_is_no_hold_if_the_process_may_not_queue_signals() throws IOException, InterruptedException {
+        assertThat(outputOfChild("ulimit -i 0")).isEqualTo("unavailable\n");
+    }
+
+    /// @param setUp a shell command that runs first
+    private static String outputOfChild(String setUp) throws IOException, InterruptedException {
         String classes = String.join(":", locationOf(ThreadHold.class), locationOf(Child.class));
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Process child = new ProcessBuilder(
-                        java, "--enable-native-access=ALL-UNNAMED", "-cp", classes, Child.class.getName())
+        String script = setUp + " && exec \"$0\" --enable-native-access=ALL-UNNAMED -cp \"$@\"";
+        Process child = new ProcessBuilder("bash", "-c", script, java, classes, Child.class.getName())
                 .redirectErrorStream(true)
                 .start();
         try {
             assertThat(child.waitFor(1, TimeUnit.MINUTES)).isTrue();
-            assertThat(new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                    .isEqualTo("held\nresumed\n");
+            return new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         } finally {
             child.destroyForcibly();
         }
@@ -40,7 +49,11 @@ final class ThreadHoldIT {
         private Child() {}
 
         public static void main(String[] arguments) throws IOException {
-            ThreadHold hold = ThreadHold.install().orElseThrow();
+            ThreadHold hold = ThreadHold.install().orElse(null);
+            if (hold == null) {
+                System.out.println("unavailable");
+                return;
+            }
             AtomicLong spins = new AtomicLong();
             Thread.ofPlatform().daemon().name("spinner").start(() -> {
                 while (true) {

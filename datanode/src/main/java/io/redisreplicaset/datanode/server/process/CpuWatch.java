@@ -16,21 +16,28 @@ import io.redisreplicaset.datanode.linux.ThreadScheduling;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// Reads the cgroup's CPU limit once a second, applies it to the [CpuBudget], and reports the throttling.
 public final class CpuWatch implements EventLoopTask {
     private static final long INTERVAL_NANOS = 1_000_000_000;
 
+    /// The JIT warm-up alone can exceed a low limit. Meanwhile, throttling is put down to the load only if the main
+    /// thread uses this share of the limit.
+    private static final double BUSY_SHARE = 0.5;
+
     /// @param bandwidth reads the cgroup
     /// @param hold stops the JIT compilers; empty if this system cannot
     /// @param mainThread changes how the kernel schedules the main thread
+    /// @param mainThreadNanos the CPU time of the main thread
     /// @param isServing false while the data node starts, loads data or catches up. No client then waits for it, so
     ///     it may use all its quota
     public record Ports(
             Supplier<Optional<CpuController.Bandwidth>> bandwidth,
             Optional<ThreadHold> hold,
             Consumer<ThreadScheduling> mainThread,
+            LongSupplier mainThreadNanos,
             BooleanSupplier isServing) {}
 
     private final Environment env;
@@ -42,6 +49,7 @@ public final class CpuWatch implements EventLoopTask {
     private Overload overload = new Overload();
     private volatile CpuLimit compilerLimit = CpuLimit.NONE;
     private Optional<CpuController.Bandwidth> last = Optional.empty();
+    private long lastMainThreadNanos;
     private long nextReadNanos;
 
     public CpuWatch(Environment env, CpuBudget budget, CpuState state, Ports ports) {
@@ -66,6 +74,7 @@ public final class CpuWatch implements EventLoopTask {
         Optional<CpuController.Bandwidth> now = ports.bandwidth().get();
         CpuLimit limit = now.map(present -> new CpuLimit(present.quotaNanos(), present.periodNanos()))
                 .orElse(CpuLimit.NONE);
+        long mainThreadNanos = limit.isNone() ? 0 : ports.mainThreadNanos().getAsLong();
         long periods = 0;
         long nanos = 0;
         if (!limit.equals(state.report().limit())) {
@@ -76,20 +85,15 @@ public final class CpuWatch implements EventLoopTask {
             periods = Math.max(0, now.get().throttledPeriods() - last.get().throttledPeriods());
             nanos = Math.max(0, now.get().throttledNanos() - last.get().throttledNanos());
             boolean isServing = ports.isServing().getAsBoolean();
-            history.addSecond(isServing && periods > 0 && !warmsUpUnpaced());
+            boolean isBusy = mainThreadNanos - lastMainThreadNanos >= BUSY_SHARE * limit.cores() * INTERVAL_NANOS;
+            history.addSecond(isServing && periods > 0 && (isBusy || state.warmUp() == CpuState.WarmUp.NONE));
             overload.addSecond(isServing ? (double) periods * limit.periodNanos() / INTERVAL_NANOS : 0);
         }
         last = now;
+        lastMainThreadNanos = mainThreadNanos;
         CpuReport before = state.report();
         state.report(new CpuReport(
                 limit, before.throttledPeriods() + periods, before.throttledNanos() + nanos, history.isLimitTooLow()));
-    }
-
-    /// Whether the warm-up may exceed the limit by itself, so that throttling says nothing about the load.
-    private boolean warmsUpUnpaced() {
-        return state.warmUp() != CpuState.WarmUp.NONE
-                && !(env.settings().isOn(Directives.CPU_BUDGET)
-                        && env.settings().isOn(Directives.JIT_PACING));
     }
 
     private void log(CpuLimit limit) {

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class CpuWatchTest {
     private static final CpuLimit HALF_CORE = CpuLimit.ofMillicores(500);
@@ -31,12 +33,15 @@ final class CpuWatchTest {
     private final CpuState state = new CpuState();
     private CpuLimit cgroupLimit = HALF_CORE;
     private long cgroupThrottledPeriods;
+    private double mainThreadCores;
+    private long mainThreadNanos;
     private boolean isServing = true;
     private final CpuWatch watch = new CpuWatch(
             new Environment(settings, clock, (level, line) -> logged.add(level + " " + line), new Random(1)),
             budget,
             state,
-            new CpuWatch.Ports(this::bandwidth, Optional.empty(), mainThread::add, () -> isServing));
+            new CpuWatch.Ports(
+                    this::bandwidth, Optional.empty(), mainThread::add, () -> mainThreadNanos, () -> isServing));
 
     private Optional<Bandwidth> bandwidth() {
         if (cgroupLimit.isNone()) {
@@ -51,6 +56,7 @@ final class CpuWatchTest {
 
     private void tickAfter(long millis) {
         clock.advanceMillis(millis);
+        mainThreadNanos += (long) (mainThreadCores * millis * 1e6);
         watch.tick(clock.nanos());
     }
 
@@ -136,8 +142,20 @@ final class CpuWatchTest {
     }
 
     @Test
-    void a_warm_up_without_a_budget_does_not_make_the_limit_too_low_but_a_later_load_does() {
-        settings.set(Directives.CPU_BUDGET, false);
+    void a_busy_main_thread_makes_the_limit_too_low_during_a_warm_up() {
+        mainThreadCores = 0.3;
+        state.warmUp(CpuState.WarmUp.OPTIMIZING);
+        tickAfter(0);
+        throttleFor(60);
+
+        assertThat(state.report().isLimitTooLow()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_warm_up_does_not_make_the_limit_too_low_but_later_throttling_does(boolean hasBudget) {
+        settings.set(Directives.CPU_BUDGET, hasBudget);
+        mainThreadCores = 0.2;
         state.warmUp(CpuState.WarmUp.OPTIMIZING);
         tickAfter(0);
         throttleFor(60);
