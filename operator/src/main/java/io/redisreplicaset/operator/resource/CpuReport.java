@@ -7,7 +7,6 @@ import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.api.StatusBuilder;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.CpuStatus;
-import io.redisreplicaset.operator.topology.model.NodeStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +15,8 @@ import java.util.Optional;
 ///
 /// Like full memory, throttling does not affect `Ready` or `Stalled`, because the set still matches its spec.
 final class CpuReport {
+    private record Limited(String name, NodeRole role, CpuStatus cpu) {}
+
     private CpuReport() {}
 
     /// Sets the condition, or removes it if no data node has a CPU limit. It keeps its last value while no master is
@@ -24,8 +25,9 @@ final class CpuReport {
         if (view.servingMaster().isEmpty()) {
             return status;
         }
-        List<NodeStatus> limited = view.wantedNodes().stream()
-                .flatMap(node -> view.fresh(node).stream())
+        List<Limited> limited = view.wantedNodes().stream()
+                .flatMap(node ->
+                        view.fresh(node).map(fresh -> new Limited(node.name(), fresh.role(), fresh.cpu())).stream())
                 .filter(node -> node.cpu().hasLimit())
                 .toList();
         if (limited.isEmpty()) {
@@ -34,7 +36,7 @@ final class CpuReport {
         Optional<String> problem = limited.stream()
                 .filter(node -> node.cpu().isLimitTooLow())
                 .min(Comparator.comparing(node -> node.role() != NodeRole.MASTER))
-                .map(node -> problem(node.role() == NodeRole.MASTER ? "the master" : "a replica", node.cpu()));
+                .map(CpuReport::problem);
         return status.condition(SetCondition.of(
                 ConditionType.CPU_LIMIT_FITS,
                 problem.isEmpty(),
@@ -44,8 +46,10 @@ final class CpuReport {
                 generation));
     }
 
-    /// The message names no pod, so that it does not change with every failover.
-    private static String problem(String subject, CpuStatus cpu) {
+    /// The message does not name the master's pod, so that it does not change with every failover.
+    private static String problem(Limited node) {
+        CpuStatus cpu = node.cpu();
+        String subject = node.role() == NodeRole.MASTER ? "the master" : "the replica " + node.name();
         return "The CPU limit of " + cpu.limitMillicores() + "m throttles " + subject
                 + ", which delays requests by tens of milliseconds. Raise spec.resources.limits.cpu, for example to "
                 + 2 * cpu.limitMillicores() + "m, or remove it";

@@ -75,7 +75,7 @@ final class WarmUpWaitTest {
     @EnumSource(names = {"PRIMING", "OPTIMIZING"})
     void an_update_waits_for_a_warming_successor_and_reports_why(WarmUp stage) {
         SetFixture set = updating(stage, Duration.ofMinutes(1));
-        String why = "cache-1 takes over after its JIT warm-up, for which the update waits up to 5 minutes";
+        String why = "the switchover waits up to 5 minutes for a replica to finish its JIT warm-up";
 
         StepUnderTest step = StepUnderTest.of(set);
 

@@ -51,7 +51,7 @@ final class CpuReportTest {
         RedisReplicaSetStatus both = report(EMPTY, throttled(), replica);
 
         assertThat(condition(onlyReplica, ConditionType.CPU_LIMIT_FITS).message())
-                .contains("100m throttles a replica");
+                .contains("100m throttles the replica cache-1");
         assertThat(condition(both, ConditionType.CPU_LIMIT_FITS).message()).contains("250m throttles the master");
     }
 

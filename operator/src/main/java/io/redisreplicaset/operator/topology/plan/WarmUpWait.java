@@ -15,6 +15,7 @@ public final class WarmUpWait {
     private WarmUpWait() {}
 
     /// Returns why a rolling update that has only the master left does not switch over yet; empty if it need not wait.
+    /// The text names no replica, because the first one that is warm takes over.
     static Optional<String> ofUpdate(ClusterView view) {
         // The update may be what fixes a faulty master, as a higher memory limit does.
         if (SwitchoverTargets.isUrgent(view) || MasterFault.of(view).isPresent()) {
@@ -24,8 +25,8 @@ public final class WarmUpWait {
                 .flatMap(target -> view.observed().disk(target))
                 .filter(node -> cpu(view, node).isWarmingUp()
                         && node.seenSince().plus(Deadlines.WARM_UP).isAfter(view.now()))
-                .map(node -> node.name() + " takes over after its JIT warm-up, for which the update waits up to "
-                        + Deadlines.WARM_UP.toMinutes() + " minutes");
+                .map(_ -> "the switchover waits up to " + Deadlines.WARM_UP.toMinutes()
+                        + " minutes for a replica to finish its JIT warm-up");
     }
 
     /// Returns why an empty set does not elect its first master yet; empty if it need not wait. Without a CPU limit, a
