@@ -45,6 +45,20 @@ class Cgroup:
         (parent / name).mkdir()
         return Cgroup(parent / name)
 
+    @staticmethod
+    def create_limited(name: str, limit: int, millicores: int | None, cleanup: contextlib.ExitStack) -> list["Cgroup"]:
+        """Creates the cgroups that one server must join. The first has the memory limit."""
+        controllers = ("memory", "cpu") if millicores else ("memory",)
+        cgroups = []
+        for hierarchy in [controllers] if IS_V2 else [(each,) for each in controllers]:
+            cgroups.append(Cgroup.create(name, hierarchy))
+            cleanup.callback(cgroups[-1].remove)
+            cleanup.callback(cgroups[-1].kill_all)
+        cgroups[0].set_limit(limit)
+        if millicores:
+            cgroups[-1].set_cpu_limit(millicores)
+        return cgroups
+
     def delegate(self) -> None:
         """Lets its children have memory limits."""
         if IS_V2:

@@ -1,4 +1,4 @@
-"""Runs rrs-node or valkey-server processes on loopback, each in a memory cgroup of its own."""
+"""Runs rrs-node or valkey-server processes on loopback, each with its own memory limit and optional CPU limit."""
 import functools
 import os
 import shutil
@@ -33,21 +33,22 @@ class Processes(Deployment):
     """The first process is the master."""
 
     def __init__(self, program: Path, limit: int, config: dict[str, str], directory: Path, with_replica: bool,
-                 java_options: str = "") -> None:
+                 java_options: str = "", millicores: int | None = None) -> None:
         super().__init__()
         self.program, self.limit, self.config, self.directory = program, limit, CONFIG | config, directory
         self.names = [f"{program.name}-{role}" for role in (["master", "replica"] if with_replica else ["master"])]
         self.environment = os.environ | {"JDK_JAVA_OPTIONS": java_options}
+        self.millicores = millicores
+        self.cgroups: dict[str, list[Cgroup]] = {}
         self.processes: dict[str, subprocess.Popen[bytes]] = {}
 
     def start(self) -> None:
         for name in self.names:
             (self.directory / name).mkdir()
             self.cleanup.callback(shutil.rmtree, self.directory / name)
-            cgroup = Cgroup.create(f"rrs-bench-{os.getpid()}-{self.directory.name}-{name}")
-            self.cleanup.callback(cgroup.remove)
-            cgroup.set_limit(self.limit)
-            self._launch(name, Address("127.0.0.1", free_port()), cgroup)
+            cgroup_name = f"rrs-bench-{os.getpid()}-{self.directory.name}-{name}"
+            self.cgroups[name] = Cgroup.create_limited(cgroup_name, self.limit, self.millicores, self.cleanup)
+            self._launch(name, Address("127.0.0.1", free_port()))
         self._assign_roles()
         self.wait_for_replicas()
 
@@ -60,7 +61,7 @@ class Processes(Deployment):
                 raise Failure(f"{name} exited with code {process.returncode} during its shutdown")
         stopped, self.nodes = self.nodes, []
         for node in stopped:
-            self._launch(node.name, node.address, node.cgroup)
+            self._launch(node.name, node.address)
         self.wait_for_replicas()
 
     def exits(self) -> list[str]:
@@ -73,13 +74,16 @@ class Processes(Deployment):
     def _assign_roles(self) -> None:
         """For members of a set, which get their roles at runtime."""
 
-    def _launch(self, name: str, address: Address, cgroup: Cgroup) -> None:
+    def _launch(self, name: str, address: Address) -> None:
         command = [str(self.program.absolute()), "--port", str(address.port), "--dir", str(self.directory / name)]
         for directive, value in self.config.items():
             command += [f"--{directive}", value]
         command += self._role_arguments(name)
+        for each in self.cgroups[name]:
+            command = each.wrap(command)
+        cgroup = self.cgroups[name][0]
         with open(self.directory / f"{name}.log", "ab") as log:
-            process = subprocess.Popen(cgroup.wrap(command), stdout=log, stderr=log, env=self.environment,
+            process = subprocess.Popen(command, stdout=log, stderr=log, env=self.environment,
                                        cwd=self.directory, start_new_session=True)
         self.processes[name] = process
         self.cleanup.callback(kill, process, cgroup)

@@ -32,11 +32,13 @@ class Run:
         if java_options is None:
             java_options = operator_java_options(options.node, self.limit)
         self.report("JVM options", java_options)
-        return Processes(options.node, self.limit, config, self.directory, with_replica, java_options).running()
+        return Processes(options.node, self.limit, config, self.directory, with_replica, java_options,
+                         options.cpu_limit).running()
 
     def valkey(self, policy: str = "noeviction", with_replica: bool = True) -> AbstractContextManager[Deployment]:
         config = self._config(policy) | {"maxmemory": str(int(self.limit * VALKEY_SHARE))}
-        return Processes(self.options.valkey, self.limit, config, self.directory, with_replica).running()
+        return Processes(self.options.valkey, self.limit, config, self.directory, with_replica,
+                         millicores=self.options.cpu_limit).running()
 
     def report(self, what: str, result: str) -> None:
         print(f"{self.limit >> 20:>5}Mi {self.scenario:8} {what:48} {result}", flush=True)

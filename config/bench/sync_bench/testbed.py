@@ -13,7 +13,7 @@ from typing import Any
 from lib.paths import NODE, PROJECT
 from lib.ports import HOST, free_port
 from lib.waiting import retry_until
-from memory_bench.cgroup import IS_V2, Cgroup
+from memory_bench.cgroup import Cgroup
 from memory_bench.client import REPLY_SECONDS, Address, Client, Failure
 from memory_bench.deployment import output_of
 from memory_bench.processes import operator_java_options
@@ -76,17 +76,10 @@ class Testbed(contextlib.ExitStack):
         """Creates a server's data directory, and the cgroups that it must join. The first has the memory limit."""
         data.mkdir(parents=True)
         self.callback(shutil.rmtree, data)
-        controllers = ("memory", "cpu") if self.load.millicores else ("memory",)
-        cgroups = []
-        for hierarchy in [controllers] if IS_V2 else [(each,) for each in controllers]:
-            cgroups.append(Cgroup.create(f"rrs-bench-{os.getpid()}-{data.name}", hierarchy))
-            self.callback(cgroups[-1].remove)
-            self.callback(cgroups[-1].kill_all)
+        name = f"rrs-bench-{os.getpid()}-{data.name}"
+        cgroups = Cgroup.create_limited(name, self.load.mib << 20, self.load.millicores, self)
         self._cgroups.append(cgroups[0])
         self.callback(self._cgroups.remove, cgroups[0])
-        cgroups[0].set_limit(self.load.mib << 20)
-        if self.load.millicores:
-            cgroups[-1].set_cpu_limit(self.load.millicores)
         return cgroups
 
     def start_node(self, name: str, config: dict[str, str]) -> Server:

@@ -44,6 +44,7 @@ final class LocalSystem implements SystemUnderTest {
     private final int port;
     private final int firstGroup;
     private final NodePids pids;
+    private final CpuLimits cpuLimits;
     private final LocalCoordinator coordinator;
     private final Links links;
     private final Map<String, NodeDisk> disks = new HashMap<>();
@@ -60,6 +61,7 @@ final class LocalSystem implements SystemUnderTest {
         firstGroup = GROUPS + lane * GROUPS_A_LANE;
         wanted = SetManifest.first(SET, mode, options, false);
         pids = new NodePids(Files.createDirectories(this.directory.resolve("pids")));
+        cpuLimits = new CpuLimits(pids.directory());
         links = new Links(
                 "torture" + lane,
                 firstGroup,
@@ -87,8 +89,10 @@ final class LocalSystem implements SystemUnderTest {
                 Sandbox.program("config/torture/node").toString()));
         ProcessBuilder command = new ProcessBuilder(words);
         Map<String, String> environment = command.environment();
-        // The nodes run for only seconds, so startup time matters more than peak performance.
-        environment.put("RRS_NODE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Xmx192m");
+        // The nodes run for only seconds, so startup time matters more than peak performance. A CPU limit is
+        // there to test the JIT warm-up and the pacing, which need both compilers.
+        boolean hasCpuLimit = wanted.options().millicores().isPresent();
+        environment.put("RRS_NODE_JAVA_OPTS", hasCpuLimit ? "-Xmx192m" : "-XX:TieredStopAtLevel=1 -Xmx192m");
         environment.put("RRS_TORTURE_PIDS", pids.directory().toString());
         if (sandbox.offers().contains(Capability.LINKS)) {
             environment.put("RRS_TORTURE_GROUP", String.valueOf(firstGroup + 1));
@@ -122,6 +126,12 @@ final class LocalSystem implements SystemUnderTest {
                                 directory.resolve(SET).resolve(node)));
             }
         }
+        Optional<Integer> millicores = wanted.options().millicores();
+        if (millicores.isPresent()) {
+            for (String node : possibleNodes()) {
+                cpuLimits.add(node, millicores.get());
+            }
+        }
         coordinator.start();
     }
 
@@ -136,6 +146,7 @@ final class LocalSystem implements SystemUnderTest {
                     process.onExit().join();
                 });
             }
+            cpuLimits.close();
             for (NodeDisk disk : disks.values()) {
                 disk.unmount();
             }

@@ -103,6 +103,12 @@ public final class Torture implements Callable<Integer> {
     private boolean selfElection;
 
     @Option(
+            names = "--cpu-limit",
+            paramLabel = "MILLICORES",
+            description = "Of each data node, which then also runs its JIT warm-up. Local only, and needs root.")
+    private @Nullable Integer millicores;
+
+    @Option(
             names = "--shrink",
             paramLabel = "MINUTES",
             description = "Time to look for the smallest schedule that still fails. Default: ${DEFAULT-VALUE}")
@@ -129,6 +135,10 @@ public final class Torture implements Callable<Integer> {
         }
         if (selfElection && tormented != SystemKind.LOCAL) {
             print("--self-election needs --on local");
+            return CommandLine.ExitCode.USAGE;
+        }
+        if (millicores != null && (tormented != SystemKind.LOCAL || millicores < CpuLimits.MIN_MILLICORES)) {
+            print("--cpu-limit needs --on local and at least " + CpuLimits.MIN_MILLICORES + ", got " + millicores);
             return CommandLine.ExitCode.USAGE;
         }
         if (tormented == SystemKind.LOCAL && !sandbox.lacks().isEmpty()) {
@@ -225,7 +235,8 @@ public final class Torture implements Callable<Integer> {
                 pipeline,
                 linearizableReads && hasQuorum,
                 porcupine && (hasQuorum || mode == Mode.ASYNC),
-                selfElection);
+                selfElection,
+                Optional.ofNullable(millicores));
     }
 
     private TrialReport run(int lane, Mode ofTrial, Schedule schedule, long seed) throws InterruptedException {

@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.torture;
 
 import static org.awaitility.Awaitility.await;
 
+import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.torture.Operation.Outcome;
 import io.redisreplicaset.operator.torture.Violation.Kind;
 import java.io.IOException;
@@ -88,14 +89,18 @@ final class Trial {
         boolean mayAsk = player.strikes().stream()
                 .anyMatch(strike ->
                         strike.event().fault() == Fault.KILL && strike.nodes().size() > 1);
-        boolean isWhole = await(RECOVERY_MILLIS, () -> {
+        // Only data nodes with a CPU limit run the JIT warm-up, for which a rolling update waits.
+        boolean mayAwaitWarmUp = options.millicores().isPresent()
+                && player.strikes().stream().anyMatch(strike -> strike.event().fault() == Fault.ROLL_OUT);
+        int millis = RECOVERY_MILLIS + (mayAwaitWarmUp ? (int) Deadlines.WARM_UP.toMillis() : 0);
+        boolean isWhole = await(millis, () -> {
             wasDataLossApproved |= mode != Mode.FSYNC && mayAsk && tryApproveDataLoss();
             return system.isHealthy();
         });
         if (!isWhole) {
             found.add(Violation.of(
                     Kind.NOT_WHOLE,
-                    RECOVERY_MILLIS / 1_000 + " s after the last fault it does not serve as it should: "
+                    millis / 1_000 + " s after the last fault it does not serve as it should: "
                             + system.describeStatus()));
         }
         return isWhole;

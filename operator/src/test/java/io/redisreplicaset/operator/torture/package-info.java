@@ -29,7 +29,7 @@
 /// | `Violation`, `Explanation`, `LossBound`, `Shrinker` | pure: violations, permitted losses, minimal schedules |
 /// | `SystemUnderTest`, `SystemKind` | the systems that can be tested |
 /// | `SetManifest`, `StatusView`, `Recoveries`, `Info` | the desired and the observed state of a set |
-/// | `LocalSystem`, `LocalCoordinator`, `NodePids` | a set in the local runtime |
+/// | `LocalSystem`, `LocalCoordinator`, `NodePids`, `CpuLimits` | a set in the local runtime |
 /// | `ClusterSystem` | a set on the development cluster |
 /// | `Links`, `NodeDisk`, `Sandbox`, `Shell` | partitions and disk faults, in the run's own Linux namespaces |
 /// | `SentinelSystem` | the control: redis-server with three Sentinels must lose writes |
