@@ -18,7 +18,12 @@ final class OverloadTest {
 
     @Test
     void two_fully_throttled_seconds_suspend_pacing_for_five_seconds() {
-        assertThat(statesAfter(1, 1, 0, 0, 0, 0, 0, 0)).isEqualTo("-SSSSS--");
+        assertThat(statesAfter(1, 1, 0.5, 0.5, 0.5, 0.5, 0.5, 0)).isEqualTo("-SSSSS--");
+    }
+
+    @Test
+    void a_calm_second_ends_the_suspension_so_that_later_compiling_is_paced() {
+        assertThat(statesAfter(1, 1, 1, 0.1, 0.5, 0)).isEqualTo("-SS---");
     }
 
     @Test
