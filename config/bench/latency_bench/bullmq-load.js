@@ -9,11 +9,13 @@ const { setTimeout: sleep } = require("node:timers/promises");
 
 const PRACTICE_JOBS = 3000;
 const FAILED = -1;
+// A worker whose connection has closed for good retries without a pause, and starves the event loop.
+const RECONNECT_MILLIS = 1000;
 const [rate, practicePort] = process.argv.slice(2).map(Number);
 const micros = () => Math.round((performance.timeOrigin + performance.now()) * 1000);
 
 function connect(port) {
-  const connection = { host: "127.0.0.1", port, retryStrategy: () => null };
+  const connection = { host: "127.0.0.1", port, retryStrategy: () => RECONNECT_MILLIS };
   const queue = new Queue("bench", { connection });
   const worker = new Worker("bench", async (job) => job.data.number, { connection, concurrency: 20 });
   for (const each of [queue, worker]) each.on("error", () => {}); // add() reports the same errors
