@@ -1,8 +1,7 @@
 package io.redisreplicaset.datanode.cpu;
 
 /// Suspends the pacing of the JIT compilers for a while when the process keeps being throttled in spite of it. Pacing
-/// then protects no request, and only compiled code can end the overload. The first second without an overload ends
-/// the suspension.
+/// then protects no request, and only compiled code can end the overload.
 public final class Overload {
     /// A second is overloaded if at least this share of its periods was throttled.
     private static final double THROTTLED_SHARE = 0.3;
@@ -11,23 +10,33 @@ public final class Overload {
     /// burst of one second thus changes nothing.
     private static final double MAX_THROTTLED_SECONDS = 1.5;
 
-    /// Free compilers can cause throttling themselves, so they are paced again after this long even if it continues.
-    private static final int SUSPENDED_SECONDS = 5;
+    /// Free compilers cause throttling themselves, so only pacing them again shows whether the overload has ended. The
+    /// suspensions start at one second and double up to this, so that one does not outlast a short burst by much.
+    private static final int MAX_SUSPENDED_SECONDS = 5;
 
     private double throttledSeconds;
     private int suspendedSecondsLeft;
+    private int nextSuspendedSeconds = 1;
 
     public void addSecond(double throttledShare) {
-        boolean isOverloaded = throttledShare >= THROTTLED_SHARE;
-        if (suspendedSecondsLeft > 0) {
-            suspendedSecondsLeft = isOverloaded ? suspendedSecondsLeft - 1 : 0;
-            return;
-        }
-        throttledSeconds = isOverloaded ? throttledSeconds + throttledShare : 0;
-        if (throttledSeconds >= MAX_THROTTLED_SECONDS) {
+        if (throttledShare < THROTTLED_SHARE) {
             throttledSeconds = 0;
-            suspendedSecondsLeft = SUSPENDED_SECONDS;
+            suspendedSecondsLeft = 0;
+            nextSuspendedSeconds = 1;
+        } else if (suspendedSecondsLeft > 0) {
+            suspendedSecondsLeft--;
+        } else {
+            throttledSeconds += throttledShare;
+            if (throttledSeconds >= MAX_THROTTLED_SECONDS) {
+                suspend();
+            }
         }
+    }
+
+    private void suspend() {
+        throttledSeconds = 0;
+        suspendedSecondsLeft = nextSuspendedSeconds;
+        nextSuspendedSeconds = Math.min(2 * nextSuspendedSeconds, MAX_SUSPENDED_SECONDS);
     }
 
     public boolean suspendsPacing() {

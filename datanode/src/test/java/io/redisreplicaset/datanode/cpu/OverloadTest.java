@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.cpu;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 
 final class OverloadTest {
@@ -17,13 +18,13 @@ final class OverloadTest {
     }
 
     @Test
-    void two_fully_throttled_seconds_suspend_pacing_for_five_seconds() {
-        assertThat(statesAfter(1, 1, 0.5, 0.5, 0.5, 0.5, 0.5, 0)).isEqualTo("-SSSSS--");
+    void two_fully_throttled_seconds_suspend_pacing_for_one_second() {
+        assertThat(statesAfter(1, 1, 1, 0, 0)).isEqualTo("-S---");
     }
 
     @Test
-    void a_calm_second_ends_the_suspension_so_that_later_compiling_is_paced() {
-        assertThat(statesAfter(1, 1, 1, 0.1, 0.5, 0)).isEqualTo("-SS---");
+    void a_calm_second_ends_a_suspension_and_makes_the_next_one_short_again() {
+        assertThat(statesAfter(1, 1, 1, 1, 1, 0.1, 1, 1, 1)).isEqualTo("-S--S--S-");
     }
 
     @Test
@@ -37,7 +38,9 @@ final class OverloadTest {
     }
 
     @Test
-    void throttling_during_a_suspension_does_not_extend_it() {
-        assertThat(statesAfter(1, 1, 1, 1, 1, 1, 1, 1, 1)).isEqualTo("-SSSSS--S");
+    void suspensions_double_up_to_five_seconds_while_the_overload_lasts() {
+        double[] throttled = DoubleStream.generate(() -> 1).limit(28).toArray();
+
+        assertThat(statesAfter(throttled)).isEqualTo("-S--SS--SSSS--SSSSS--SSSSS--");
     }
 }
