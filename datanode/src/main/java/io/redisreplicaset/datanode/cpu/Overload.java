@@ -10,8 +10,8 @@ public final class Overload {
     /// burst of one second thus changes nothing.
     private static final double MAX_THROTTLED_SECONDS = 1.5;
 
-    /// Free compilers cause throttling themselves, so only pacing them again shows whether the overload has ended. The
-    /// suspensions start at one second and double up to this, so that one does not outlast a short burst by much.
+    /// A second without an overload ends a suspension, but free compilers can cause throttling themselves. So the
+    /// suspensions start at one second and double up to this, and one does not outlast a short burst by much.
     private static final int MAX_SUSPENDED_SECONDS = 5;
 
     private double throttledSeconds;

@@ -10,7 +10,7 @@ import io.redisreplicaset.operator.topology.model.NodeStatus;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Builds the conditions `MemoryAvailable` and `MaxMemoryFits`, and their Events, from the master's memory usage. Pure.
+/// Builds the conditions `MemoryAvailable` and `MaxMemoryFits` from the master's memory usage. Pure.
 ///
 /// The messages omit the master's name and `used_memory`, so they do not change with every write or failover. Full
 /// memory does not affect `Ready` or `Stalled`, because the replica set still matches its spec and serves reads and

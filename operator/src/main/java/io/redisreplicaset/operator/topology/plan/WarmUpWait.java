@@ -15,7 +15,7 @@ public final class WarmUpWait {
     private WarmUpWait() {}
 
     /// Returns why a rolling update that has only the master left does not switch over yet; empty if it need not wait.
-    /// The text names no replica, because the first one that is warm takes over.
+    /// The text names no replica, because the choice among equal replicas changes once one of them is warm.
     static Optional<String> ofUpdate(ClusterView view) {
         // The update may be what fixes a faulty master, as a higher memory limit does.
         if (SwitchoverTargets.isUrgent(view) || MasterFault.of(view).isPresent()) {
