@@ -671,7 +671,7 @@ spec:
                     minimum: 0
                     type: integer
                   secretRef:
-                    description: "A Secret in the same namespace that holds the password. Default: the operator creates <set>-auth. The reference cannot be changed once the set has started. To rotate the password, change it in the Secret."
+                    description: "A Secret in the same namespace that holds the password. Default: the operator creates <set>-auth. To rotate the password, change it in the Secret. Naming another Secret rotates it too, and starts a rolling update."
                     properties:
                       key:
                         default: password
@@ -1354,7 +1354,7 @@ spec:
                     type: object
                   enabled:
                     default: false
-                    description: Whether each node keeps its data on its own PVC. When false the data lives in an emptyDir and is deleted with the pod. Cannot be changed once the set has started.
+                    description: Whether each node keeps its data on its own PVC. When false the data lives in an emptyDir and is deleted with the pod. Switching it on replaces the members one at a time. It cannot be switched off once the members have volumes.
                     type: boolean
                   fromVolumeSnapshot:
                     description: A VolumeSnapshot in this namespace to restore a new set from. Ignored if the set has already started or finds retained volumes.
@@ -1367,16 +1367,22 @@ spec:
                     - Delete
                     - Retain
                     type: string
+                  replacedVolumePolicy:
+                    description: "What happens to the old PVCs after a change of size or class: Retain keeps them, and Delete removes them once every member has saved the data on its new volume. Default: Retain."
+                    enum:
+                    - Delete
+                    - Retain
+                    type: string
                   size:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: "Size of each node's volume, for example 10Gi. Raising it expands the volumes; lowering it shrinks none."
+                    description: "Size of each node's volume, for example 10Gi. Raising it expands the volumes; lowering it replaces the larger ones, one member at a time."
                     maxLength: 32
                     pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
                     x-kubernetes-int-or-string: true
                   storageClassName:
-                    description: "StorageClass of the volumes. Default: the cluster's default class. A change applies to new PVCs and to those that have no volume yet."
+                    description: "StorageClass of the volumes. Default: the cluster's default class. A change replaces the volumes of another class, one member at a time."
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -3653,11 +3659,8 @@ spec:
         - message: "metadata.name must not end in -ro, -nodes or -sentinel: these are the names of Services"
           rule: "!['-ro', '-nodes', '-sentinel'].exists(e, self.metadata.name.endsWith(e)) || (self.metadata.name.endsWith('-sentinel') && has(self.status))"
         - fieldPath: .spec.persistence.enabled
-          message: persistence cannot be switched on or off once the set has started
-          rule: oldSelf.?status.?epoch.orValue(0) == 0 || self.spec.persistence.enabled == oldSelf.spec.persistence.enabled
-        - fieldPath: .spec.auth
-          message: the Secret of the password cannot be changed once the set has started
-          rule: "oldSelf.?status.?epoch.orValue(0) == 0 || (has(self.spec.auth) && has(self.spec.auth.secretRef) ? has(oldSelf.spec.auth) && has(oldSelf.spec.auth.secretRef) && self.spec.auth.secretRef == oldSelf.spec.auth.secretRef : !has(oldSelf.spec.auth) || !has(oldSelf.spec.auth.secretRef))"
+          message: persistence cannot be switched off once the members have volumes
+          rule: "oldSelf.?status.?epoch.orValue(0) == 0 || self.spec.persistence.enabled || !oldSelf.spec.persistence.enabled || oldSelf.?status.?conditions.orValue([]).exists(each, each.reason == 'VolumeAdding')"
         - fieldPath: .spec.replicas
           message: "a hibernated set cannot be scaled down: resume it first"
           rule: oldSelf.?status.?epoch.orValue(0) == 0 || !oldSelf.spec.hibernated || self.spec.replicas >= oldSelf.spec.replicas

@@ -1239,7 +1239,7 @@ spec:
                         minimum: 0
                         type: integer
                       secretRef:
-                        description: "A Secret in the same namespace that holds the password. Default: the operator creates <set>-auth. The reference cannot be changed once the set has started. To rotate the password, change it in the Secret."
+                        description: "A Secret in the same namespace that holds the password. Default: the operator creates <set>-auth. To rotate the password, change it in the Secret. Naming another Secret rotates it too, and starts a rolling update."
                         properties:
                           key:
                             default: password
@@ -1922,7 +1922,7 @@ spec:
                         type: object
                       enabled:
                         default: false
-                        description: Whether each node keeps its data on its own PVC. When false the data lives in an emptyDir and is deleted with the pod. Cannot be changed once the set has started.
+                        description: Whether each node keeps its data on its own PVC. When false the data lives in an emptyDir and is deleted with the pod. Switching it on replaces the members one at a time. It cannot be switched off once the members have volumes.
                         type: boolean
                       fromVolumeSnapshot:
                         description: A VolumeSnapshot in this namespace to restore a new set from. Ignored if the set has already started or finds retained volumes.
@@ -1935,16 +1935,22 @@ spec:
                         - Delete
                         - Retain
                         type: string
+                      replacedVolumePolicy:
+                        description: "What happens to the old PVCs after a change of size or class: Retain keeps them, and Delete removes them once every member has saved the data on its new volume. Default: Retain."
+                        enum:
+                        - Delete
+                        - Retain
+                        type: string
                       size:
                         anyOf:
                         - type: integer
                         - type: string
-                        description: "Size of each node's volume, for example 10Gi. Raising it expands the volumes; lowering it shrinks none."
+                        description: "Size of each node's volume, for example 10Gi. Raising it expands the volumes; lowering it replaces the larger ones, one member at a time."
                         maxLength: 32
                         pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
                         x-kubernetes-int-or-string: true
                       storageClassName:
-                        description: "StorageClass of the volumes. Default: the cluster's default class. A change applies to new PVCs and to those that have no volume yet."
+                        description: "StorageClass of the volumes. Default: the cluster's default class. A change replaces the volumes of another class, one member at a time."
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -3920,11 +3926,8 @@ spec:
           message: "names the first shard, and cannot be changed once that exists"
           rule: "oldSelf.?status.?shardCount.orValue(0) == 0 || (has(self.spec.adopt) ? has(oldSelf.spec.adopt) && self.spec.adopt == oldSelf.spec.adopt : !has(oldSelf.spec.adopt))"
         - fieldPath: .spec.template.persistence.enabled
-          message: persistence cannot be switched on or off once the set has started
-          rule: oldSelf.?status.?term.orValue(0) == 0 || self.spec.template.persistence.enabled == oldSelf.spec.template.persistence.enabled
-        - fieldPath: .spec.template.auth
-          message: the Secret of the password cannot be changed once the set has started
-          rule: "oldSelf.?status.?term.orValue(0) == 0 || (self.spec.template.?auth.?secretRef.hasValue() ? oldSelf.spec.template.?auth.?secretRef.hasValue() && self.spec.template.auth.secretRef == oldSelf.spec.template.auth.secretRef : !oldSelf.spec.template.?auth.?secretRef.hasValue())"
+          message: persistence cannot be switched off once the members have volumes
+          rule: "oldSelf.?status.?term.orValue(0) == 0 || self.spec.template.persistence.enabled || !oldSelf.spec.template.persistence.enabled || oldSelf.?status.?conditions.orValue([]).exists(each, each.reason == 'VolumeAdding')"
         - fieldPath: .spec.template.replicas
           message: "a hibernated set cannot be scaled down: resume it first"
           rule: oldSelf.?status.?term.orValue(0) == 0 || !oldSelf.spec.template.hibernated || self.spec.template.replicas >= oldSelf.spec.template.replicas

@@ -12,7 +12,7 @@
 - {case: another topology, from: {topology: {type: Star}}, to: {topology: {type: Chain}}}
 - {case: another config, from: {config: {maxmemory: 1gb}}, to: {config: {maxmemory: 2gb, timeout: "10"}}}
 - {case: pause, from: {}, to: {paused: true}}
-- {case: persistence on, field: spec.persistence.enabled, from: {}, to: {persistence: {enabled: true, size: 1Gi}}}
+- {case: persistence on, from: {}, to: {persistence: {enabled: true, size: 1Gi}}}
 - {case: persistence off, field: spec.persistence.enabled, from: {persistence: {enabled: true, size: 1Gi}}, to: {}}
 - case: a larger volume
   from: {persistence: {enabled: true, size: 1Gi}}
@@ -39,8 +39,8 @@
 - case: another reclaim policy
   from: {persistence: {enabled: true, size: 1Gi}}
   to: {persistence: {enabled: true, size: 1Gi, reclaimPolicy: Delete}}
-- {case: adding a password Secret, field: spec.auth, from: {}, to: {auth: {secretRef: {name: mine}}}}
-- {case: another password, field: spec.auth, from: {auth: {secretRef: {name: mine}}}, to: {auth: {secretRef: {name: yours}}}}
-- {case: removing the password Secret, field: spec.auth, from: {auth: {secretRef: {name: mine}}}, to: {}}
+- {case: adding a password Secret, from: {}, to: {auth: {secretRef: {name: mine}}}}
+- {case: another password, from: {auth: {secretRef: {name: mine}}}, to: {auth: {secretRef: {name: yours}}}}
+- {case: removing the password Secret, from: {auth: {secretRef: {name: mine}}}, to: {}}
 - {case: adding a user, from: {}, to: {auth: {users: [{name: "a", rules: "%R~a:* allchannels +@read (~b +set)", secretRef: {name: s}}]}}}
 - {case: adding an empty auth, from: {}, to: {auth: {}}}

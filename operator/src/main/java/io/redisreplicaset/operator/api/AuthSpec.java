@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record AuthSpec(
         @JsonPropertyDescription("A Secret in the same namespace that holds the password. Default: the operator "
-                + "creates <set>-auth. The reference cannot be changed once the set has started. To"
-                + " rotate the password, change it in the Secret.")
+                + "creates <set>-auth. To rotate the password, change it in the Secret. Naming another"
+                + " Secret rotates it too, and starts a rolling update.")
         @Nullable
         SecretRef secretRef,
 

@@ -39,17 +39,18 @@ import org.jspecify.annotations.Nullable;
         message = "needs persistence.enabled, and must be a lowercase DNS name")
 public record PersistenceSpec(
         @JsonPropertyDescription("Whether each node keeps its data on its own PVC. When false the data lives in an"
-                + " emptyDir and" + " is deleted with the pod. Cannot be changed once the set has started.")
+                + " emptyDir and is deleted with the pod. Switching it on replaces the members one at a time. It cannot"
+                + " be switched off once the members have volumes.")
         @Default("false")
         boolean enabled,
 
         @JsonPropertyDescription("Size of each node's volume, for example 10Gi. Raising it expands the volumes;"
-                + " lowering it shrinks none.")
+                + " lowering it replaces the larger ones, one member at a time.")
         @Nullable
         Quantity size,
 
         @JsonPropertyDescription("StorageClass of the volumes. Default: the cluster's default class. A change "
-                + "applies to new PVCs" + " and to those that have no volume yet.")
+                + "replaces the volumes of another class, one member at a time.")
         @Size(min = 1, max = Bounds.OBJECT_NAME_CHARS)
         @Nullable
         String storageClassName,
@@ -74,4 +75,30 @@ public record PersistenceSpec(
                 + " has already started or finds retained volumes.")
         @Size(max = Bounds.OBJECT_NAME_CHARS)
         @Nullable
-        String fromVolumeSnapshot) {}
+        String fromVolumeSnapshot,
+
+        @JsonPropertyDescription("What happens to the old PVCs after a change of size or class: Retain keeps them,"
+                + " and Delete removes them once every member has saved the data on its new volume. Default: Retain.")
+        @Nullable
+        ReclaimPolicy replacedVolumePolicy) {
+
+    /// Creates a spec that keeps replaced volumes.
+    public PersistenceSpec(
+            boolean enabled,
+            @Nullable Quantity size,
+            @Nullable String storageClassName,
+            ReclaimPolicy reclaimPolicy,
+            @Nullable AutoGrowSpec autoGrow,
+            @Nullable String volumeSnapshotClassName,
+            @Nullable String fromVolumeSnapshot) {
+        this(
+                enabled,
+                size,
+                storageClassName,
+                reclaimPolicy,
+                autoGrow,
+                volumeSnapshotClassName,
+                fromVolumeSnapshot,
+                null);
+    }
+}

@@ -164,6 +164,20 @@ public enum Reason {
             "VolumeRecreated",
             Severity.NORMAL,
             "A PVC is created again: it was deleted, or it never got a volume and the spec has changed."),
+    VOLUME_ADDING(
+            "VolumeAdding",
+            Severity.NORMAL,
+            "Persistence was switched on, and the members get their volumes one at a time."),
+    VOLUME_CHANGING(
+            "VolumeChanging",
+            Severity.NORMAL,
+            "The size was lowered or the class changed, and the members get new volumes one at a time."),
+    OLD_VOLUME_KEPT(
+            "OldVolumeKept", Severity.NORMAL, "A PVC is no longer used after a volume change, and can be deleted."),
+    OLD_VOLUME_DELETED(
+            "OldVolumeDeleted",
+            Severity.NORMAL,
+            "A PVC that a volume change left is deleted, as replacedVolumePolicy asks."),
     VOLUME_MISMATCH(
             "VolumeMismatch",
             Severity.WARNING,

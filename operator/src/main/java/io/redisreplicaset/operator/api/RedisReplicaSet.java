@@ -35,16 +35,10 @@ import org.jspecify.annotations.Nullable;
         message = "metadata.name must not end in -ro, -nodes or -sentinel: these are the names of Services")
 @ValidationRule(
         value = RedisReplicaSet.NEVER_STARTED_CEL
-                + " || self.spec.persistence.enabled == oldSelf.spec.persistence.enabled",
+                + " || self.spec.persistence.enabled || !oldSelf.spec.persistence.enabled || "
+                + RedisReplicaSet.ADDING_VOLUMES_CEL,
         fieldPath = ".spec.persistence.enabled",
-        message = "persistence cannot be switched on or off once the set has started")
-@ValidationRule(
-        value = RedisReplicaSet.NEVER_STARTED_CEL + " || (has(self.spec.auth) && has(self.spec.auth.secretRef)"
-                + " ? has(oldSelf.spec.auth) && has(oldSelf.spec.auth.secretRef)"
-                + " && self.spec.auth.secretRef == oldSelf.spec.auth.secretRef"
-                + " : !has(oldSelf.spec.auth) || !has(oldSelf.spec.auth.secretRef))",
-        fieldPath = ".spec.auth",
-        message = "the Secret of the password cannot be changed once the set has started")
+        message = "persistence cannot be switched off once the members have volumes")
 @ValidationRule(
         value = RedisReplicaSet.NEVER_STARTED_CEL
                 + " || !oldSelf.spec.hibernated || self.spec.replicas >= oldSelf.spec.replicas",
@@ -105,6 +99,11 @@ public final class RedisReplicaSet extends CustomResource<RedisReplicaSetSpec, R
     /// A CEL expression that is true until the replica set holds its first election. Until then the spec has had no
     /// effect, so even immutable fields may be changed.
     static final String NEVER_STARTED_CEL = "oldSelf.?status.?epoch.orValue(0) == 0";
+
+    /// A CEL expression that is true while a data node has yet to get its first volume. Until then the user can take
+    /// that change back, for example because the cluster provisions no volumes.
+    static final String ADDING_VOLUMES_CEL =
+            "oldSelf.?status.?conditions.orValue([]).exists(each, each.reason == 'VolumeAdding')";
 
     @Serial
     private static final long serialVersionUID = 1L;

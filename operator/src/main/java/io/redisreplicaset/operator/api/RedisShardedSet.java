@@ -45,16 +45,10 @@ import org.jspecify.annotations.Nullable;
         message = "names the first shard, and cannot be changed once that exists")
 @ValidationRule(
         value = RedisShardedSet.NEVER_STARTED_CEL
-                + " || self.spec.template.persistence.enabled == oldSelf.spec.template.persistence.enabled",
+                + " || self.spec.template.persistence.enabled || !oldSelf.spec.template.persistence.enabled || "
+                + RedisReplicaSet.ADDING_VOLUMES_CEL,
         fieldPath = ".spec.template.persistence.enabled",
-        message = "persistence cannot be switched on or off once the set has started")
-@ValidationRule(
-        value = RedisShardedSet.NEVER_STARTED_CEL + " || (self.spec.template.?auth.?secretRef.hasValue()"
-                + " ? oldSelf.spec.template.?auth.?secretRef.hasValue()"
-                + " && self.spec.template.auth.secretRef == oldSelf.spec.template.auth.secretRef"
-                + " : !oldSelf.spec.template.?auth.?secretRef.hasValue())",
-        fieldPath = ".spec.template.auth",
-        message = "the Secret of the password cannot be changed once the set has started")
+        message = "persistence cannot be switched off once the members have volumes")
 @ValidationRule(
         value = RedisShardedSet.NEVER_STARTED_CEL + " || !oldSelf.spec.template.hibernated"
                 + " || self.spec.template.replicas >= oldSelf.spec.template.replicas",

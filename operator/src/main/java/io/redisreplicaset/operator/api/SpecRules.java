@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /// and gets `Accepted=False` with these errors. Tests run one table of specs against both this class and a real API
 /// server.
 public final class SpecRules {
+    private static final Problem VOLUMES_REMOVED =
+            new Problem("spec.persistence.enabled", "true, since the members have volumes", "false");
+
     private final List<Problem> problems = new ArrayList<>();
 
     private SpecRules() {}
@@ -26,6 +29,9 @@ public final class SpecRules {
         boolean hasStarted = set.getStatus().epoch() > 0;
         List<Problem> all = new ArrayList<>(hasStarted ? existingNameProblems(name) : nameProblems(name));
         all.addAll(problems(set.getSpec(), old));
+        if (set.getStatus().conditions().stream().anyMatch(each -> each.reason().equals(Reason.VOLUME_ADDING.word()))) {
+            all.remove(VOLUMES_REMOVED);
+        }
         ShardSpec shard = set.getSpec().shard();
         boolean isEdited = shard != null && old != null && old.shard() == null;
         boolean isRenamedCopy = shard != null && !hasStarted && !(shard.of() + "-s" + shard.index()).equals(name);
@@ -272,13 +278,8 @@ public final class SpecRules {
                     old.replicas() + " or more while the set is hibernated",
                     String.valueOf(spec.replicas()));
         }
-        PersistenceSpec now = spec.persistence();
-        PersistenceSpec before = old.persistence();
-        if (now.enabled() != before.enabled()) {
-            problem("spec.persistence.enabled", before.enabled() + " as it was created", String.valueOf(now.enabled()));
-        }
-        if (!Objects.equals(spec.passwordSecret(), old.passwordSecret())) {
-            problem("spec.auth", "the Secret that the set was created with", "another Secret");
+        if (!spec.persistence().enabled() && old.persistence().enabled()) {
+            problems.add(VOLUMES_REMOVED);
         }
     }
 

@@ -213,7 +213,10 @@ final class ActionRunner {
                 runtime.create(node, revision);
                 yield COOLDOWN;
             }
-            case Action.DeleteNode(String node, String why) -> {
+            case Action.DeleteNode(String node, String why, boolean replacesVolume) -> {
+                if (replacesVolume) {
+                    runtime.retireVolume(node);
+                }
                 runtime.delete(node, why);
                 yield COOLDOWN;
             }
@@ -236,7 +239,7 @@ final class ActionRunner {
     private static String describe(Action action) {
         return switch (action) {
             case Action.CreateNode(String node, var _) -> "creating node " + node;
-            case Action.DeleteNode(String node, var _) -> "deleting node " + node;
+            case Action.DeleteNode(String node, var _, var _) -> "deleting node " + node;
             case Action.Label(String node, var role) -> "labelling node " + node + " as " + role.word();
             case Action.RouteClients(String node, long _) -> "routing the master's Service to " + node;
             case Action.Fence fence -> "fencing " + fence.node() + " for epoch " + fence.epoch();

@@ -162,7 +162,7 @@ public final class RuntimeConfigSync {
                 node.name(),
                 state(view, node),
                 view.record().isMaster(node.name()),
-                view.isUpToDate(node),
+                view.hasDesiredPod(node),
                 last == null ? 0 : last.serial());
     }
 

@@ -15,6 +15,7 @@ import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.model.StopFacts;
 import io.redisreplicaset.operator.topology.plan.ObservedChanges;
 import io.redisreplicaset.operator.topology.plan.ObservedChanges.LastSeen;
+import io.redisreplicaset.operator.topology.plan.StandIn;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -308,7 +309,8 @@ public final class SetCoordinator implements AutoCloseable {
         Instant now = clock.instant();
         ObservedSet observed = setView.build(nodes, runtime.masterEndpoint(), runtime.wasRouted(), record, now);
         StopFacts stopFacts = runtime.stopFacts().with(links.trialSaves());
-        ClusterView view = new ClusterView(record, observed.on(runtime.hosts()).with(stopFacts), intent, now);
+        ClusterView view = StandIn.applyTo(
+                new ClusterView(record, observed.on(runtime.hosts()).with(stopFacts), intent, now));
         lastView = view;
         runtime.viewChanged();
         emitChanges(view, emit);

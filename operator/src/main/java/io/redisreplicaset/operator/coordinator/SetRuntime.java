@@ -97,6 +97,12 @@ public interface SetRuntime {
     /// Starts a graceful shutdown of a data node, and ensures that its pod or process is eventually removed.
     void delete(String node, String why);
 
+    /// Makes the data node's next pod start on a new volume. Only a runtime that reports such a change in
+    /// [#stopFacts] is asked to.
+    default void retireVolume(String node) {
+        throw new IllegalStateException("this runtime has no volumes to replace");
+    }
+
     /// Publishes the event as a log line, a Kubernetes Event and a metric. Never throws.
     void emit(Action.Emit event);
 

@@ -16,6 +16,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Builds the pod of a data node. It meets the `restricted` Pod Security Standard and mounts no API server token.
 ///
@@ -91,6 +92,17 @@ public final class NodePods {
             PodAdditions.add(builder, spec.podTemplate());
         }
         return builder.build();
+    }
+
+    /// Whether the pod mounts another password Secret, or another key of it, than a new pod would.
+    public static boolean mountsOtherPassword(RedisReplicaSet set, Pod pod) {
+        AuthSpec.SecretRef wanted = NodeSecret.reference(set);
+        return pod.getSpec().getVolumes().stream()
+                .filter(volume -> volume.getName().equals(NodeContainer.PASSWORD_VOLUME))
+                .flatMap(volume -> Stream.ofNullable(volume.getSecret()))
+                .anyMatch(mounted -> !mounted.getSecretName().equals(wanted.name())
+                        || mounted.getItems().stream()
+                                .anyMatch(item -> !item.getKey().equals(wanted.key())));
     }
 
     /// An eviction is safe if the PDB limits it and it does not destroy the only copy of the data.

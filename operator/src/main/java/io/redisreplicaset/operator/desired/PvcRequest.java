@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.api.PersistenceSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A PVC annotation that records the size and StorageClass requested at creation.
@@ -13,6 +14,14 @@ import org.jspecify.annotations.Nullable;
 /// The PVC's own fields may differ: admission fills in the default class, and a policy may change class and size.
 public final class PvcRequest {
     public static final String ANNOTATION = RedisReplicaSet.GROUP + "/created-for";
+
+    /// The annotation with the last request that the PVC was found to meet, in the same format. A volume is replaced
+    /// only for an edit that came later. So neither an upgrade of the operator, an admission policy nor an
+    expansion
+    /// causes a replacement.
+    public static final String ACCEPTED_FOR = RedisReplicaSet.GROUP + "/accepted-for";
+
+    private static final Pattern FORMAT = Pattern.compile("(\\S+) ([0-9]{1,18}) (\\S+)");
 
     private PvcRequest() {}
 
@@ -40,6 +49,43 @@ public final class PvcRequest {
                         || spec.storageClassName().equals(pvc.getSpec().getStorageClassName()))
                 && bytes(spec.size()) == requestedBytes(pvc);
         return SetIdentity.on(pvc).equals(Optional.of(uid)) && !isAsWanted;
+    }
+
+    /// Whether this bound PVC must be replaced, because the spec now asks for a smaller size or another class.
+    public static boolean needsReplacement(RedisReplicaSet set, PersistentVolumeClaim pvc) {
+        String wanted = set.getSpec().persistence().storageClassName();
+        boolean hasOtherClass = wanted != null
+                && !wanted.equals(pvc.getSpec().getStorageClassName())
+                && accepted(set, pvc)
+                        .filter(last -> !last.storageClass().equals(wanted))
+                        .isPresent();
+        return hasOtherClass || needsShrinking(set, pvc);
+    }
+
+    public static boolean needsShrinking(RedisReplicaSet set, PersistentVolumeClaim pvc) {
+        long wanted = bytes(set.getSpec().persistence().size());
+        return accepted(set, pvc).filter(last -> wanted < last.bytes()).isPresent() && wanted < usableBytes(pvc);
+    }
+
+    private record Accepted(long bytes, String storageClass) {}
+
+    /// Empty for a PVC without a volume, and for one that this set has not annotated.
+    private static Optional<Accepted> accepted(RedisReplicaSet set, PersistentVolumeClaim pvc) {
+        return Annotations.get(pvc, ACCEPTED_FOR)
+                .filter(_ -> set.getSpec().persistence().enabled() && isBound(pvc))
+                .map(FORMAT::matcher)
+                .filter(fields -> fields.matches()
+                        && fields.group(1).equals(set.getMetadata().getUid()))
+                .map(fields -> new Accepted(Long.parseLong(fields.group(2)), fields.group(3)));
+    }
+
+    public static boolean isBound(PersistentVolumeClaim pvc) {
+        return pvc.getStatus() != null && "Bound".equals(pvc.getStatus().getPhase());
+    }
+
+    /// The size of a bound PVC. Its request and its capacity can differ, so the smaller one counts.
+    public static long usableBytes(PersistentVolumeClaim pvc) {
+        return Math.min(requestedBytes(pvc), bytes(pvc.getStatus().getCapacity().get("storage")));
     }
 
     public static long requestedBytes(PersistentVolumeClaim pvc) {

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 ///
 /// A template reaches one shard at a time, and the next only when every updated shard is healthy again. A bad
 /// template therefore stops at the first shard. `paused`, `hibernated` and `source` reach all shards at once.
+/// So does `auth.secretRef`, because a cluster client logs in to all shards with one password.
 ///
 /// A shard that waits for quota lets those go ahead in which the template may free some. A paused one is skipped.
 public final class ShardRollout {
@@ -49,6 +50,15 @@ public final class ShardRollout {
             }
         });
         if (!writes.isEmpty() || template.paused() || template.hibernated() || isMigrating) {
+            return writes;
+        }
+        shards.forEach((index, shard) -> {
+            if (!Objects.equals(shard.getSpec().passwordSecret(), ShardSets.passwordSecret(parent, index))
+                    && !ShardSets.isPaused(parent, index)) {
+                writes.put(index, ShardSets.withPasswordSecret(parent, index, shard.getSpec()));
+            }
+        });
+        if (!writes.isEmpty()) {
             return writes;
         }
         Map<Integer, RedisReplicaSet> unpaused = new TreeMap<>(shards);

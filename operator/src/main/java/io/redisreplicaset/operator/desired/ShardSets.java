@@ -92,16 +92,35 @@ public final class ShardSets {
     public static RedisReplicaSet set(RedisShardedSet parent, int index) {
         ObjectNode spec = JSON.valueToTree(parent.getSpec().template());
         spec.set("shard", JSON.valueToTree(new ShardSpec(parent.getMetadata().getName(), index, external(parent))));
-        // An adopted set already uses this Secret, and its reference is immutable.
-        if (!isAdopted(parent, index)) {
-            spec.withObjectProperty("auth").set("secretRef", JSON.valueToTree(passwordSecret(parent)));
-        }
+        putPasswordSecret(parent, index, spec);
         // A shard that is created after the first round gets its slots by migration, and must start empty.
         if (parent.getSpec().bootstrap() != null && parent.getStatus().term() == 0) {
             spec.set(
                     "bootstrap",
                     JSON.valueToTree(bootstrap(parent, parent.getSpec().bootstrap(), index)));
         }
+        return withSpec(parent, index, spec);
+    }
+
+    /// A shard's `auth.secretRef`. An adopted set already uses the generated Secret, and naming it would restart its
+    /// pods.
+    static AuthSpec.@Nullable SecretRef passwordSecret(RedisShardedSet parent, int index) {
+        return isAdopted(parent, index) ? parent.getSpec().template().passwordSecret() : passwordSecret(parent);
+    }
+
+    private static void putPasswordSecret(RedisShardedSet parent, int index, ObjectNode spec) {
+        AuthSpec.SecretRef secret = passwordSecret(parent, index);
+        if (secret != null) {
+            spec.withObjectProperty("auth").set("secretRef", JSON.valueToTree(secret));
+        } else if (spec.get("auth") instanceof ObjectNode auth) {
+            auth.remove("secretRef");
+        }
+    }
+
+    /// Builds a replica set that differs from its current spec only in `auth.secretRef`.
+    static RedisReplicaSet withPasswordSecret(RedisShardedSet parent, int index, RedisReplicaSetSpec current) {
+        ObjectNode spec = JSON.valueToTree(current);
+        putPasswordSecret(parent, index, spec);
         return withSpec(parent, index, spec);
     }
 

@@ -73,7 +73,7 @@ final class Hibernation {
         if (view.record().hasOpenPermit()) {
             return Optional.of("self-election must end first");
         }
-        if (!view.isUpToDate(master.get())
+        if (!view.hasDesiredPod(master.get())
                 && view.intent().maintenance().rolloutGates().hold().orElse(null)
                         instanceof RolloutGates.Hold.Undecided) {
             return Optional.of("the changed pod has not had its dry run");

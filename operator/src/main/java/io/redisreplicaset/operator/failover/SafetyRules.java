@@ -100,6 +100,12 @@ final class SafetyRules {
                                 .isEmpty(),
                 "a serving master is deleted only if its data survives",
                 step);
+        require(
+                !delete.replacesVolume()
+                        || (!view.record().isMaster(delete.node())
+                                && view.latestMaster().isPresent()),
+                "a volume is given up only while another node is the latest master",
+                step);
         require(view.record().attempt().isEmpty(), "nothing is deleted while an attempt is open", step);
         boolean hasVote = view.record().groups().stream()
                 .anyMatch(group -> group.named(delete.node()).isPresent());

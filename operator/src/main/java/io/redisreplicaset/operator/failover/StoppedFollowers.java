@@ -71,7 +71,7 @@ record StoppedFollowers(
                 .flatMap(recorded -> view.observed().disk(recorded.node()));
         return master.flatMap(serving -> view.observed()
                 .disk(voter)
-                .filter(view::isUpToDate)
+                .filter(view::hasDesiredPod)
                 .filter(node -> view.fresh(node)
                         .filter(status -> follows(status, serving.name(), view))
                         .isPresent())

@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.BootstrapSpec;
 import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.ShardedSetRules;
 import io.redisreplicaset.operator.api.SpecRules;
@@ -13,6 +14,7 @@ import io.redisreplicaset.operator.resource.IntentReader;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,7 @@ final class LocalRules {
         }
         if (running instanceof RedisReplicaSet before) {
             problems.addAll(SpecRules.problems(set, before.getSpec()));
+            problems.addAll(ofChange(set.getSpec(), before.getSpec()));
         }
         return problems;
     }
@@ -53,8 +56,22 @@ final class LocalRules {
         LocalSource.problem(set.getSpec().source()).ifPresent(problems::add);
         if (running instanceof RedisShardedSet before) {
             problems.addAll(ShardedSetRules.problems(set, before.getSpec()));
+            ofChange(set.getSpec().template(), before.getSpec().template())
+                    .forEach(problem -> problems.add(ShardedSetRules.inTemplate(problem)));
         }
         return List.copyOf(problems);
+    }
+
+    /// Returns the changes that need PVCs or Secrets.
+    private static List<Problem> ofChange(RedisReplicaSetSpec spec, RedisReplicaSetSpec old) {
+        List<Problem> problems = new ArrayList<>();
+        if (spec.persistence().enabled() && !old.persistence().enabled()) {
+            problems.add(new Problem("spec.persistence.enabled", "false as it was created", "true"));
+        }
+        if (!Objects.equals(spec.passwordSecret(), old.passwordSecret())) {
+            problems.add(new Problem("spec.auth", "the Secret that the set was created with", "another Secret"));
+        }
+        return problems;
     }
 
     private static List<Problem> ofBackups(@Nullable BackupPolicy backup, @Nullable BootstrapSpec bootstrap) {

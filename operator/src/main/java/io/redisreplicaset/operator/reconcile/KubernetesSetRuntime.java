@@ -23,6 +23,7 @@ import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.placement.SetHosts;
 import io.redisreplicaset.operator.reconcile.pod.PodNodes;
 import io.redisreplicaset.operator.reconcile.volume.MemberPvcs;
+import io.redisreplicaset.operator.reconcile.volume.VolumeChanges;
 import io.redisreplicaset.operator.resource.ConditionReport;
 import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.resource.StatusRecordCodec;
@@ -177,7 +178,8 @@ final class KubernetesSetRuntime implements SetRuntime {
                         .filter(pod -> NodeVolumes.mountedBy(pod)
                                 .filter(pvcs::endsWithItsPod)
                                 .isPresent())),
-                names(pods.stream().filter(PodNodes::isPending)));
+                names(pods.stream().filter(PodNodes::isPending)),
+                new VolumeChanges(set, pvcs, pods).pending());
     }
 
     private static Set<String> names(Stream<Pod> pods) {
@@ -265,9 +267,14 @@ final class KubernetesSetRuntime implements SetRuntime {
                 .of(set, node)
                 .ifPresent(pod -> cluster.pods().delete(pod, set.getSpec().terminationGracePeriodSeconds()));
         int ordinal = ordinal(set, node);
-        if (ordinal >= set.getSpec().replicas()) {
+        if (ordinal >= parts.volumeReplacer.changes(set).members()) {
             cluster.pvcs().delete(set, ordinal);
         }
+    }
+
+    @Override
+    public void retireVolume(String node) {
+        parts.volumeReplacer.retire(wanted, node);
     }
 
     private static int ordinal(RedisReplicaSet set, String node) {

@@ -8,13 +8,17 @@ import io.redisreplicaset.operator.desired.MemorySizing;
 import io.redisreplicaset.operator.desired.MeshProtocols;
 import io.redisreplicaset.operator.desired.NodeImage;
 import io.redisreplicaset.operator.desired.NodePods;
+import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.desired.PodFields;
 import io.redisreplicaset.operator.desired.PodRevision;
+import io.redisreplicaset.operator.desired.PvcRequest;
 import io.redisreplicaset.operator.reconcile.placement.PodMembers;
 import io.redisreplicaset.operator.reconcile.pod.PodDryRun;
 import io.redisreplicaset.operator.reconcile.pod.PodDryRunGate;
 import io.redisreplicaset.operator.reconcile.pod.PodNodes;
 import io.redisreplicaset.operator.reconcile.secret.TlsReconciler;
+import io.redisreplicaset.operator.reconcile.volume.VolumeReplacer;
+import io.redisreplicaset.operator.topology.model.MemberChanges;
 import io.redisreplicaset.operator.topology.model.RestartLimits;
 import java.util.List;
 import java.util.Optional;
@@ -39,12 +43,16 @@ record NewPods(ReconcileContext cluster, SetStatusWriter status, TlsReconciler t
                 DefaultResources.addTo(pod, set.getSpec(), status.stored().getStatus()));
     }
 
-    /// If a pod is outdated, starts a server-side dry run of its replacement. Does not block.
-    void dryRunNextPod(RedisReplicaSet set, PodDryRunGate dryRunGate) {
+    /// If a pod or its volume is outdated, starts a server-side dry run of the replacement. Does not block.
+    ///
+    /// @param hasPassword whether the Secret that a new pod mounts has a valid password
+    void dryRunNextPod(RedisReplicaSet set, PodDryRunGate dryRunGate, VolumeReplacer volumes, boolean hasPassword) {
         String revision = revision(set);
+        MemberChanges changes = volumes.changes(set).pending();
         List<Pod> pods = cluster.pods().of(set);
         List<Pod> outdated = pods.stream()
-                .filter(pod -> !PodNodes.node(pod, revision).revision().equals(revision))
+                .filter(pod -> !PodNodes.node(pod, revision).revision().equals(revision)
+                        || changes.needsNewVolume(pod.getMetadata().getName()))
                 .toList();
         if (outdated.isEmpty()) {
             dryRunGate.reset();
@@ -53,11 +61,16 @@ record NewPods(ReconcileContext cluster, SetStatusWriter status, TlsReconciler t
         Pod next = newPod(set, 0);
         String field = set.getSpec().podTemplate() == null ? "spec" : "spec.podTemplate";
         Set<String> uids = pods.stream().map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet());
+        Optional<String> ofSecret = Optional.of(NodeSecret.reference(set))
+                .filter(_ -> !hasPassword && outdated.stream().anyMatch(pod -> NodePods.mountsOtherPassword(set, pod)))
+                .map(secret -> "spec.auth.secretRef: expected a Secret " + secret.name()
+                        + " with a password in the key " + secret.key() + ", got none");
         dryRunGate.run(
-                new PodDryRunGate.Inputs(revision, uids),
-                () -> PodDryRun.refusal(cluster.env().client(), next, outdated)
-                        .map(why -> PodDryRunGate.Result.refused(
-                                field + ": expected a pod that the API server accepts, got: " + why))
+                new PodDryRunGate.Inputs(revision, uids, PvcRequest.of(set), hasPassword),
+                () -> ofSecret.or(() -> volumes.refusal(set))
+                        .or(() -> PodDryRun.refusal(cluster.env().client(), next, outdated)
+                                .map(why -> field + ": expected a pod that the API server accepts, got: " + why))
+                        .map(PodDryRunGate.Result::refused)
                         .orElseGet(() -> new PodDryRunGate.Result(
                                 Optional.empty(),
                                 memory(PodDryRun.admitted(cluster.env().client(), next)))));

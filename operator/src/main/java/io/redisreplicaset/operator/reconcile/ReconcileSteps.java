@@ -285,7 +285,7 @@ final class ReconcileSteps {
 
     private void prepareNextPod() {
         parts.newPods.chooseDefaultResources(set, parts.requests);
-        parts.newPods.dryRunNextPod(set, parts.dryRunGate);
+        parts.newPods.dryRunNextPod(set, parts.dryRunGate, parts.volumeReplacer, parts.secrets.hasClientPassword());
     }
 
     /// Runs the failover logic, which ends with the [StatusSteps].

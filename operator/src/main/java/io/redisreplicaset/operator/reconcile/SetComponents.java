@@ -22,6 +22,7 @@ import io.redisreplicaset.operator.reconcile.pod.StuckPods;
 import io.redisreplicaset.operator.reconcile.secret.SetSecrets;
 import io.redisreplicaset.operator.reconcile.secret.TlsReconciler;
 import io.redisreplicaset.operator.reconcile.volume.VolumeExpansionReconciler;
+import io.redisreplicaset.operator.reconcile.volume.VolumeReplacer;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -51,6 +52,7 @@ final class SetComponents {
     final ResourceRequests requests;
     final StorageRequestFallback storageRequest;
     final VolumeExpansionReconciler volumes;
+    final VolumeReplacer volumeReplacer;
     final BackupScheduleReconciler<RedisReplicaSet> backups;
     final ArchiveReconciler<RedisReplicaSet> archive;
     final RestoreReconciler restore;
@@ -81,6 +83,7 @@ final class SetComponents {
         commands = new AnnotationCommands(env);
         secrets = new SetSecrets(set, env.client(), clock, env.metrics());
         tls = new TlsReconciler(set, env, cluster.pods());
+        volumeReplacer = new VolumeReplacer(env, cluster.pods(), cluster.pvcs());
         newPods = new NewPods(cluster, status, tls);
         dryRunGate = new PodDryRunGate(
                 clock,

@@ -10,6 +10,8 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,8 +19,10 @@ import java.util.stream.Stream;
 /// Decides which PVC to expand next, and whether all have enough free space.
 ///
 /// PVCs expand one at a time, because some storage is slow or unavailable during expansion. All get the same size,
-/// because all hold the same data.
-public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
+/// because all hold the same data. A volume that is about to be replaced is left as it is.
+///
+/// @param awaitingVolume the data nodes that still have an emptyDir
+public record VolumePlan(PersistenceSpec spec, List<Volume> volumes, Set<String> awaitingVolume) {
     private static final int FILLING_PERCENT = 85;
     private static final long MIB = 1 << 20;
 
@@ -27,6 +31,7 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
     /// @param requestedBytes the PVC's storage request
     /// @param capacityBytes the PVC's actual capacity
     /// @param hasOwnRequest whether the operator resized it to `requestedBytes`
+    /// @param needsReplacement whether the spec has given up its size or class
     public record Volume(
             String pvc,
             boolean isMasters,
@@ -35,7 +40,8 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
             DiskSpace space,
             String storageClass,
             boolean isTerminating,
-            boolean hasOwnRequest) {
+            boolean hasOwnRequest,
+            boolean needsReplacement) {
         boolean isGrowing() {
             return capacityBytes < requestedBytes;
         }
@@ -63,13 +69,15 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
 
     public VolumePlan {
         volumes = List.copyOf(volumes);
+        awaitingVolume = Set.copyOf(awaitingVolume);
     }
 
     /// Returns the next PVC expansion. Nearly full volumes go first, and among equals the master's goes last.
     public Optional<Growth> next() {
         long wanted = wantedBytes();
-        List<Volume> staying =
-                volumes.stream().filter(volume -> !volume.isTerminating()).toList();
+        List<Volume> staying = volumes.stream()
+                .filter(volume -> !volume.isTerminating() && !volume.needsReplacement())
+                .toList();
         if (staying.stream().anyMatch(Volume::isGrowing)) {
             return staying.stream()
                     .flatMap(volume -> lowered(volume, wanted).stream())
@@ -100,6 +108,7 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
         long allowed =
                 spec.autoGrow() == null ? 0 : PvcRequest.bytes(spec.autoGrow().maxSize());
         long needed = volumes.stream()
+                .filter(volume -> !volume.needsReplacement())
                 .mapToLong(volume -> Math.max(volume.requestedBytes(), volume.neededBytes()))
                 .max()
                 .orElse(0);
@@ -109,11 +118,22 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
     /// A volume problem to report. The message omits changing figures, so that it stays stable.
     public record Finding(Reason reason, String message) {}
 
-    /// Returns the volume warnings, most urgent first.
+    /// Returns the findings that are reported as Events, most urgent first.
     public List<Finding> warnings() {
-        return Stream.of(terminating(), filling(), mismatch())
+        return Stream.of(adding(), terminating(), filling(), changing().or(this::mismatch))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    private Optional<Finding> adding() {
+        return Optional.of(String.join(", ", new TreeSet<>(awaitingVolume)))
+                .filter(names -> !names.isEmpty())
+                .map(names -> new Finding(Reason.VOLUME_ADDING, "Waiting for a volume, one at a time: " + names));
+    }
+
+    private Optional<Finding> changing() {
+        return pvcNames(Volume::needsReplacement)
+                .map(names -> new Finding(Reason.VOLUME_CHANGING, "Waiting to be replaced, one at a time: " + names));
     }
 
     private Optional<Finding> terminating() {
@@ -133,31 +153,37 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
 
     private Optional<Finding> growing() {
         long wanted = wantedBytes();
-        return pvcNames(volume -> volume.isGrowing() || volume.capacityBytes() < wanted)
+        return pvcNames(volume -> !volume.needsReplacement() && (volume.isGrowing() || volume.capacityBytes() < wanted))
                 .map(names -> new Finding(Reason.VOLUME_RESIZING, "Waiting to be expanded, one at a time: " + names));
     }
 
-    /// Reports spec changes that Kubernetes cannot apply to existing PVCs: another StorageClass or a smaller size.
+    /// Reports PVCs of another StorageClass or a larger size that stay, because no edit of the spec asked to replace
+    /// them.
     private Optional<Finding> mismatch() {
         String storageClass = spec.storageClassName();
         long wanted = wantedBytes();
         String message = Stream.of(
                         pvcNames(volume -> storageClass != null && !storageClass.equals(volume.storageClass()))
                                 .map(names -> "spec.persistence.storageClassName is " + storageClass
-                                        + ", but these keep their class until they are replaced: " + names),
+                                        + ", but these have another class: " + names),
                         pvcNames(volume -> Math.min(volume.requestedBytes(), volume.capacityBytes()) > wanted)
-                                .map(names -> "spec.persistence.size is " + spec.size()
-                                        + ", but these are larger and cannot shrink: " + names))
+                                .map(names ->
+                                        "spec.persistence.size is " + spec.size() + ", but these are larger: " + names))
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining("; "));
-        return message.isEmpty() ? Optional.empty() : Optional.of(new Finding(Reason.VOLUME_MISMATCH, message));
+        return message.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Finding(
+                        Reason.VOLUME_MISMATCH,
+                        message + ". To replace them, set the field to their value, and then back"));
     }
 
     /// Builds the `StorageReady` condition. It stays true if a PVC only has another StorageClass or a larger size
     /// than the spec, since that endangers no data.
     public SetCondition condition(Instant now, long generation) {
-        Optional<Finding> fault = terminating().or(this::filling).or(this::growing);
-        Optional<Finding> finding = fault.or(this::mismatch);
+        Optional<Finding> fault =
+                adding().or(this::terminating).or(this::filling).or(this::growing);
+        Optional<Finding> finding = fault.or(this::changing).or(this::mismatch);
         return SetCondition.of(
                 ConditionType.STORAGE_READY,
                 fault.isEmpty(),

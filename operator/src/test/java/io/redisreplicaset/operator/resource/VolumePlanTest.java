@@ -3,11 +3,13 @@ package io.redisreplicaset.operator.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.topology.model.DiskSpace;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +19,7 @@ final class VolumePlanTest {
 
     private static VolumePlan plan(String spec, VolumePlan.Volume... volumes) {
         return new VolumePlan(
-                SpecYaml.spec("persistence: {enabled: true, " + spec + "}").persistence(), List.of(volumes));
+                SpecYaml.spec("persistence: {enabled: true, " + spec + "}").persistence(), List.of(volumes), Set.of());
     }
 
     private static VolumePlan.Volume volume(String pvcName, long requestedMib, long capacityMib) {
@@ -29,7 +31,8 @@ final class VolumePlanTest {
                 DiskSpace.UNKNOWN,
                 "fast",
                 false,
-                true);
+                true,
+                false);
     }
 
     private static VolumePlan.Volume used(long pvcMib, long fileSystemMib, int percent) {
@@ -41,7 +44,8 @@ final class VolumePlanTest {
                 new DiskSpace(fileSystemMib * MIB, percent),
                 "fast",
                 false,
-                true);
+                true,
+                false);
     }
 
     @Test
@@ -97,7 +101,8 @@ final class VolumePlanTest {
 
     @Test
     void an_expansion_that_the_user_requested_on_the_pvc_is_left_alone() {
-        var byHand = new VolumePlan.Volume("b", false, 900 * MIB, 10 * MIB, DiskSpace.UNKNOWN, "fast", false, false);
+        var byHand =
+                new VolumePlan.Volume("b", false, 900 * MIB, 10 * MIB, DiskSpace.UNKNOWN, "fast", false, false, false);
 
         assertThat(plan("size: 10Mi", byHand).next()).isEmpty();
     }
@@ -109,9 +114,20 @@ final class VolumePlanTest {
         assertThat(plan.warnings())
                 .singleElement()
                 .extracting(VolumePlan.Finding::message)
-                .isEqualTo("spec.persistence.storageClassName is slow, but these keep their class until they are"
-                        + " replaced: b; spec.persistence.size is 1Mi, but these are larger and cannot shrink: b");
+                .isEqualTo("spec.persistence.storageClassName is slow, but these have another class: b;"
+                        + " spec.persistence.size is 1Mi, but these are larger: b. To replace them, set the field to"
+                        + " their value, and then back");
         assertThat(plan.condition(Instant.EPOCH, 1).reason()).isEqualTo("VolumeMismatch");
+        assertThat(plan.condition(Instant.EPOCH, 1).status()).isEqualTo(ConditionStatus.TRUE);
+    }
+
+    @Test
+    void a_volume_that_is_about_to_shrink_makes_no_new_one_grow() {
+        var old = new VolumePlan.Volume("a", false, 200 * MIB, 200 * MIB, DiskSpace.UNKNOWN, "fast", false, true, true);
+        VolumePlan plan = plan(AUTO, old, volume("b", 100, 100));
+
+        assertThat(plan.next()).isEmpty();
+        assertThat(plan.warnings()).extracting(VolumePlan.Finding::reason).containsExactly(Reason.VOLUME_CHANGING);
         assertThat(plan.condition(Instant.EPOCH, 1).status()).isEqualTo(ConditionStatus.TRUE);
     }
 
@@ -123,7 +139,7 @@ final class VolumePlanTest {
 
     @Test
     void a_terminating_pvc_is_reported_and_holds_up_no_expansion() {
-        var terminating = new VolumePlan.Volume("a", false, MIB, MIB, DiskSpace.UNKNOWN, "fast", true, false);
+        var terminating = new VolumePlan.Volume("a", false, MIB, MIB, DiskSpace.UNKNOWN, "fast", true, false, false);
         VolumePlan plan = plan("size: 2Mi", terminating, volume("b", 1, 1));
 
         assertThat(plan.condition(Instant.EPOCH, 1).reason()).isEqualTo("VolumeDeleting");

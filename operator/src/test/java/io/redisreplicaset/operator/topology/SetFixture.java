@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.topology.model.KubernetesNodes;
 import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
 import io.redisreplicaset.operator.topology.model.MasterEndpoint;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.MemberChanges;
 import io.redisreplicaset.operator.topology.model.ObservedSet;
 import io.redisreplicaset.operator.topology.model.RestartLimits;
 import io.redisreplicaset.operator.topology.model.RolloutGates;
@@ -23,6 +24,7 @@ import io.redisreplicaset.operator.topology.model.TrialSave;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import io.redisreplicaset.operator.topology.model.WriteFence;
+import io.redisreplicaset.operator.topology.plan.StandIn;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -73,6 +75,7 @@ public final class SetFixture {
     public RestartLimits restartLimits = RestartLimits.DEFAULT;
     public Set<String> losingVolume = Set.of();
     public Set<String> unstarted = Set.of();
+    public MemberChanges changes = MemberChanges.NONE;
     public Optional<SpreadRequest> spread = Optional.empty();
     public KubernetesNodes hosts = KubernetesNodes.UNKNOWN;
     public SetRecord record = SetRecord.initial("v1");
@@ -262,7 +265,7 @@ public final class SetFixture {
                 nodes.stream().map(NodeFixture::observed).toList(),
                 endpoint,
                 hosts,
-                new StopFacts(trials, losingVolume, unstarted));
-        return new ClusterView(record, observed, intent(), now);
+                new StopFacts(trials, losingVolume, unstarted, changes));
+        return StandIn.applyTo(new ClusterView(record, observed, intent(), now));
     }
 }

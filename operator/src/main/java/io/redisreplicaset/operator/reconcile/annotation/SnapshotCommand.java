@@ -110,6 +110,9 @@ public final class SnapshotCommand {
         }
         SnapshotStore store = new SnapshotStore(env.client(), set.getMetadata().getNamespace());
         PvcName source = pvcs.of(set).current(SetIntent.ordinalOf(node.name()));
+        if (pvcs.of(set).named(source.toString()).isEmpty()) {
+            throw new IllegalStateException("the data node has no volume yet. Ask again when the set is Running");
+        }
         GenericKubernetesResource snapshot = VolumeSnapshots.of(set, name, source);
         store.dryRunCreate(snapshot);
         NodeSave.of(runtime, node.name(), node.address().orElseThrow(), env.steadyClock());

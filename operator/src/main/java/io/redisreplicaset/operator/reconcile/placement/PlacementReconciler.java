@@ -100,6 +100,7 @@ public final class PlacementReconciler {
             member.pvc()
                     .filter(pvc ->
                             pvcs.named(pvc).filter(MemberPvcs::isReplaced).isPresent())
+                    .filter(_ -> !view.changes().replacingVolume().contains(member.name()))
                     .filter(_ -> hasReturned(podOf.apply(member), view))
                     .ifPresent(pvc -> changes.add(() -> pvcReconciler.markReplaced(set, pvc, null)));
         }

@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.desired.Labels;
+import io.redisreplicaset.operator.desired.NodeVolumes;
 import io.redisreplicaset.operator.desired.PodFields;
 import io.redisreplicaset.operator.resource.StatusReport;
 import java.time.Instant;
@@ -47,7 +48,8 @@ public record LegacyPods(RedisReplicaSet set, List<Pod> pods) {
     /// @param image the image of the replacement pods
     public String instructions(String image) {
         String problem = "The pods of this set are too old for a rolling update. They keep running, without failover. ";
-        if (!set.getSpec().persistence().enabled()) {
+        if (!set.getSpec().persistence().enabled()
+                || pods.stream().allMatch(pod -> NodeVolumes.mountedBy(pod).isEmpty())) {
             return problem + "The set has no volumes, so deleting its pods deletes its data. To keep the data, import"
                     + " it into a new set with spec.source. To discard it, delete the set and create it again.";
         }

@@ -32,7 +32,9 @@ public final class PodDryRunGate {
     /// The inputs of a pod's dry run. The dry run is repeated whenever they change.
     ///
     /// @param pods the UIDs of the existing pods, because replacing one pod may leave less quota for the next
-    public record Inputs(String revision, Set<String> pods) {}
+    /// @param volume the size and class of the next PVC
+    /// @param hasPassword whether the Secret that the next pod mounts is valid
+    public record Inputs(String revision, Set<String> pods, String volume, boolean hasPassword) {}
 
     /// The result of a dry run.
     ///

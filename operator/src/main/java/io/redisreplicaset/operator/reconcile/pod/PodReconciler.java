@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.desired.LeftoverIsolation;
 import io.redisreplicaset.operator.desired.LimitRangeDefaults;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodePods;
+import io.redisreplicaset.operator.desired.NodeVolumes;
 import io.redisreplicaset.operator.desired.PodDifference;
 import io.redisreplicaset.operator.desired.PodResize;
 import io.redisreplicaset.operator.desired.RestartRequest;
@@ -77,7 +78,7 @@ public final class PodReconciler {
     }
 
     private void reconcile(RedisReplicaSet set, String image, TlsSetup tls, Pod pod) {
-        if (isLost(set, pod)) {
+        if (isLost(pod)) {
             reportRemoval(
                     set, pod, "it is stuck terminating, and has no volume that the old process could still write to");
             pods.forceDelete(pod);
@@ -180,10 +181,10 @@ public final class PodReconciler {
 
     /// Whether a pod is stuck in Terminating and should be force-deleted. Always false for a pod with a volume,
     /// because its process may still be writing to that volume.
-    private boolean isLost(RedisReplicaSet set, Pod pod) {
+    private boolean isLost(Pod pod) {
         String deadline = pod.getMetadata().getDeletionTimestamp();
         return deadline != null
-                && !set.getSpec().persistence().enabled()
+                && NodeVolumes.mountedBy(pod).isEmpty()
                 && Instant.parse(deadline)
                         .plus(LOST_AFTER)
                         .isBefore(env.wallClock().instant());

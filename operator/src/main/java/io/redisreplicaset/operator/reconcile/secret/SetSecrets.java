@@ -147,6 +147,11 @@ public final class SetSecrets implements ProfileStore {
         return problems;
     }
 
+    /// Whether the Secret that the spec names had a valid client password when it was last read.
+    public boolean hasClientPassword() {
+        return readError == null && desired.passwords().containsKey(AclUser.DEFAULT);
+    }
+
     private List<Obstacle> readAll() {
         List<Obstacle> lacking = new ArrayList<>();
         // Read the current configuration first and the desired passwords second. Otherwise, if another operator process

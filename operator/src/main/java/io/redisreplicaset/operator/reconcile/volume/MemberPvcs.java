@@ -19,6 +19,12 @@ public record MemberPvcs(String set, Collection<PersistentVolumeClaim> pvcs) {
     public static final String SET_ASIDE = "set-aside";
     public static final String MOVED = "moved";
 
+    /// The value of [Labels#REPLACED] for a PVC that a change of `spec.persistence` has left over.
+    public static final String SPEC_CHANGED = "spec-changed";
+
+    /// The annotation on a PVC that was created for the stand-in of a set of one.
+    static final String STAND_IN = RedisReplicaSet.GROUP + "/stand-in";
+
     /// The annotation on a PVC that was created because a Kubernetes node failed. Its value is the name of the old PVC.
     static final String REPLACES = RedisReplicaSet.GROUP + "/replaces";
 
@@ -61,6 +67,10 @@ public record MemberPvcs(String set, Collection<PersistentVolumeClaim> pvcs) {
 
     public static boolean isReplaced(PersistentVolumeClaim pvc) {
         return pvc.getMetadata().getLabels().containsKey(Labels.REPLACED);
+    }
+
+    public static boolean isLeftBySpecChange(PersistentVolumeClaim pvc) {
+        return SPEC_CHANGED.equals(pvc.getMetadata().getLabels().get(Labels.REPLACED));
     }
 
     public static boolean replacesLostVolume(PersistentVolumeClaim pvc) {

@@ -10,6 +10,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.ReclaimPolicy;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.Annotations;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.NodeVolumes;
 import io.redisreplicaset.operator.desired.PvcName;
@@ -21,9 +22,9 @@ import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.resource.VolumePlan;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.DiskSpace;
+import io.redisreplicaset.operator.topology.plan.StandIn;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -72,37 +73,38 @@ public final class PvcReconciler {
         return Optional.of(name);
     }
 
-    /// Creates a PVC, at least as large as the set's smallest volume in use: it must hold the same data, and the
-    /// existing volumes may have grown beyond the size in the spec.
-    ///
-    /// @return false if it already exists
+    /// Creates a PVC, and returns false if it already exists.
     boolean create(RedisReplicaSet set, PvcName name, MemberPvcs present) {
+        return env.writeUnlessConflict(
+                "persistentvolumeclaim", env.client().resource(desired(set, name, present))::create);
+    }
+
+    /// Builds a new PVC, at least as large as the set's smallest volume in use: it must hold the same data, and the
+    /// existing volumes may have grown beyond the size in the spec. Volumes that are to shrink do not count.
+    PersistentVolumeClaim desired(RedisReplicaSet set, PvcName name, MemberPvcs present) {
         PersistentVolumeClaim wanted = NodeVolumes.pvc(set, name).orElseThrow();
         Map<String, String> annotations = wanted.getMetadata().getAnnotations();
         annotations.put(PvcRequest.ANNOTATION, PvcRequest.of(set));
+        annotations.put(PvcRequest.ACCEPTED_FOR, PvcRequest.of(set));
+        if (name.ordinal() >= set.getSpec().replicas()) {
+            annotations.put(MemberPvcs.STAND_IN, "true");
+        }
         present.lostPredecessor(name).ifPresent(lost -> annotations.put(MemberPvcs.REPLACES, lost));
         var resources = wanted.getSpec().getResources();
         smallestBytes(set, present)
                 .filter(smallest -> smallest > bytes(resources.getRequests()))
                 .ifPresent(smallest ->
                         resources.setRequests(Map.of(STORAGE, new Quantity(VolumePlan.quantity(smallest)))));
-        return env.writeUnlessConflict("persistentvolumeclaim", env.client().resource(wanted)::create);
+        return wanted;
     }
 
-    /// Returns the size of the smallest bound PVC in use. A PVC's request and actual capacity can differ, so the
-    /// smaller of the two counts as its size.
     private static Optional<Long> smallestBytes(RedisReplicaSet set, MemberPvcs pvcs) {
-        return IntStream.range(0, set.getSpec().replicas())
+        return IntStream.range(0, Math.max(set.getSpec().replicas(), StandIn.MEMBERS))
                 .mapToObj(ordinal -> pvcs.named(pvcs.current(ordinal).toString()))
                 .flatMap(Optional::stream)
-                .filter(PvcReconciler::isBound)
-                .map(pvc -> Math.min(
-                        PvcRequest.requestedBytes(pvc), bytes(pvc.getStatus().getCapacity())))
+                .filter(pvc -> PvcRequest.isBound(pvc) && !PvcRequest.needsShrinking(set, pvc))
+                .map(PvcRequest::usableBytes)
                 .min(Comparator.naturalOrder());
-    }
-
-    private static boolean isBound(PersistentVolumeClaim pvc) {
-        return pvc.getStatus() != null && "Bound".equals(pvc.getStatus().getPhase());
     }
 
     /// Deletes the PVC only if it has not changed since it was read: it may have got a volume meanwhile.
@@ -164,7 +166,7 @@ public final class PvcReconciler {
         }
     }
 
-    /// Reconciles the owner references of existing PVCs with the spec.
+    /// Reconciles the owner references and annotations of existing PVCs with the spec.
     ///
     /// @return an obstacle for each PVC update that the API server rejected
     List<Obstacle> reconcile(RedisReplicaSet set) {
@@ -172,9 +174,19 @@ public final class PvcReconciler {
         for (PersistentVolumeClaim existingPvc : sources.pvcs.getSecondaryResources(set)) {
             PvcName.parse(set.getMetadata().getName(), existingPvc.getMetadata().getName()).stream()
                     .flatMap(name -> NodeVolumes.pvc(set, name).stream())
+                    .map(wanted -> accepting(set, wanted, existingPvc))
                     .forEach(wanted -> change(existingPvc, difference(wanted, existingPvc), refusals::add));
         }
         return refusals.stream().sorted(Comparator.comparing(Obstacle::failure)).toList();
+    }
+
+    /// Adds [PvcRequest#ACCEPTED_FOR] to the desired PVC, if the actual one meets the spec or stays regardless.
+    private static PersistentVolumeClaim accepting(
+            RedisReplicaSet set, PersistentVolumeClaim wanted, PersistentVolumeClaim actual) {
+        if (PvcRequest.isBound(actual) && !PvcRequest.needsReplacement(set, actual)) {
+            wanted.getMetadata().getAnnotations().put(PvcRequest.ACCEPTED_FOR, PvcRequest.of(set));
+        }
+        return wanted;
     }
 
     /// Returns the bound volumes of the desired data nodes. An unbound PVC has no capacity and cannot be resized.
@@ -183,7 +195,7 @@ public final class PvcReconciler {
         for (int ordinal = 0; ordinal < set.getSpec().replicas(); ordinal++) {
             String node = view.intent().name(ordinal);
             current(set, ordinal)
-                    .filter(PvcReconciler::isBound)
+                    .filter(PvcRequest::isBound)
                     .ifPresent(existingPvc -> volumes.add(new VolumePlan.Volume(
                             existingPvc.getMetadata().getName(),
                             view.record().isMaster(node),
@@ -194,7 +206,8 @@ public final class PvcReconciler {
                                     .orElse(DiskSpace.UNKNOWN),
                             Objects.toString(existingPvc.getSpec().getStorageClassName(), ""),
                             existingPvc.isMarkedForDeletion(),
-                            hasOwnRequest(existingPvc))));
+                            hasOwnRequest(existingPvc),
+                            PvcRequest.needsReplacement(set, existingPvc))));
         }
         return volumes;
     }
@@ -203,7 +216,7 @@ public final class PvcReconciler {
     /// report an expansion, and with any other the file system is the limit.
     Optional<Long> sizeBytes(RedisReplicaSet set, int ordinal) {
         return current(set, ordinal)
-                .filter(PvcReconciler::isBound)
+                .filter(PvcRequest::isBound)
                 .map(pvc -> Math.max(
                         PvcRequest.requestedBytes(pvc), bytes(pvc.getStatus().getCapacity())));
     }
@@ -268,8 +281,16 @@ public final class PvcReconciler {
                 && !shardedSet.equals(actual.getMetadata().getLabels().get(Labels.SHARDED_SET))) {
             metadata.put("labels", Map.of(Labels.SHARDED_SET, shardedSet));
         }
+        Map<String, @Nullable String> annotations = new HashMap<>();
         if (NodeVolumes.isRestoring(actual) && !NodeVolumes.isRestoring(wanted)) {
-            metadata.put("annotations", Collections.singletonMap(NodeVolumes.UNFINISHED_RESTORE, null));
+            annotations.put(NodeVolumes.UNFINISHED_RESTORE, null);
+        }
+        Annotations.get(wanted, PvcRequest.ACCEPTED_FOR)
+                .filter(request ->
+                        !Annotations.get(actual, PvcRequest.ACCEPTED_FOR).equals(Optional.of(request)))
+                .ifPresent(request -> annotations.put(PvcRequest.ACCEPTED_FOR, request));
+        if (!annotations.isEmpty()) {
+            metadata.put("annotations", annotations);
         }
         return metadata.isEmpty() ? Map.of() : Map.of("metadata", metadata);
     }

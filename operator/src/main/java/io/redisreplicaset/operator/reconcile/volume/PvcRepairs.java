@@ -40,16 +40,15 @@ final class PvcRepairs {
                 .filter(PodNodes::isPending)
                 .forEach(pod -> NodeVolumes.mountedBy(pod)
                         .flatMap(name -> PvcName.parse(pvcs.set(), name))
-                        .flatMap(name -> forPendingPod(set, pod, name, pvcs))
+                        .flatMap(name -> forPendingPod(new VolumeChanges(set, pvcs, pods), pod, name))
                         .ifPresent(repairs::add));
         return repairs;
     }
 
-    private static Optional<Repair> forPendingPod(RedisReplicaSet set, Pod pod, PvcName name, MemberPvcs pvcs) {
-        Optional<PersistentVolumeClaim> pvc = pvcs.named(name.toString());
+    private static Optional<Repair> forPendingPod(VolumeChanges changes, Pod pod, PvcName name) {
+        Optional<PersistentVolumeClaim> pvc = changes.pvcs().named(name.toString());
         if (pvc.isEmpty()) {
-            boolean isWanted = set.getSpec().persistence().enabled()
-                    && name.ordinal() < set.getSpec().replicas();
+            boolean isWanted = changes.set().getSpec().persistence().enabled() && name.ordinal() < changes.members();
             return isWanted ? Optional.of(new Repair.CreatePvc(name)) : Optional.empty();
         }
         // A pod with an IP address is not stuck: it has already mounted the terminating PVC and can start. Leave it

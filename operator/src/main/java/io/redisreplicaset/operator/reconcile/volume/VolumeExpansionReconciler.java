@@ -7,6 +7,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.desired.EphemeralStorage;
 import io.redisreplicaset.operator.desired.Names;
+import io.redisreplicaset.operator.desired.NodeVolumes;
 import io.redisreplicaset.operator.desired.PvcName;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
@@ -24,6 +25,7 @@ public final class VolumeExpansionReconciler {
     private final OperatorEnvironment env;
     private final SetPods setPods;
     private final PvcReconciler pvcReconciler;
+    private final VolumeReplacer replacer;
     private Optional<VolumePlan> plan = Optional.empty();
     private List<VolumePlan.Finding> reported = List.of();
 
@@ -31,6 +33,7 @@ public final class VolumeExpansionReconciler {
         this.env = env;
         this.setPods = setPods;
         this.pvcReconciler = pvcReconciler;
+        this.replacer = new VolumeReplacer(env, setPods, pvcReconciler);
     }
 
     /// Recomputes the volume expansion plan from the observed state.
@@ -38,9 +41,13 @@ public final class VolumeExpansionReconciler {
     /// @return the status, with the `StorageReady` condition if the set has volumes or an ephemeral storage limit
     public RedisReplicaSetStatus observe(RedisReplicaSet set, ClusterView view, RedisReplicaSetStatus status) {
         if (!set.getSpec().persistence().enabled()) {
+            plan = Optional.empty();
             return EphemeralStorageReport.describe(set, setPods.of(set), view, status);
         }
-        VolumePlan seen = new VolumePlan(set.getSpec().persistence(), pvcReconciler.volumes(set, view));
+        VolumePlan seen = new VolumePlan(
+                set.getSpec().persistence(),
+                pvcReconciler.volumes(set, view),
+                view.changes().addingVolume());
         plan = Optional.of(seen);
         return status.toBuilder()
                 .condition(seen.condition(view.now(), set.getMetadata().getGeneration()))
@@ -55,7 +62,7 @@ public final class VolumeExpansionReconciler {
         Map<String, Long> limits = new HashMap<>();
         for (Pod pod : setPods.of(set)) {
             String node = pod.getMetadata().getName();
-            Optional<Long> size = set.getSpec().persistence().enabled()
+            Optional<Long> size = NodeVolumes.mountedBy(pod).isPresent()
                     ? pvcReconciler.sizeBytes(
                             set,
                             Names.ordinal(set.getMetadata().getName(), node).orElseThrow())
@@ -66,13 +73,14 @@ public final class VolumeExpansionReconciler {
         return limits;
     }
 
-    /// Updates the existing PVCs and executes the [PvcRepairs]. Thread-safe.
+    /// Updates the existing PVCs, executes the [PvcRepairs], and cleans up after a volume change. Thread-safe.
     ///
     /// @return an obstacle for each write that the API server rejected
     public List<Obstacle> reconcile(RedisReplicaSet set) {
         List<Obstacle> refusals = pvcReconciler.reconcile(set);
         MemberPvcs pvcs = pvcReconciler.of(set);
         PvcRepairs.of(set, pvcs, setPods.of(set)).forEach(repair -> execute(set, pvcs, repair));
+        replacer.cleanUp(set);
         return refusals;
     }
 

@@ -117,7 +117,13 @@ public sealed interface Action {
 
     /// Shuts the data node down gracefully and deletes it. Its disk is kept if the set is persistent and still needs
     /// the node.
-    record DeleteNode(String node, String why) implements PlatformRequest {}
+    ///
+    /// @param replacesVolume whether its next pod gets a new, empty volume instead
+    record DeleteNode(String node, String why, boolean replacesVolume) implements PlatformRequest {
+        public DeleteNode(String node, String why) {
+            this(node, why, false);
+        }
+    }
 
     /// Reports an event to the log, Events, conditions and metrics. Recent duplicates may be aggregated.
     record Emit(Reason reason, String message, Optional<String> node) implements Action {}

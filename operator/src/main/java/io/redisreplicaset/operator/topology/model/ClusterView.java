@@ -206,8 +206,23 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
         return wanted;
     }
 
-    public boolean isUpToDate(ObservedNode node) {
+    /// Whether a new pod would be like the present one. Its volume may still be due for replacement.
+    public boolean hasDesiredPod(ObservedNode node) {
         return node.revision().equals(intent.revision());
+    }
+
+    /// Whether the data node has the desired pod and volume.
+    public boolean isUpToDate(ObservedNode node) {
+        return hasDesiredPod(node) && !changes().replacingVolume().contains(node.name());
+    }
+
+    public MemberChanges changes() {
+        return observed.stopFacts().changes();
+    }
+
+    /// Whether the data node's present disk outlives its pod.
+    public boolean hasVolume(ObservedNode node) {
+        return intent.persistent() && !changes().addingVolume().contains(node.name());
     }
 
     public boolean isUpToDate(String name) {

@@ -63,20 +63,25 @@ public record SetIntent(
     }
 
     public SetIntent with(MaintenanceIntent other) {
-        return with(disks, other, isRestored, writeFence, namespace);
+        return with(replicas, disks, other, isRestored, writeFence, namespace);
     }
 
     public SetIntent with(WriteFence other) {
-        return with(disks, maintenance, isRestored, other, namespace);
+        return with(replicas, disks, maintenance, isRestored, other, namespace);
+    }
+
+    public SetIntent withReplicas(int count) {
+        return with(count, disks, maintenance, isRestored, writeFence, namespace);
     }
 
     public SetIntent restored(boolean fromBackup) {
-        return with(disks, maintenance, fromBackup, writeFence, namespace);
+        return with(replicas, disks, maintenance, fromBackup, writeFence, namespace);
     }
 
     /// Returns the intent for local processes, whose data directories survive restarts regardless of the spec.
     public SetIntent local() {
         return with(
+                replicas,
                 isCache() ? StorageKind.LOCAL_DIRECTORIES : StorageKind.VOLUMES,
                 maintenance,
                 isRestored,
@@ -85,6 +90,7 @@ public record SetIntent(
     }
 
     private SetIntent with(
+            int replicas,
             StorageKind disks,
             MaintenanceIntent maintenance,
             boolean isRestored,

@@ -8,7 +8,6 @@ import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Observation;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.Reachability;
-import io.redisreplicaset.operator.topology.model.StorageKind;
 import java.util.List;
 
 /// Gives a changed spec to the outdated data nodes that cannot run or load their data, all at once and also without a
@@ -33,14 +32,15 @@ public final class BrokenNodes {
     }
 
     private static String reason(ClusterView view, ObservedNode node) {
-        boolean losesDisk =
-                view.intent().disks() == StorageKind.EMPTY_DIR && node.address().isPresent();
+        boolean losesDisk = !view.hasVolume(node) && node.address().isPresent();
         return (new Reachability(view).isLoading(node.name()) ? "it has not loaded its data" : "it is not running")
                 + ", and the spec has changed" + (losesDisk ? "; any snapshot in its emptyDir is lost" : "");
     }
 
     static boolean isReplaced(ClusterView view, ObservedNode node) {
-        if (view.isUpToDate(node) || node.deleting() || view.record().attempt().isPresent()) {
+        if (view.hasDesiredPod(node)
+                || node.deleting()
+                || view.record().attempt().isPresent()) {
             return false;
         }
         if (CanaryStart.isNew(view)) {
@@ -59,7 +59,7 @@ public final class BrokenNodes {
         boolean isOverdue = !node.seenSince().plus(Deadlines.UPDATE_STEP).isAfter(view.now());
         if (reachability.isLoading(node.name())) {
             // A slow load from an emptyDir may still bring back the only copy.
-            return isLoadBlocked(node) || (isOverdue && view.intent().persistent());
+            return isLoadBlocked(node) || (isOverdue && view.hasVolume(node));
         }
         boolean neverStarts = isOverdue
                 && view.observed().stopFacts().unstarted().contains(node.name())
@@ -77,6 +77,6 @@ public final class BrokenNodes {
     /// A pod that has run may run again, so it keeps its spec while the new one fails elsewhere.
     private static boolean newSpecFails(ClusterView view) {
         return view.wantedNodes().stream()
-                .anyMatch(node -> view.isUpToDate(node) && (node.failure().isPresent() || isLoadBlocked(node)));
+                .anyMatch(node -> view.hasDesiredPod(node) && (node.failure().isPresent() || isLoadBlocked(node)));
     }
 }

@@ -25,8 +25,9 @@ import java.util.Optional;
 /// updated replica would fail the same way, until no node held the write. The fix is a new pod revision, which that
 /// replica gets first.
 ///
-/// With quorum writes and no persistent volumes, a node is removed from the voting nodes before it is deleted.
-/// Otherwise it would count as a failed voter, and use up the fault tolerance.
+/// A node that returns empty is removed from the voting nodes before it is deleted, except in an `Async` cache.
+/// Otherwise it would count as a failed voter, and use up the fault tolerance. That is the case without volumes, and
+/// when its volume is added or replaced. A set of one then gets a [StandIn].
 final class RollingUpdate {
     /// How the status names a rolling update.
     static final String CHANGE = "the update";
@@ -45,6 +46,13 @@ final class RollingUpdate {
         return hasStarted || pace(view).hold().isPresent()
                 ? nextStep(view, master, outdated)
                 : start(view, outdated.size());
+    }
+
+    /// Whether the update has started, and neither a dry run nor the [StopCheck] holds it.
+    static boolean mayProceed(ClusterView view) {
+        return view.record().updatingTo().equals(Optional.of(view.intent().revision()))
+                && pace(view).hold().isEmpty()
+                && new StopCheck(view).ofUpdate().isEmpty();
     }
 
     /// Whether the update reports that it is halted.
@@ -108,8 +116,14 @@ final class RollingUpdate {
                 .sorted(Comparator.comparing(
                                 (ObservedNode node) -> node.failure().isEmpty())
                         .thenComparing(node -> failure(view, node).isEmpty())
+                        .thenComparing(node -> !replacesFailingVolume(view, node))
                         .thenComparing(TopologyPlanner.highestOrdinalFirst()))
                 .toList();
+    }
+
+    private static boolean replacesFailingVolume(ClusterView view, ObservedNode node) {
+        return view.changes().replacingVolume().contains(node.name())
+                && view.fresh(node).filter(status -> !status.hasHealthyDisk()).isPresent();
     }
 
     private static Plan start(ClusterView view, int count) {
@@ -155,8 +169,13 @@ final class RollingUpdate {
         Optional<Voter> voter = view.record().config().named(node.name());
         boolean needsQuorum =
                 view.intent().durability().waitsForQuorum() || view.durability().waitsForQuorum();
-        boolean losesItsDisk = !view.intent().persistent() && needsQuorum;
-        if (voter.isPresent() && losesItsDisk) {
+        boolean needsNewVolume = view.changes().needsNewVolume(node.name());
+        // The volume may hold the only saved copy, or writes that a later master has acknowledged.
+        if (view.changes().replacingVolume().contains(node.name())
+                && (view.awaitsSavedCopy() || view.latestMaster().isEmpty())) {
+            return waitOrHalt(view);
+        }
+        if (voter.isPresent() && (needsNewVolume || (!view.intent().persistent() && needsQuorum))) {
             EpochChangeRequest.ChangeVoters request =
                     VoterPlan.without(view, voter.get(), node.name() + " is replaced and loses its disk");
             return new Plan(
@@ -202,7 +221,7 @@ final class RollingUpdate {
     }
 
     private static Plan replaceOnlyNode(ClusterView view, ObservedNode only) {
-        return only.deleting()
+        return only.deleting() || view.changes().emptiesNode(only.name())
                 ? new Plan(List.of(), Optional.empty())
                 : new StopCheck(view)
                         .ofAll(only)
@@ -231,9 +250,12 @@ final class RollingUpdate {
         return view.fresh(node)
                 .filter(NodeStatus::hasFailedToApply)
                 .filter(status -> !status.intact()
-                        || (!view.isStreaming(status)
-                                && (status.history().empty() || view.intent().persistent())))
+                        || (!view.isStreaming(status) && (status.history().empty() || keepsVolume(view, node))))
                 .isPresent();
+    }
+
+    private static boolean keepsVolume(ClusterView view, ObservedNode node) {
+        return view.intent().persistent() && !view.changes().needsNewVolume(node.name());
     }
 
     /// Returns the replica's error if it failed to apply the replication stream.
@@ -244,8 +266,10 @@ final class RollingUpdate {
     }
 
     private static Action delete(ClusterView view, ObservedNode node) {
-        return new Action.DeleteNode(
-                node.name(), "replaced by revision " + view.intent().revision());
+        return view.changes().replacingVolume().contains(node.name())
+                ? new Action.DeleteNode(node.name(), "it gets a new volume", true)
+                : new Action.DeleteNode(
+                        node.name(), "replaced by revision " + view.intent().revision());
     }
 
     /// Whether the data node is a healthy master or synced replica, is a voter, and has been ready for the

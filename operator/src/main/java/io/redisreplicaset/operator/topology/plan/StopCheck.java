@@ -67,7 +67,10 @@ public final class StopCheck {
 
     /// Checks the replacement of a replica, or the switchover that makes the master one.
     Optional<Objection> ofUpdate() {
-        return memoryShortage().or(this::mismatchedMaster).map(StopCheck::halt);
+        return memoryShortage()
+                .or(this::volumeShortage)
+                .or(this::mismatchedMaster)
+                .map(StopCheck::halt);
     }
 
     private Optional<String> mismatchedMaster() {
@@ -83,7 +86,7 @@ public final class StopCheck {
     Optional<Objection> ofBroken(ObservedNode node) {
         return view.servingMaster().isPresent()
                 ? memoryShortage().map(StopCheck::halt)
-                : lostVolume(node)
+                : lostData(node)
                         .filter(_ -> node.address().isPresent() && !CanaryStart.isNew(view))
                         .map(StopCheck::halt);
     }
@@ -110,7 +113,7 @@ public final class StopCheck {
                     halt(master.name() + " is the only node and has no persistent disk: replacing it would lose its"
                             + " data. Raise spec.replicas to 2 until the update has finished"));
         }
-        Optional<String> shortage = memoryShortage().filter(_ -> !view.isUpToDate(master));
+        Optional<String> shortage = memoryShortage().filter(_ -> !view.hasDesiredPod(master));
         if (shortage.isPresent()) {
             return shortage.map(StopCheck::halt);
         }
@@ -138,7 +141,7 @@ public final class StopCheck {
     public Optional<Objection> ofRest() {
         VoterGroup config = view.record().config();
         return voters().filter(node -> !node.deleting())
-                .flatMap(node -> volumeFault(node).stream())
+                .flatMap(node -> lostData(node).or(() -> volumeFault(node)).stream())
                 .skip(Math.max(0, config.size() - config.majority()))
                 .findFirst()
                 .map(StopCheck::halt);
@@ -157,7 +160,7 @@ public final class StopCheck {
     /// Checks that the data node's next pod will load what it saves. A failing disk gets trials too, because only a
     /// successful save clears its error.
     private Optional<Objection> ofSave(ObservedNode node) {
-        Optional<String> lost = lostVolume(node);
+        Optional<String> lost = lostData(node);
         if (lost.isPresent()) {
             return lost.map(StopCheck::halt);
         }
@@ -214,6 +217,14 @@ public final class StopCheck {
                                 + status.disk().error() + ". Repair it, or raise spec.persistence.size if it is full"));
     }
 
+    /// Present if the data node's next pod would not find what this one has saved.
+    private Optional<String> lostData(ObservedNode node) {
+        return view.changes().addingVolume().contains(node.name())
+                ? Optional.of(node.name() + " has no volume yet. It gets one in a rolling update, which needs a master"
+                        + " and spec.hibernated false. To give up its data instead, delete the pod")
+                : lostVolume(node);
+    }
+
     private Optional<String> lostVolume(ObservedNode node) {
         return facts.losingVolume().contains(node.name())
                 ? Optional.of("the PVC of " + node.name() + " is being deleted or replaced. Delete that pod once"
@@ -232,6 +243,18 @@ public final class StopCheck {
                         + " MiB, which is less than the master's used_memory. Raise spec.resources.limits.memory,"
                         + " delete keys, or let a cache evict them by setting maxmemory to " + next.maxDataMib()
                         + "mb");
+    }
+
+    /// Present if a new volume could not take the master's snapshots. `used_memory` stands for their size.
+    private Optional<String> volumeShortage() {
+        return view.changes()
+                .smallerVolume()
+                .filter(next -> view.servingMaster()
+                        .filter(master -> master.memory().usedBytes() > next.maxDataBytes())
+                        .isPresent())
+                .map(next -> "a volume of " + next.size() + " can save " + next.maxDataBytes() / MIB
+                        + " MiB of data, which is less than the master's used_memory. Raise spec.persistence.size,"
+                        + " or delete keys");
     }
 
     private static boolean fits(NodeStatus.Memory present, RestartLimits.Memory next) {

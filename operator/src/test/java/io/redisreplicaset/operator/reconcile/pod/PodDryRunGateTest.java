@@ -30,7 +30,7 @@ final class PodDryRunGateTest {
 
     private void run(Optional<String> answer, String... pods) {
         trial.run(
-                new PodDryRunGate.Inputs(set.revision, Set.of(pods)),
+                new PodDryRunGate.Inputs(set.revision, Set.of(pods), "", true),
                 () -> new PodDryRunGate.Result(answer, Optional.empty()));
     }
 
@@ -114,7 +114,7 @@ final class PodDryRunGateTest {
 
     @Test
     void a_dry_run_that_throws_is_reported_as_a_refusal() {
-        trial.run(new PodDryRunGate.Inputs(set.revision, Set.of()), () -> {
+        trial.run(new PodDryRunGate.Inputs(set.revision, Set.of(), "", true), () -> {
             throw new IllegalStateException("broken");
         });
         answer();

@@ -144,7 +144,8 @@ final class SimCluster {
     void execute(Action.PlatformRequest request) {
         switch (request) {
             case Action.CreateNode(String node, String _) -> pod(node).create();
-            case Action.DeleteNode(String node, String _) -> pod(node).delete();
+            case Action.DeleteNode(String node, String _, boolean _) ->
+                pod(node).delete();
             case Action.Label(String node, NodeRole role) -> pod(node).label(role);
             case Action.RouteClients _ -> throw new AssertionError("the simulated Service follows the record");
         }

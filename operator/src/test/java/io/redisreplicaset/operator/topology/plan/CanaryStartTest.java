@@ -38,8 +38,9 @@ final class CanaryStartTest {
 
     private static List<String> deleted(SetFixture set) {
         return TopologyPlanner.alwaysSafeActions(set.view()).stream()
-                .flatMap(action ->
-                        action instanceof Action.DeleteNode(String node, String _) ? Stream.of(node) : Stream.empty())
+                .flatMap(action -> action instanceof Action.DeleteNode(String node, String _, boolean _)
+                        ? Stream.of(node)
+                        : Stream.empty())
                 .toList();
     }
 

@@ -36,8 +36,9 @@ final class RollingUpdateTest {
 
     private static List<String> deleted(SetFixture set) {
         return Stream.concat(BrokenNodes.replacements(set.view()).stream(), plan(set).actions().stream())
-                .flatMap(action ->
-                        action instanceof Action.DeleteNode(String node, String _) ? Stream.of(node) : Stream.empty())
+                .flatMap(action -> action instanceof Action.DeleteNode(String node, String _, boolean _)
+                        ? Stream.of(node)
+                        : Stream.empty())
                 .toList();
     }
 
