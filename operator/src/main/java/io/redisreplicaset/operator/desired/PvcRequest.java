@@ -17,8 +17,7 @@ public final class PvcRequest {
 
     /// The annotation with the last request that the PVC was found to meet, in the same format. A volume is replaced
     /// only for an edit that came later. So neither an upgrade of the operator, an admission policy nor an
-    expansion
-    /// causes a replacement.
+    /// expansion causes a replacement.
     public static final String ACCEPTED_FOR = RedisReplicaSet.GROUP + "/accepted-for";
 
     private static final Pattern FORMAT = Pattern.compile("(\\S+) ([0-9]{1,18}) (\\S+)");

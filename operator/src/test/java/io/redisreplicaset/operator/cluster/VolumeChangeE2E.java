@@ -40,7 +40,7 @@ final class VolumeChangeE2E {
     static final KubernetesCluster CLUSTER = KubernetesCluster.withShortLivedNodes();
 
     private static final String OTHER_CLASS = "volume-change";
-    private static final String QUICK = "terminationGracePeriodSeconds: 10, update: {stabilizationSeconds: 1}";
+    private static final String QUICK = "terminationGracePeriodSeconds: 10";
     private static final String NEW_PASSWORD = "from the new Secret";
     private static final Duration PACE = Duration.ofMillis(20);
     private static final Duration TIMEOUT = Duration.ofMinutes(5);

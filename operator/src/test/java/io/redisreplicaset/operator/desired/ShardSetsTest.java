@@ -89,6 +89,17 @@ final class ShardSetsTest {
     }
 
     @Test
+    void another_password_secret_waits_for_migrations_and_then_reaches_all_shards_before_other_changes() {
+        RedisShardedSet edited = parent("replicas: 5, auth: {secretRef: {name: mine}}");
+
+        assertThat(ShardRollout.next(edited, shards, true)).isEmpty();
+        assertThat(ShardRollout.next(edited, shards, false).values())
+                .hasSize(3)
+                .allMatch(shard -> NodeSecret.reference(shard).name().equals("mine"))
+                .allMatch(shard -> shard.getSpec().replicas() == 3);
+    }
+
+    @Test
     void hibernation_waits_for_migrations_and_then_reaches_all_shards() {
         assertThat(ShardRollout.next(parent("hibernated: true"), shards, true)).isEmpty();
         assertThat(ShardRollout.next(parent("hibernated: true"), shards, false)).hasSize(3);

@@ -2,14 +2,18 @@ package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.topology.model.Address;
+import io.redisreplicaset.operator.topology.model.MemberChanges;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// A simulated Kubernetes cluster. It creates and deletes pods by name, restarts their processes, and notifies the
 /// coordinators after a delay.
@@ -27,7 +31,12 @@ final class Cluster {
     /// All pods and the desired state at one point in time.
     ///
     /// @param masterEndpoint the node that new connections are routed to; empty if routing uses pod labels
-    record View(long version, List<PodView> pods, SetIntent intent, Optional<String> masterEndpoint) {
+    record View(
+            long version,
+            List<PodView> pods,
+            SetIntent intent,
+            Optional<String> masterEndpoint,
+            MemberChanges changes) {
         View {
             pods = List.copyOf(pods);
         }
@@ -40,6 +49,8 @@ final class Cluster {
     private final Map<String, Pod> byHost = new LinkedHashMap<>();
     private final Map<String, Disk> keptDisks = new HashMap<>();
     private final Map<String, String> lastNodeIds = new HashMap<>();
+    private final Set<Disk> outdatedDisks = new HashSet<>();
+    private final Set<Disk> retiredDisks = new HashSet<>();
     private String masterEndpoint = "";
     private int hosts;
     private long version;
@@ -93,7 +104,23 @@ final class Cluster {
                 version,
                 views,
                 sim.intent(),
-                sim.settings().routesClients() ? Optional.of(masterEndpoint) : Optional.empty());
+                sim.settings().routesClients() ? Optional.of(masterEndpoint) : Optional.empty(),
+                new MemberChanges(Set.of(), onOutdatedVolumes(), Set.of(), Optional.empty()));
+    }
+
+    /// An edit of the volumes' size or class, which all present volumes fail to meet.
+    void outdateVolumes() {
+        pods.values().forEach(pod -> outdatedDisks.add(pod.disk()));
+        outdatedDisks.addAll(keptDisks.values());
+        sim.trace().add("user", "changes the volumes");
+        changed();
+    }
+
+    Set<String> onOutdatedVolumes() {
+        return pods.values().stream()
+                .filter(pod -> outdatedDisks.contains(pod.disk()))
+                .map(Pod::name)
+                .collect(Collectors.toSet());
     }
 
     /// Publishes the current view to all coordinators.
@@ -134,6 +161,12 @@ final class Cluster {
         sim.trace().add(name, "created", pod.host(), kept.isPresent() ? "on its old disk" : "on a new disk");
         changed();
         start(pod, sim.startNanos());
+    }
+
+    /// Deletes the pod gracefully, and gives the next one a new disk if its present one is outdated.
+    void deleteWithVolume(String name) {
+        pod(name).map(Pod::disk).filter(outdatedDisks::contains).ifPresent(retiredDisks::add);
+        delete(name);
     }
 
     /// Deletes the pod gracefully.
@@ -205,7 +238,7 @@ final class Cluster {
         }
         pod.markRemoved();
         pods.remove(pod.name());
-        if (keepsDisk) {
+        if (keepsDisk && !retiredDisks.contains(pod.disk())) {
             keptDisks.put(pod.name(), pod.disk());
         } else {
             lastNodeIds.put(pod.name(), pod.disk().nodeId());

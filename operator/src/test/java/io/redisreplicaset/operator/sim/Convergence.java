@@ -29,7 +29,7 @@ final class Convergence {
                 || record.master().isEmpty()) {
             return "the record is not at rest";
         }
-        if (isUpdating(record)) {
+        if (isUpdating(record) || !sim.cluster().onOutdatedVolumes().isEmpty()) {
             return "an update is under way";
         }
         MasterRecord master = record.master().get();

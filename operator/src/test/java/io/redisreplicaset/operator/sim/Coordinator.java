@@ -14,6 +14,7 @@ import io.redisreplicaset.operator.topology.model.RejectedCommand;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.model.StopFacts;
 import io.redisreplicaset.operator.topology.model.TrialSave;
+import io.redisreplicaset.operator.topology.plan.StandIn;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -295,9 +297,11 @@ final class Coordinator {
                                 .map(seen -> seen.observed(record))
                                 .toList(),
                         known.endpoint)
-                .with(StopFacts.NONE.with(known.trialSaves));
+                .with(new StopFacts(
+                        known.trialSaves, Set.of(), Set.of(), known.view.get().changes()));
         ClusterView seenNow = sim.mutation()
-                .seen(new ClusterView(record, observed, known.view.get().intent(), now()));
+                .seen(StandIn.applyTo(
+                        new ClusterView(record, observed, known.view.get().intent(), now())));
         FailoverStep step = sim.mutation().decided(FailoverMachine.step(seenNow, known.memory), seenNow);
         sim.rules().decided(step);
         known.memory = step.memory();

@@ -17,6 +17,8 @@ enum CoordinatorOperation {
     EVICTION_OF_THE_MASTER,
     SWITCHOVER,
     ROLLING_UPDATE,
+    VOLUME_CHANGE,
+    VOLUME_CHANGE_OF_A_SET_OF_ONE,
     SCALING_UP,
     SCALING_DOWN,
     ANOTHER_WRITE_QUORUM,
@@ -28,9 +30,10 @@ enum CoordinatorOperation {
     private static final long FROZEN = 6 * VirtualTime.SECOND;
 
     SimSettings settings() {
-        SimSettings set = SimSettings.of(this == SCALING_DOWN ? 4 : 3, Durability.QUORUM)
-                .routingClients()
-                .withCoordinators(2);
+        SimSettings sized = this == VOLUME_CHANGE_OF_A_SET_OF_ONE
+                ? SimSettings.of(1, Durability.ASYNC)
+                : SimSettings.of(this == SCALING_DOWN ? 4 : 3, Durability.QUORUM);
+        SimSettings set = sized.routingClients().withCoordinators(2);
         return this == REPAIR_OF_A_CHAIN ? set.with(TopologyType.CHAIN) : set;
     }
 
@@ -60,6 +63,7 @@ enum CoordinatorOperation {
             case EVICTION_OF_THE_MASTER -> () -> sim.cluster().delete("n-0");
             case SWITCHOVER -> () -> sim.changeIntent(intent -> IntentChange.switchover(intent, Optional.of("n-2")));
             case ROLLING_UPDATE -> () -> sim.changeIntent(intent -> IntentChange.revision(intent, "r2"));
+            case VOLUME_CHANGE, VOLUME_CHANGE_OF_A_SET_OF_ONE -> sim.cluster()::outdateVolumes;
             case SCALING_UP -> () -> sim.changeIntent(intent -> IntentChange.replicas(intent, 4));
             case SCALING_DOWN -> () -> sim.changeIntent(intent -> IntentChange.replicas(intent, 3));
             case ANOTHER_WRITE_QUORUM ->
@@ -90,6 +94,8 @@ enum CoordinatorOperation {
                     FAILOVER_OF_A_KILLED_MASTER,
                     FAILOVER_OF_A_LOST_DISK,
                     ROLLING_UPDATE,
+                    VOLUME_CHANGE,
+                    VOLUME_CHANGE_OF_A_SET_OF_ONE,
                     SCALING_UP,
                     SCALING_DOWN,
                     REPAIR_OF_A_CHAIN,

@@ -54,8 +54,12 @@ final class SimActionExecutor {
                 api(action, () -> sim.cluster().routeClients(node));
             case Action.CreateNode(String node, String revision) ->
                 api(action, () -> sim.cluster().create(node, revision));
-            case Action.DeleteNode(String node, String _, boolean _) ->
-                api(action, () -> sim.cluster().delete(node));
+            case Action.DeleteNode(String node, String _, boolean replacesVolume) ->
+                api(
+                        action,
+                        replacesVolume
+                                ? () -> sim.cluster().deleteWithVolume(node)
+                                : () -> sim.cluster().delete(node));
             case Action.Emit(var reason, String message, var _) -> {
                 inFlight.remove(action);
                 sim.emitted(owner, reason, message);
