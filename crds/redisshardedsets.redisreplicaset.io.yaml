@@ -3927,7 +3927,7 @@ spec:
           rule: "oldSelf.?status.?shardCount.orValue(0) == 0 || (has(self.spec.adopt) ? has(oldSelf.spec.adopt) && self.spec.adopt == oldSelf.spec.adopt : !has(oldSelf.spec.adopt))"
         - fieldPath: .spec.template.persistence.enabled
           message: persistence cannot be switched off once the members have volumes
-          rule: "oldSelf.?status.?term.orValue(0) == 0 || self.spec.template.persistence.enabled || !oldSelf.spec.template.persistence.enabled || oldSelf.?status.?conditions.orValue([]).exists(each, each.reason == 'VolumeAdding')"
+          rule: "oldSelf.?status.?term.orValue(0) == 0 || self.spec.template.persistence.enabled || !oldSelf.spec.template.persistence.enabled || (has(oldSelf.status) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(each, each.reason == 'VolumeAdding'))"
         - fieldPath: .spec.template.replicas
           message: "a hibernated set cannot be scaled down: resume it first"
           rule: oldSelf.?status.?term.orValue(0) == 0 || !oldSelf.spec.template.hibernated || self.spec.template.replicas >= oldSelf.spec.template.replicas

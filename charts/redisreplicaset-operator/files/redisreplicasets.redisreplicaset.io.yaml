@@ -3660,7 +3660,7 @@ spec:
           rule: "!['-ro', '-nodes', '-sentinel'].exists(e, self.metadata.name.endsWith(e)) || (self.metadata.name.endsWith('-sentinel') && has(self.status))"
         - fieldPath: .spec.persistence.enabled
           message: persistence cannot be switched off once the members have volumes
-          rule: "oldSelf.?status.?epoch.orValue(0) == 0 || self.spec.persistence.enabled || !oldSelf.spec.persistence.enabled || oldSelf.?status.?conditions.orValue([]).exists(each, each.reason == 'VolumeAdding')"
+          rule: "oldSelf.?status.?epoch.orValue(0) == 0 || self.spec.persistence.enabled || !oldSelf.spec.persistence.enabled || (has(oldSelf.status) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(each, each.reason == 'VolumeAdding'))"
         - fieldPath: .spec.replicas
           message: "a hibernated set cannot be scaled down: resume it first"
           rule: oldSelf.?status.?epoch.orValue(0) == 0 || !oldSelf.spec.hibernated || self.spec.replicas >= oldSelf.spec.replicas
