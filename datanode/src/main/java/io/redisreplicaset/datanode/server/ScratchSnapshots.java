@@ -37,7 +37,12 @@ final class ScratchSnapshots implements SnapshotTarget, SnapshotScheduler.Listen
                 RdbWriter writer =
                         SnapshotScheduler.writer(env.settings(), env.clock(), dataset, RdbMetadataSource.NONE);
                 reader.acquireUninterruptibly();
-                scheduler.beginFor(this, SnapshotPriority.NORMAL, writer, this);
+                try {
+                    scheduler.beginFor(this, SnapshotPriority.NORMAL, writer, this);
+                } catch (RuntimeException | Error noThread) {
+                    reader.release();
+                    throw noThread;
+                }
             }
         });
     }

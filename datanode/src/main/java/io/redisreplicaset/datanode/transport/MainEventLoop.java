@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -86,15 +87,26 @@ public final class MainEventLoop {
     }
 
     /// Returns a thread-safe executor that runs tasks on the main thread in FIFO order. An exception in a task stops
-    /// the node, like any internal error; Netty would only log it.
+    /// the node, like any internal error; Netty would only log it. A closed loop drops the task, because a
+    /// background thread can report its end after the main thread has stopped waiting for it.
     public Executor tasks() {
-        return task -> loop.execute(() -> {
+        return task -> {
             try {
-                task.run();
-            } catch (RuntimeException | Error fault) {
-                fail(fault);
+                loop.execute(() -> runTask(task));
+            } catch (RejectedExecutionException rejected) {
+                if (!loop.isShutdown()) {
+                    throw rejected;
+                }
             }
-        });
+        };
+    }
+
+    private void runTask(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException | Error fault) {
+            fail(fault);
+        }
     }
 
     public MainThreadQueue inbox() {
