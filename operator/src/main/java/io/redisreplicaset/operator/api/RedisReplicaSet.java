@@ -102,8 +102,7 @@ public final class RedisReplicaSet extends CustomResource<RedisReplicaSetSpec, R
 
     /// A CEL expression that is true while a data node has yet to get its first volume. Until then the user can take
     /// that change back, for example because the cluster provisions no volumes.
-    static final String ADDING_VOLUMES_CEL =
-            "(has(oldSelf.status) && has(oldSelf.status.conditions)"
+    static final String ADDING_VOLUMES_CEL = "(has(oldSelf.status) && has(oldSelf.status.conditions)"
             + " && oldSelf.status.conditions.exists(each, each.reason == 'VolumeAdding'))";
 
     @Serial

@@ -58,6 +58,7 @@ final class ReconcileSteps {
             ReconcileSteps::runCoordinator,
             ReconcileSteps::removeFinishedAnnotations,
             ReconcileSteps::expandAndSnapshotVolumes,
+            ReconcileSteps::cleanUpOldPvcs,
             ReconcileSteps::unrouteIfHibernated);
 
     private final WatchedSet watched;
@@ -314,6 +315,12 @@ final class ReconcileSteps {
     private void expandAndSnapshotVolumes() {
         parts.obstacles.source("expanding a PVC").end(parts.volumes.grow(set));
         watched.snapshots().reconcile(set, watched.coordinator().latestView());
+    }
+
+    /// Uses the status that this reconcile has stored, because a change of the status starts no further reconcile.
+    private void cleanUpOldPvcs() {
+        RedisReplicaSet stored = parts.status.stored();
+        parts.oldPvcWrites.runAll(set, parts.volumeReplacer.cleanUp(stored));
     }
 
     private void unrouteIfHibernated() {

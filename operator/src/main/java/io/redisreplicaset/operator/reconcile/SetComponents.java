@@ -38,6 +38,7 @@ final class SetComponents {
     final BackgroundApiWrite annotationWrites;
     final BackgroundApiWrite childWrites;
     final BackgroundApiWrite pvcWrites;
+    final BackgroundApiWrite oldPvcWrites;
     final BackgroundApiWrite podWrites;
     final BackgroundApiWrite podEventReads;
     final BackgroundApiWrite adoptionWrites;
@@ -77,6 +78,7 @@ final class SetComponents {
         annotationWrites = background.apply("removing annotations");
         childWrites = background.apply("applying Services and other child objects");
         pvcWrites = background.apply("updating PVCs");
+        oldPvcWrites = background.apply("cleaning up old PVCs");
         podWrites = background.apply("updating pods");
         podEventReads = background.apply("reading the Events of pods");
         adoptionWrites = background.apply("adopting objects and restoring annotations");

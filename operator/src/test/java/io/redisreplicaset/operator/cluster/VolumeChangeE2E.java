@@ -92,6 +92,8 @@ final class VolumeChangeE2E {
 
             for (PacedWriter writer : List.of(first, second)) {
                 writer.awaitWrite();
+                System.out.println(writer.acknowledgedCount() + " writes, " + writer.reconnects()
+                        + " lost connections, longest pause " + writer.takeLongestGap());
                 assertThat(writer.lost()).isEmpty();
             }
         }
@@ -173,7 +175,7 @@ final class VolumeChangeE2E {
         awaitShards(() -> shards.forEach(shard -> assertVolumes(shard, OTHER_CLASS, "1Gi")));
 
         for (String key : keys) {
-            assertThat(CLUSTER.plugin("cli", "orders", "GET", key)).isEqualTo("kept");
+            assertThat(CLUSTER.plugin("cli", "orders-s1", "GET", key)).isEqualTo("kept");
         }
         CLUSTER.kubectl("delete", "rrsharded", "orders");
     }
@@ -214,6 +216,12 @@ final class VolumeChangeE2E {
         await().atMost(TIMEOUT).until(() -> !sets.getFirst().podUids().containsAll(before));
         ObjectMeta leader = CLUSTER.operator().pod().getMetadata();
         CLUSTER.signal(leader.getNamespace(), leader.getName(), "KILL");
+        // A container that is killed again and again would restart with a growing backoff.
+        CLUSTER.client()
+                .pods()
+                .inNamespace(leader.getNamespace())
+                .withName(leader.getName())
+                .delete();
         sets.forEach(VolumeChangeE2E::awaitSettled);
         assertThat(sets.getFirst().podUids()).doesNotContainAnyElementsOf(before);
         CLUSTER.operator().awaitAllReady();

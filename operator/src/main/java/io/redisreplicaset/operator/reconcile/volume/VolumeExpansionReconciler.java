@@ -25,7 +25,6 @@ public final class VolumeExpansionReconciler {
     private final OperatorEnvironment env;
     private final SetPods setPods;
     private final PvcReconciler pvcReconciler;
-    private final VolumeReplacer replacer;
     private Optional<VolumePlan> plan = Optional.empty();
     private List<VolumePlan.Finding> reported = List.of();
 
@@ -33,7 +32,6 @@ public final class VolumeExpansionReconciler {
         this.env = env;
         this.setPods = setPods;
         this.pvcReconciler = pvcReconciler;
-        this.replacer = new VolumeReplacer(env, setPods, pvcReconciler);
     }
 
     /// Recomputes the volume expansion plan from the observed state.
@@ -73,14 +71,13 @@ public final class VolumeExpansionReconciler {
         return limits;
     }
 
-    /// Updates the existing PVCs, executes the [PvcRepairs], and cleans up after a volume change. Thread-safe.
+    /// Updates the existing PVCs and executes the [PvcRepairs]. Thread-safe.
     ///
     /// @return an obstacle for each write that the API server rejected
     public List<Obstacle> reconcile(RedisReplicaSet set) {
         List<Obstacle> refusals = pvcReconciler.reconcile(set);
         MemberPvcs pvcs = pvcReconciler.of(set);
         PvcRepairs.of(set, pvcs, setPods.of(set)).forEach(repair -> execute(set, pvcs, repair));
-        replacer.cleanUp(set);
         return refusals;
     }
 

@@ -13,6 +13,8 @@ import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.pod.SetPods;
 import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// Makes the API requests of a volume change: the dry run before it, giving up a PVC, and the clean-up after it.
@@ -72,18 +74,22 @@ public record VolumeReplacer(OperatorEnvironment env, SetPods pods, PvcReconcile
         }
     }
 
-    /// Labels or deletes the PVCs that a finished change has left.
-    public void cleanUp(RedisReplicaSet set) {
+    /// Returns the writes that label or delete the PVCs that a finished change has left.
+    public List<Runnable> cleanUp(RedisReplicaSet set) {
         VolumeChanges changes = changes(set);
-        changes.ofFormerStandIns().forEach(pvc -> retire(set, pvc, "The stand-in has left"));
-        for (PersistentVolumeClaim pvc : changes.deletable()) {
-            if (pvcs.deleteUnchanged(pvc)) {
-                env.emit(
-                        set,
-                        Reason.OLD_VOLUME_DELETED,
-                        "Deleting PVC " + pvc.getMetadata().getName()
-                                + ": every member has saved the data on its new volume");
-            }
+        List<Runnable> writes = new ArrayList<>();
+        changes.ofFormerStandIns().forEach(pvc -> writes.add(() -> retire(set, pvc, "The stand-in has left")));
+        changes.deletable().forEach(pvc -> writes.add(() -> delete(set, pvc)));
+        return writes;
+    }
+
+    private void delete(RedisReplicaSet set, PersistentVolumeClaim pvc) {
+        if (pvcs.deleteUnchanged(pvc)) {
+            env.emit(
+                    set,
+                    Reason.OLD_VOLUME_DELETED,
+                    "Deleting PVC " + pvc.getMetadata().getName()
+                            + ": every member has saved the data on its new volume");
         }
     }
 }
