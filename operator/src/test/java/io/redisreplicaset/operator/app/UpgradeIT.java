@@ -190,6 +190,7 @@ final class UpgradeIT {
                     "primary",
                     "{replicas: 2, backup: {store: {claimName: backups}, archive: {}}, %s}".formatted(common));
             writeData(primary);
+            List<String> pvcs = askForSmallerVolumes(cluster, primary);
             try (PodRelay service = new PodRelay(primary, primary::master);
                     TestArchive archive = TestArchive.onVolume(directory.resolve("store"), directory.resolve("work"))) {
                 OperatedSet standby = cluster.create(
@@ -220,6 +221,8 @@ final class UpgradeIT {
                     sets.forEach(UpgradeIT::awaitCurrentImage);
                     writer.assertNoneIsLost();
                 }
+                assertThat(pvcsInUse(cluster, primary)).isEqualTo(pvcs);
+                assertThat(primary.reasons()).doesNotContain("VolumeChanging");
                 readFrom(primary, archive).startWith(oldArchiver, "--interval-seconds=1");
                 ArchivedPoint byOldArchiver = awaitCopies(primary, standby, archive);
                 archive.stop();
@@ -234,6 +237,35 @@ final class UpgradeIT {
                 }
             }
         }
+    }
+
+    /// The earlier release only reports such an edit, and the upgrade must not carry it out. Returns the PVCs'
+    /// UIDs.
+    private static List<String> askForSmallerVolumes(UpgradeCluster cluster, OperatedSet set) {
+        cluster.client()
+                .persistentVolumeClaims()
+                .inNamespace(set.namespace())
+                .withLabel(Labels.SET, set.name())
+                .resources()
+                .forEach(StatusPatches::bind);
+        set.patch("{persistence: {size: 512Mi}}");
+        await().atMost(OperatedSet.TIMEOUT).until(() -> set.reasons().contains("VolumeMismatch"));
+        return pvcsInUse(cluster, set);
+    }
+
+    private static List<String> pvcsInUse(UpgradeCluster cluster, OperatedSet set) {
+        return cluster
+                .client()
+                .persistentVolumeClaims()
+                .inNamespace(set.namespace())
+                .withLabel(Labels.SET, set.name())
+                .withoutLabel(Labels.REPLACED)
+                .list()
+                .getItems()
+                .stream()
+                .filter(pvc -> !pvc.isMarkedForDeletion())
+                .map(pvc -> pvc.getMetadata().getUid())
+                .toList();
     }
 
     /// An archiver's login fails through a relay, so it needs the pods' present addresses.

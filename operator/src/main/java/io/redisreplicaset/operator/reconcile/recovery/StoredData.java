@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.Names;
+import io.redisreplicaset.operator.desired.NodeVolumes;
 import io.redisreplicaset.operator.desired.Ownership;
 import io.redisreplicaset.operator.desired.PvcName;
 import io.redisreplicaset.operator.desired.SetIdentity;
@@ -89,6 +90,7 @@ record StoredData(RedisReplicaSet set, Collection<PersistentVolumeClaim> pvcs, C
             return Optional.empty();
         }
         return pvcOf(ordinal.getAsInt())
+                .filter(this::mayHoldData)
                 .flatMap(SetIdentity::on)
                 .or(() -> memberPods().stream()
                         .filter(pod -> pod.getMetadata().getName().equals(master))
@@ -97,10 +99,19 @@ record StoredData(RedisReplicaSet set, Collection<PersistentVolumeClaim> pvcs, C
     }
 
     private Optional<String> ofAllMembers() {
-        List<String> ids = Stream.concat(idsOn(memberPvcs()).stream(), podIds().stream())
+        List<String> ids = Stream.concat(
+                        idsOn(memberPvcs().stream().filter(this::mayHoldData).toList()).stream(), podIds().stream())
                 .distinct()
                 .toList();
         return ids.size() == 1 ? Optional.of(ids.getFirst()) : Optional.empty();
+    }
+
+    /// While data is in emptyDirs, a PVC that no pod mounts is the leftover of an earlier set of this name.
+    private boolean mayHoldData(PersistentVolumeClaim pvc) {
+        List<Optional<String>> mounted =
+                memberPods().stream().map(NodeVolumes::mountedBy).toList();
+        return mounted.contains(Optional.of(pvc.getMetadata().getName()))
+                || (set.getSpec().persistence().enabled() && !mounted.contains(Optional.<String>empty()));
     }
 
     private Optional<Integer> ordinal(PersistentVolumeClaim pvc) {
