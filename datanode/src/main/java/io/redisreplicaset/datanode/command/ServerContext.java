@@ -11,6 +11,7 @@ import io.redisreplicaset.datanode.command.notify.WatchTable;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
+import io.redisreplicaset.datanode.command.stats.TrafficStats;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
@@ -36,6 +37,7 @@ public record ServerContext(
         NodeStats stats,
         CommandLogs commandLogs,
         LatencyMonitor latency,
+        TrafficStats traffic,
         RuntimeChanges runtimeChanges,
         FunctionControl functions,
         RuntimeStateControl runtimeState,

@@ -287,6 +287,8 @@ public final class Directives {
     public static final Directive<Boolean> LATENCY_TRACKING = yesNo("latency-tracking", true, Change.LIVE);
     public static final Directive<List<Double>> LATENCY_PERCENTILES =
             add("latency-tracking-info-percentiles", null, new Percentiles(), Percentiles.DEFAULT, Change.LIVE);
+    public static final Directive<List<String>> SLOT_STATS =
+            add("cluster-slot-stats-enabled", null, new ValueType.Words(), List.of("no"), Change.LIVE);
     public static final Directive<Long> SLOWLOG_SLOWER_THAN_MICROS = add(
             "slowlog-log-slower-than",
             "commandlog-execution-slower-than",
@@ -413,6 +415,7 @@ public final class Directives {
             "primaryauth",
             "primaryuser",
             "availability-zone",
+            "cluster-slot-stats-enabled",
             "import-mode",
             "rdb-version-check",
             "stream-idmp-duration",

@@ -81,7 +81,6 @@ final class OtherVersionDirectives {
             memory("cluster-slot-migration-handoff-max-lag-bytes", MB),
             whole("cluster-slot-migration-log-max-len", 1000),
             whole("cluster-slot-migration-write-pause-timeout", 10_000),
-            words("cluster-slot-stats-enabled", "no"),
             text("slot-migration-max-failover-repl-bytes", "0"));
 
     static final List<Directive<?>> ALL = Stream.of(

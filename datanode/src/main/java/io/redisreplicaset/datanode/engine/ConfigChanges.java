@@ -4,6 +4,8 @@ import io.redisreplicaset.datanode.command.CommandLog;
 import io.redisreplicaset.datanode.command.CommandLogs;
 import io.redisreplicaset.datanode.command.ConfigControl;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.stats.TrafficMetrics;
+import io.redisreplicaset.datanode.command.stats.TrafficStats;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.ConfigRewriter;
 import io.redisreplicaset.datanode.config.Directive;
@@ -17,6 +19,7 @@ import io.redisreplicaset.datanode.engine.state.ClientState;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
 import io.redisreplicaset.datanode.linux.PlainReason;
+import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.value.EncodingLimits;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -98,6 +101,7 @@ public final class ConfigChanges implements ConfigControl {
                         .latency()
                         .configure(env.settings().getLong(Directives.LATENCY_THRESHOLD_MILLIS)),
                 Directives.LATENCY_THRESHOLD_MILLIS);
+        applyAndWatch(() -> configureSlotStats(core.diagnostics().traffic()), Directives.SLOT_STATS);
         applyAndWatch(this::configureAccessClock, Directives.LFU_LOG_FACTOR, Directives.LFU_DECAY_MINUTES);
         onChange(Directives.MAX_MEMORY_POLICY, this::evictionPolicyChanged);
         applyAndWatch(
@@ -156,6 +160,17 @@ public final class ConfigChanges implements ConfigControl {
                         "this node is a member of a set, whose replicas must hold the same data as the master");
             }
         });
+    }
+
+    /// An unknown word is only logged, because releases up to 0.4.0 start with any value.
+    private void configureSlotStats(TrafficStats traffic) {
+        List<String> words = env.settings().get(Directives.SLOT_STATS);
+        if (!words.stream().map(Ascii::lowerCase).allMatch(TrafficMetrics.WORDS::contains)) {
+            env.log()
+                    .warning(Directives.SLOT_STATS + " has words without effect: expected some of "
+                            + String.join(", ", TrafficMetrics.WORDS) + ", got " + String.join(" ", words));
+        }
+        traffic.configure(TrafficMetrics.of(words));
     }
 
     private void requireQuorumForLinearizableReads() throws ConfigException {

@@ -10,18 +10,22 @@ import io.redisreplicaset.datanode.engine.expiry.ActiveExpireCycle;
 import io.redisreplicaset.datanode.engine.expiry.Eviction;
 import io.redisreplicaset.datanode.engine.expiry.MemoryReclaimer;
 import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.engine.info.KeySizesSection;
+import io.redisreplicaset.datanode.engine.info.TrafficInfo;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import java.util.List;
 
-/// The work that runs `hz` times per second, like Redis's `serverCron`, and the expiry and eviction that continue
-/// between two ticks.
+/// The work that runs `hz` times per second, like Redis's `serverCron`, and the expiry, eviction and key size scan
+/// that continue between two ticks.
 final class Cron {
     private final Environment env;
     private final NodeStats stats;
     private final ClientRegistry clients;
     private final List<EventLoopTask> tasks;
     private final InfoReport info;
+    private final TrafficInfo traffic;
+    private final KeySizesSection keySizes;
     private final ActiveExpireCycle expireCycle;
     private final Eviction eviction;
     private final MemoryReclaimer reclaimer;
@@ -37,6 +41,8 @@ final class Cron {
             ClientRegistry clients,
             List<EventLoopTask> tasks,
             InfoReport info,
+            TrafficInfo traffic,
+            KeySizesSection keySizes,
             ActiveExpireCycle expireCycle,
             Eviction eviction,
             MemoryReclaimer reclaimer,
@@ -47,6 +53,8 @@ final class Cron {
         this.clients = clients;
         this.tasks = tasks;
         this.info = info;
+        this.traffic = traffic;
+        this.keySizes = keySizes;
         this.expireCycle = expireCycle;
         this.eviction = eviction;
         this.reclaimer = reclaimer;
@@ -71,6 +79,7 @@ final class Cron {
         if (wantsToEvict()) {
             eviction.evictIfNeeded();
         }
+        keySizes.runIfDue(nowNanos);
     }
 
     /// Whether the current event-loop iteration had a tick.
@@ -84,6 +93,7 @@ final class Cron {
             return;
         }
         info.sample(nowNanos);
+        traffic.tick(nowNanos);
         hasTicked = true;
         eviction.tick();
         reclaimer.tick(nowNanos);
@@ -105,8 +115,7 @@ final class Cron {
     }
 
     long nanosUntilNextRun(long nowNanos) {
-        return wantsToEvict()
-                ? 0
-                : Math.min(Math.max(0, nextTickNanos - nowNanos), expireCycle.untilNextNanos(nowNanos));
+        long betweenTicks = Math.min(expireCycle.untilNextNanos(nowNanos), keySizes.nanosUntilNextRun(nowNanos));
+        return wantsToEvict() ? 0 : Math.min(Math.max(0, nextTickNanos - nowNanos), betweenTicks);
     }
 }

@@ -14,8 +14,10 @@ import io.redisreplicaset.datanode.command.notify.PubSub;
 import io.redisreplicaset.datanode.command.notify.WatchTable;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
+import io.redisreplicaset.datanode.command.stats.TrafficStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.info.TrafficInfo;
 import io.redisreplicaset.datanode.engine.limits.ChunkAllocator;
 import io.redisreplicaset.datanode.engine.limits.LimitReport;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
@@ -98,19 +100,20 @@ public final class EngineCore {
         Keyspace keyspace = new Keyspace(
                 memory, hashing, new SplittableRandom(clock.nanos()), (int) settings.getLong(Directives.DATABASES));
         keyspace.access().now(clock.unixMillis());
+        ClientRegistry clients =
+                new ClientRegistry(BufferMemory.lazily(() -> memoryLimits().reservations()));
+        int shard = (int) settings.getLong(Directives.REPLICASET_SHARD);
         diagnostics = new Diagnostics(
                 new NodeStats(),
                 CommandLogs.forHeap(HeapSize.NOMINAL_BYTES),
                 new LatencyMonitor(),
+                new TrafficStats(shard >= 0, hashing::hash, id -> clients.find(id) != null, TrafficInfo::processCpu),
                 new BusyClock(),
                 new RuntimeChanges(),
                 new NodeIdentity(env.newId(), clock.unixMillis()),
                 new CpuState());
-        ClientRegistry clients =
-                new ClientRegistry(BufferMemory.lazily(() -> memoryLimits().reservations()));
         DatasetState state = new DatasetState();
         clientState = newClientState(env, clients, keyspace);
-        int shard = (int) settings.getLong(Directives.REPLICASET_SHARD);
         LatencyAllowance latency =
                 LatencyAllowance.ofDetectionMillis(settings.getLong(Directives.REPLICASET_DETECTION_MILLIS));
         cluster = new ClusterState(shard, keyspace, clientState.invalidations(), latency, clock::nanos);

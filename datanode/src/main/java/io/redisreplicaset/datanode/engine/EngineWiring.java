@@ -33,6 +33,8 @@ import io.redisreplicaset.datanode.engine.expiry.MemoryReclaimer;
 import io.redisreplicaset.datanode.engine.expiry.ServerDeletions;
 import io.redisreplicaset.datanode.engine.info.ClientsInfoSection;
 import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.engine.info.KeySizesSection;
+import io.redisreplicaset.datanode.engine.info.TrafficInfo;
 import io.redisreplicaset.datanode.engine.limits.ClientEviction;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.port.Clock;
@@ -173,20 +175,31 @@ public final class EngineWiring {
         // The background work.
         ClientEviction clientEviction = new ClientEviction(env, stats, limits, clients, sessions::close);
         limits.pressure().connect(clientEviction);
-        limits.reservations()
-                .connect(
-                        applier::isApplying,
-                        () -> dataset.loadProgress().isUnderWay()
-                                || writePath.aofBuffer().isReplaying());
+        BooleanSupplier isLoading = () ->
+                dataset.loadProgress().isUnderWay() || writePath.aofBuffer().isReplaying();
+        limits.reservations().connect(applier::isApplying, isLoading);
+        TrafficInfo traffic = new TrafficInfo(diagnostics.traffic(), core.cluster(), clock);
+        KeySizesSection keySizes = new KeySizesSection(keyspace, clock, isLoading);
         List<InfoSource> sources = new ArrayList<>(ports.info());
-        sources.addAll(List.of(scripts, expiry, new ClientsInfoSection(env, clientState)));
+        sources.addAll(List.of(scripts, expiry, new ClientsInfoSection(env, clientState), traffic, keySizes));
         InfoReport info =
                 new InfoReport(env, diagnostics, keyspace, writePath, limits.use(), clientState, commands, sources);
         ActiveExpireCycle expireCycle = new ActiveExpireCycle(clock, stats, diagnostics.latency(), expiry);
         MemoryReclaimer reclaimer = new MemoryReclaimer(clock, stats, keyspace, limits.use());
         IsolatedClients isolated = new IsolatedClients(replyGate, clients, ports.state(), blocked);
-        Cron cron =
-                new Cron(env, stats, clients, ports.tasks(), info, expireCycle, eviction, reclaimer, isolated, limit);
+        Cron cron = new Cron(
+                env,
+                stats,
+                clients,
+                ports.tasks(),
+                info,
+                traffic,
+                keySizes,
+                expireCycle,
+                eviction,
+                reclaimer,
+                isolated,
+                limit);
         scheduler = new Scheduler(
                 clock,
                 diagnostics,
@@ -229,6 +242,7 @@ public final class EngineWiring {
                 core.diagnostics().stats(),
                 core.diagnostics().commandLogs(),
                 core.diagnostics().latency(),
+                core.diagnostics().traffic(),
                 core.diagnostics().runtimeChanges(),
                 core.dataset().functions(),
                 core.dataset().runtimeState(),

@@ -44,6 +44,7 @@ final class TranscriptTest {
             "functions",
             "geo",
             "hashes",
+            "hotkeys",
             "hyperloglog",
             "keys",
             "latency",

@@ -1,4 +1,4 @@
-/// Counters and figures that INFO, MEMORY and LATENCY report.
+/// Counters and figures that INFO, MEMORY, LATENCY, HOTKEYS and CLUSTER SLOT-STATS report.
 @NullMarked
 package io.redisreplicaset.datanode.command.stats;
 

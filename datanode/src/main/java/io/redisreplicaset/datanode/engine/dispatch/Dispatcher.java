@@ -17,6 +17,7 @@ import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.stats.TrafficStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.expiry.Expiry;
 import io.redisreplicaset.datanode.engine.limits.AtomicWork;
@@ -55,6 +56,8 @@ public final class Dispatcher {
     private final RequestProgress progress;
     private final RequestMemory requestMemory;
     private final AtomicWork work;
+    private final TrafficStats traffic;
+    private final TrafficRecorder trafficRecorder;
 
     /// The reusable execution context for commands that a script calls.
     private final Invocation scripted;
@@ -107,6 +110,8 @@ public final class Dispatcher {
         this.failures = new CommandFailures(node, memoryLimits);
         this.requestMemory = new RequestMemory(memoryLimits.reservations(), node.keyspace(), writePath.propagation());
         this.work = memoryLimits.reservations().work();
+        this.traffic = node.traffic();
+        this.trafficRecorder = new TrafficRecorder(traffic, clock);
         this.expiry = expiry;
         this.admission = admission;
         this.propagation = writePath.propagation();
@@ -444,6 +449,10 @@ public final class Dispatcher {
         spec.stats().called(took, tracksLatencies);
         node.latency().commandTook(spec, took, burst.nowMillis);
         node.commandLogs().offer(in, burst.invocation.client(), took, replyBytes);
+        // A script's commands count as part of the script, towards the keys that it declares.
+        if (traffic.isOn() && !in.equals(scripted)) {
+            burst.lastNanos = trafficRecorder.record(spec, request, took, replyBytes, now);
+        }
     }
 
     /// EXEC: runs the queued commands, with one reply each. A transaction with writes stops at a command that lacks

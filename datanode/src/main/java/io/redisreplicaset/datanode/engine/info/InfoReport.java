@@ -54,6 +54,7 @@ public final class InfoReport {
             "replication",
             "replicaset",
             "cpu",
+            "hotkeys",
             "modules",
             "commandstats",
             "errorstats",
@@ -150,7 +151,8 @@ public final class InfoReport {
         }
         for (String name : requested) {
             switch (name) {
-                case "debug" -> chosen.add(name); // not part of any group
+                // These are in no group. An exporter that polls INFO ALL must not keep the scan of `keysizes` running.
+                case "debug", "keysizes" -> chosen.add(name);
                 case "default" -> chosen.addAll(DEFAULT_SECTIONS);
                 case "all", "everything" -> chosen.addAll(ALL_SECTIONS);
                 default -> {

@@ -117,6 +117,7 @@ public final class AdminCommands {
         ConfigCommands.register(table);
         CommandCommands.register(table);
         CommandLogCommands.register(table);
+        HotKeysCommands.register(table);
         LatencyCommands.register(table);
         LolwutCommand.register(table);
         MemoryCommands.register(table);

@@ -240,6 +240,18 @@ final class ClusterCommands {
                                 .flags(ADMIN, STALE),
                         inClusterMode(ClusterReports::replicas))
                 .sub(
+                        named("slot-stats", -4, "8.2.0", "Reports the keys and the traffic of this shard's slots.")
+                                .help("SLOTSRANGE <start-slot> <end-slot>")
+                                .help("ORDERBY <metric> [LIMIT <limit>] [ASC|DESC]", "The same, sorted by a metric.")
+                                .arguments("""
+                        filter(SLOTSRANGE=slotsrange(start-slot:integer end-slot:integer)|
+                        ORDERBY=orderby(metric [LIMIT=limit:integer] [order(ASC|DESC)]))
+                        """)
+                                .complexity("O(N)")
+                                .hints("nondeterministic_output", "request_policy:all_shards")
+                                .flags(LOADING, STALE),
+                        inClusterMode(SlotStatsCommand::run))
+                .sub(
                         named("slots", 2, "3.0.0", "Lists the slot ranges with their nodes.")
                                 .help("")
                                 .complexity("O(N)")

@@ -143,6 +143,7 @@ final class ConfigCommands {
 
     private static void resetStat(Invocation in) {
         in.node().stats().reset();
+        in.node().traffic().resetSlots();
         in.node().keyspace().resetObjectsFreed();
         for (CommandSpec spec : in.node().commands().all()) {
             spec.stats().reset();
