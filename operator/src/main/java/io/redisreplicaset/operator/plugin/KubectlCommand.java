@@ -23,6 +23,7 @@ import picocli.CommandLine.ScopeType;
             BackupCommand.class,
             ArchiveListCommand.class,
             CutoverCommand.class,
+            TopCommand.class,
             CliCommand.class,
             BundleCommand.class,
             HelpCommand.class

@@ -69,7 +69,7 @@ final class VolumeChangeIT {
 
     private static void awaitHalt(OperatedNamespace here, String words) {
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(here.eventMessages("RollingUpdateHalted"))
+                .untilAsserted(() -> assertThat(here.eventMessages("ReconcileFailed"))
                         .anyMatch(message -> message.contains(words)));
     }
 }
