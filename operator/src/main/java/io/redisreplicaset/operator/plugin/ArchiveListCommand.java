@@ -1,7 +1,6 @@
 package io.redisreplicaset.operator.plugin;
 
 import io.redisreplicaset.operator.api.ArchiveStatus;
-import io.redisreplicaset.operator.api.ArchiveStatus.LossStatus;
 import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.ConditionType;
@@ -24,19 +23,7 @@ import picocli.CommandLine.Command;
 final class ArchiveListCommand extends PluginCommand {
     @Override
     int run(TargetSet target) throws PluginException {
-        List<String> lines = switch (target) {
-            case TargetSet.Single single ->
-                lines(
-                        single.resource(),
-                        single.resource().getStatus(),
-                        single.resource().getStatus().lastDataLoss());
-            case TargetSet.Sharded sharded ->
-                lines(
-                        sharded.resource(),
-                        sharded.resource().getStatus(),
-                        sharded.resource().getStatus().lastDataLoss());
-        };
-        lines.forEach(this::print);
+        lines(target.subject(), target.status(), target.lastDataLoss()).forEach(this::print);
         return 0;
     }
 
@@ -63,9 +50,12 @@ final class ArchiveListCommand extends PluginCommand {
             lines.add("These are only the latest; rrs archive list reads all from the store.");
         }
         archive.end().ifPresent(end -> {
-            lines.addAll(List.of("", "To restore, create a new set:", ""));
-            lines.addAll(
-                    RestoreManifest.lines(set, policy.store(), archive.path(), until(status, archive, reported, end)));
+            lines.addAll(List.of("", "To restore, run kubectl rrs restore, or create a new set:", ""));
+            lines.addAll(RestoreManifest.lines(
+                    set,
+                    policy.store(),
+                    archive.path(),
+                    until(new ArchivePoints(policy.store(), archive, status, reported), end)));
         });
         return lines;
     }
@@ -80,23 +70,18 @@ final class ArchiveListCommand extends PluginCommand {
     }
 
     /// Suggests the point before the last loss or flush that is not undone, and names the other points in comments.
-    private static List<String> until(
-            SetStatus status, ArchiveStatus archive, @Nullable LastDataLossStatus reported, Instant end) {
-        Optional<Suggestion> flush = archive.flushes().reversed().stream()
+    private static List<String> until(ArchivePoints listed, Instant end) {
+        Optional<Suggestion> flush = listed.archive().flushes().reversed().stream()
                 .findFirst()
                 .map(last -> new Suggestion(last.time(), "{beforeFlush: " + last.id() + "}", "before the last flush"));
-        List<LossStatus> losses = Stream.concat(archive.losses().stream(), unlistedLoss(archive, reported).stream())
-                .toList();
-        Optional<Suggestion> loss = LossAdvice.toUndo(losses, status)
-                .map(LossStatus::restoreTo)
-                .map(time -> Suggestion.at(time, "before the loss"));
+        Optional<Suggestion> loss = listed.lossToUndo().map(time -> Suggestion.at(time, "before the loss"));
         List<Suggestion> points = Stream.of(loss, flush)
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparing(Suggestion::time).reversed())
                 .toList();
         Suggestion latest = Suggestion.at(end, "the latest time");
         Optional<Suggestion> chosen =
-                points.stream().findFirst().filter(last -> !LossAdvice.isUndone(last.time, status));
+                points.stream().findFirst().filter(last -> !LossAdvice.isUndone(last.time, listed.status()));
         List<String> lines = new ArrayList<>();
         lines.add(chosen.map(point -> point.value + "  # " + point.meaning + "; check its time")
                 .orElse(latest.value));
@@ -104,21 +89,5 @@ final class ArchiveListCommand extends PluginCommand {
                 .filter(other -> !other.equals(chosen.orElse(latest)))
                 .forEach(other -> lines.add("# or " + other.value + ", " + other.meaning));
         return lines;
-    }
-
-    /// The operator may know of a loss that the archive does not list: one that is too recent, or that the offsets do
-    /// not show after a long gap. Its time then lies after a window.
-    private static Optional<LossStatus> unlistedLoss(ArchiveStatus archive, @Nullable LastDataLossStatus reported) {
-        if (reported == null) {
-            return Optional.empty();
-        }
-        return archive.windows().reversed().stream()
-                .filter(window -> window.from().isBefore(reported.at()))
-                .findFirst()
-                .map(ArchiveStatus.WindowStatus::to)
-                .filter(to -> to.isBefore(reported.at()))
-                .filter(to -> archive.losses().stream()
-                        .allMatch(listed -> listed.restoreTo().isBefore(to)))
-                .map(to -> new LossStatus(to, LossStatus.RESET, 0, List.of()));
     }
 }

@@ -12,6 +12,7 @@ import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.ShardSpec;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -49,12 +50,13 @@ final class BackupCommand extends PluginCommand {
                 .create();
         print("redisreplicasetbackup/" + backup.getMetadata().getName() + " created");
         if (!onlyAsks) {
-            await(named.client().resource(backup));
+            await(named.client().resource(backup), this::print);
         }
         return 0;
     }
 
-    private static BackupSubject subject(TargetSet target) throws PluginException {
+    /// Fails unless a backup that names this set would be of all of it.
+    static BackupSubject subject(TargetSet target) throws PluginException {
         return switch (target) {
             case TargetSet.Single(NamedSet named, RedisReplicaSet set) -> {
                 ShardSpec shard = set.getSpec().shard();
@@ -74,7 +76,8 @@ final class BackupCommand extends PluginCommand {
         };
     }
 
-    private void await(Resource<RedisReplicaSetBackup> backup) throws PluginException, InterruptedException {
+    static void await(Resource<RedisReplicaSetBackup> backup, Consumer<String> print)
+            throws PluginException, InterruptedException {
         long began = System.nanoTime();
         String lastMessage = "";
         while (true) {
@@ -91,7 +94,7 @@ final class BackupCommand extends PluginCommand {
             }
             if (phase != null && !status.message().equals(lastMessage)) {
                 lastMessage = status.message();
-                print(phase.word() + ": " + lastMessage);
+                print.accept(phase.word() + ": " + lastMessage);
             }
             if (phase == BackupPhase.COMPLETED) {
                 return;

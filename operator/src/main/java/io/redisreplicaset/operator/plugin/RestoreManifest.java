@@ -7,15 +7,19 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.redisreplicaset.operator.api.BackupStore;
 import io.redisreplicaset.operator.api.BackupSubject;
+import io.redisreplicaset.operator.api.BootstrapSpec;
 import io.redisreplicaset.operator.api.Bounds;
+import io.redisreplicaset.operator.api.IngressSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.desired.Labels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Writes the manifest of a new set that restores an archive, and is sized and configured like the archived set.
+/// Writes the manifest of a new set that restores a backup or an archive, and is sized and configured like the
+/// original.
 final class RestoreManifest {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String SUFFIX = "-restored";
@@ -24,7 +28,77 @@ final class RestoreManifest {
     private static final List<String> NOT_COPIED =
             List.of("source", "backup", "bootstrap", "paused", "hibernated", "shard", "services");
 
+    /// The fields that a temporary set needs to be scheduled and to load the data.
+    private static final List<String> TEMPORARY = List.of(
+            "image",
+            "imagePullPolicy",
+            "persistence",
+            "config",
+            "resources",
+            "nodeSelector",
+            "tolerations",
+            "affinity",
+            "podLabels",
+            "podAnnotations",
+            "podTemplate",
+            "inheritedMetadata",
+            "pvcMetadata");
+
     private RestoreManifest() {}
+
+    /// A set that can take the original's place.
+    static ObjectNode ofCopy(BackupSubject original, String name, BootstrapSpec bootstrap) {
+        return manifest(original, name, copied(original.nodeSpec()), bootstrap);
+    }
+
+    /// A set of one data node, or one per shard, that leaves no PVC. It has a password and a CA of its own, and a
+    /// NetworkPolicy admits only the original's pods as its clients.
+    ///
+    /// @param mayEvict whether it keeps the original's eviction policy
+    static ObjectNode ofTemporary(BackupSubject original, String name, BootstrapSpec bootstrap, boolean mayEvict) {
+        RedisReplicaSetSpec spec = original.nodeSpec();
+        ObjectNode fields = copied(spec).retain(TEMPORARY).put("replicas", 1);
+        if (spec.persistence().enabled()) {
+            fields.withObjectProperty("persistence").put("reclaimPolicy", "Delete");
+        }
+        fields.withObjectProperty("config").remove(List.of("min-replicas-to-write", "min-slaves-to-write"));
+        if (!mayEvict) {
+            fields.withObjectProperty("config").put("maxmemory-policy", "noeviction");
+        }
+        if (fields.get("affinity") instanceof ObjectNode affinity) {
+            affinity.remove("podAntiAffinity");
+        }
+        if (spec.tls() != null) {
+            fields.putObject("tls");
+        }
+        if (spec.networkPolicy().enabled()) {
+            Map<String, String> clients = Labels.selector(original.getMetadata().getName());
+            fields.set(
+                    "networkPolicy",
+                    JSON.valueToTree(new IngressSpec(
+                            true, List.of(), clients, spec.networkPolicy().clientCidrs())));
+        }
+        return manifest(original, name, fields, bootstrap);
+    }
+
+    private static ObjectNode manifest(
+            BackupSubject original, String name, ObjectNode fields, BootstrapSpec bootstrap) {
+        ObjectNode manifest = JSON.createObjectNode()
+                .put("apiVersion", RedisReplicaSet.GROUP + "/" + RedisReplicaSet.VERSION)
+                .put("kind", HasMetadata.getKind(original.getClass()));
+        manifest.putObject("metadata")
+                .put("name", name)
+                .put("namespace", original.getMetadata().getNamespace());
+        ObjectNode spec = switch (original) {
+            case RedisReplicaSet _ -> fields;
+            case RedisShardedSet sharded ->
+                JSON.createObjectNode()
+                        .put("shards", sharded.getSpec().shards())
+                        .set("template", fields);
+        };
+        spec.set("bootstrap", JSON.valueToTree(bootstrap));
+        return manifest.set("spec", spec);
+    }
 
     /// @param until the value of that field, and any further lines
     static List<String> lines(BackupSubject set, BackupStore store, String path, List<String> until) {
@@ -52,14 +126,14 @@ final class RestoreManifest {
     }
 
     /// Shortens the original's name as far as either kind of set needs it.
-    private static String name(String original) {
+    static String name(String original) {
         int maxChars = Bounds.SHARDED_SET_NAME_CHARS - SUFFIX.length();
         String name = original.substring(0, Math.min(original.length(), maxChars)) + SUFFIX;
         return name.equals(original) ? original.substring(0, maxChars - 1) + SUFFIX : name;
     }
 
-    /// One line for `replicas`, and for each other field that differs from its default.
-    private static List<String> fields(RedisReplicaSetSpec spec, String indent) {
+    /// Returns `replicas`, and each other field that differs from its default.
+    private static ObjectNode copied(RedisReplicaSetSpec spec) {
         ObjectNode fields = JSON.valueToTree(spec);
         fields.remove(NOT_COPIED);
         fields.withObjectProperty("persistence").remove("fromVolumeSnapshot");
@@ -68,12 +142,15 @@ final class RestoreManifest {
             tls.remove(tls.has("caSecretName") ? List.of("secretName") : List.of("secretName", "clientAuth"));
         }
         JsonNode defaults = JSON.valueToTree(RedisReplicaSetSpec.defaults());
+        fields.properties()
+                .removeIf(field ->
+                        !field.getKey().equals("replicas") && field.getValue().equals(defaults.get(field.getKey())));
+        return fields;
+    }
+
+    private static List<String> fields(RedisReplicaSetSpec spec, String indent) {
         List<String> lines = new ArrayList<>();
-        for (Map.Entry<String, JsonNode> field : fields.properties()) {
-            if (field.getKey().equals("replicas") || !field.getValue().equals(defaults.get(field.getKey()))) {
-                lines.add(indent + field.getKey() + ": " + field.getValue());
-            }
-        }
+        copied(spec).properties().forEach(field -> lines.add(indent + field.getKey() + ": " + field.getValue()));
         if (spec.resources() == null) {
             lines.add(indent + "# Add resources if the data exceeds the default maxmemory.");
         }

@@ -4,8 +4,12 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.redisreplicaset.operator.api.BackupSubject;
+import io.redisreplicaset.operator.api.BootstrapSpec;
+import io.redisreplicaset.operator.api.LastDataLossStatus;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.SetStatus;
 import io.redisreplicaset.operator.api.ShardSpec;
 import io.redisreplicaset.operator.api.ShardStatus;
 import io.redisreplicaset.operator.desired.Labels;
@@ -38,6 +42,43 @@ sealed interface TargetSet {
         return named().name();
     }
 
+    default BackupSubject subject() {
+        return switch (this) {
+            case Single single -> single.resource();
+            case Sharded sharded -> sharded.resource();
+        };
+    }
+
+    default SetStatus status() {
+        return switch (this) {
+            case Single single -> single.resource().getStatus();
+            case Sharded sharded -> sharded.resource().getStatus();
+        };
+    }
+
+    default @Nullable BootstrapSpec bootstrap() {
+        return switch (this) {
+            case Single single -> single.resource().getSpec().bootstrap();
+            case Sharded sharded -> sharded.resource().getSpec().bootstrap();
+        };
+    }
+
+    default @Nullable LastDataLossStatus lastDataLoss() {
+        return switch (this) {
+            case Single single -> single.resource().getStatus().lastDataLoss();
+            case Sharded sharded -> sharded.resource().getStatus().lastDataLoss();
+        };
+    }
+
+    /// Reads the set of the same kind and namespace that has another name.
+    default Optional<TargetSet> sibling(String name) {
+        NamedSet other = named().sibling(name);
+        return switch (this) {
+            case Single _ -> other.find(RedisReplicaSet.class).map(set -> new Single(other, set));
+            case Sharded _ -> other.find(RedisShardedSet.class).map(set -> new Sharded(other, set));
+        };
+    }
+
     /// The kubectl command that applies a verb to this set.
     default String kubectl(String verb) {
         return "kubectl -n " + named().namespace() + " " + verb + " " + kind() + " " + name();
@@ -45,8 +86,12 @@ sealed interface TargetSet {
 
     /// Sets all the annotations in one patch. A null value removes the annotation.
     default void annotate(Map<String, ? extends @Nullable String> annotations) {
+        merge(Map.of("metadata", Map.of("annotations", annotations)));
+    }
+
+    /// Applies a JSON merge patch.
+    default void merge(Object patch) {
         KubernetesClient client = named().client();
-        var patch = Map.of("metadata", Map.of("annotations", annotations));
         client.resource(resource())
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),

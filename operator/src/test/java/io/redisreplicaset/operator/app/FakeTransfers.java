@@ -90,8 +90,10 @@ record FakeTransfers(KubernetesClient client, String namespace, Path directory) 
         }
     }
 
-    private ContainerStatus run(PodSpec pod, Container container, Path disk) throws IOException {
-        Path root = Files.createTempDirectory(directory, "transfer");
+    /// Returns a container's arguments with local paths and addresses.
+    ///
+    /// @param root gets the Secret volumes
+    List<String> arguments(PodSpec pod, Container container, Path disk, Path root) throws IOException {
         List<String> args = new ArrayList<>(container.getArgs());
         for (VolumeMount mount : container.getVolumeMounts()) {
             Volume volume = pod.getVolumes().stream()
@@ -119,6 +121,13 @@ record FakeTransfers(KubernetesClient client, String namespace, Path directory) 
             args.replaceAll(
                     word -> word.replace(host, String.valueOf(node.getStatus().getPodIP())));
         }
+        return args;
+    }
+
+    private ContainerStatus run(PodSpec pod, Container container, Path disk) throws IOException {
+        Path root = Files.createTempDirectory(directory, "transfer");
+        List<String> args = arguments(pod, container, disk, root);
+        args.removeIf(word -> word.startsWith("--listen="));
         Path report = root.resolve("report");
         args.replaceAll(word -> word.replace(container.getTerminationMessagePath(), report.toString()));
         int code = RrsMain.line().execute(args.toArray(String[]::new));
