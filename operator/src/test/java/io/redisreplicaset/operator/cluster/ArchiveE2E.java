@@ -57,10 +57,15 @@ final class ArchiveE2E {
         Minio.KEYS.forEach(guide::with);
 
         assertThat(guide.run())
-                .contains("RESTORABLE FROM", "FLUSHALL", "until: {beforeFlush: ")
-                .endsWith("two apples");
-        CLUSTER.set("carts-restored").awaitReasons("RestoreCompleted");
-        assertThat(CLUSTER.set("carts-restored").status().restoredTo()).isNotNull();
+                .containsSubsequence(
+                        "just before the FLUSHALL",
+                        "Restored 1 key into carts",
+                        "two apples",
+                        "a pear",
+                        "carts is restored in place",
+                        "To go back: ")
+                .endsWith("cart:1");
+        assertThat(CLUSTER.kubectl("get", "rrs", "--output=name")).doesNotContain("-tmp-");
         CLUSTER.set("carts").awaitReasons("CutoverCompleted");
         assertThat(CLUSTER.set("carts").pods())
                 .allSatisfy(pod -> assertThat(pod.getSpec().toString()).doesNotContain("backup-keys"));
