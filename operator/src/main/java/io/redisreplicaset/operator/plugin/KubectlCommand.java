@@ -22,6 +22,7 @@ import picocli.CommandLine.ScopeType;
             VerifyCommand.class,
             BackupCommand.class,
             ArchiveListCommand.class,
+            RestoreCommand.class,
             CutoverCommand.class,
             TopCommand.class,
             CliCommand.class,
