@@ -59,6 +59,10 @@ record ExpectedSet(
         return new ExpectedSet(keys, role, origin, specSource, hasVolumes, count, isHibernated);
     }
 
+    ExpectedSet withVolumes() {
+        return new ExpectedSet(keys, role, origin, specSource, true, replicas, isHibernated);
+    }
+
     ExpectedSet withHibernated(boolean hibernated) {
         return new ExpectedSet(keys, role, origin, specSource, hasVolumes, replicas, hibernated);
     }

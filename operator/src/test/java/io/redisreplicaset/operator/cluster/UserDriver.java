@@ -9,6 +9,8 @@ import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.api.SourceStatus;
+import io.redisreplicaset.operator.desired.NodeSecret;
+import io.redisreplicaset.operator.desired.ShardRollout;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,6 +26,8 @@ final class UserDriver {
     /// The Secret with every set's password, and the PVC with all backups and archives.
     private static final String SHARED = "shared";
 
+    private static final String OTHER_SECRET = "other";
+    private static final int FIRST_SIZE_MIB = 1_024;
     private static final String STORE = "store: {claimName: " + SHARED + "}";
 
     private final KubernetesCluster cluster;
@@ -35,6 +39,9 @@ final class UserDriver {
 
     /// When each set last got its data or its archiver anew. A restorable window begins some time after that.
     private final Map<String, Instant> restartedAt = new HashMap<>();
+
+    /// The volume size of each name. It only ever shrinks, because the cluster's StorageClass cannot expand a PVC.
+    private final Map<String, Integer> sizesMib = new HashMap<>();
 
     /// Whether a set that the current operation creates gets an archive.
     private boolean archivesNewSet;
@@ -50,7 +57,9 @@ final class UserDriver {
 
     /// Creates what all sets share.
     void prepare() throws IOException, InterruptedException {
-        cluster.kubectl("create", "secret", "generic", SHARED, "--from-literal=password=" + UserChecks.PASSWORD);
+        for (String secret : List.of(SHARED, OTHER_SECRET)) {
+            cluster.kubectl("create", "secret", "generic", secret, "--from-literal=password=" + UserChecks.PASSWORD);
+        }
         cluster.client()
                 .resource("""
                     apiVersion: v1
@@ -89,6 +98,14 @@ final class UserDriver {
             case UserOperation.RestoreBackup restore -> create(set, true, 1, bootstrap(restore.point()));
             case UserOperation.RestoreArchive restore -> create(set, true, 1, bootstrap(restore.point()));
             case UserOperation.CorrectTarget corrected -> correctTarget(set, corrected);
+            case UserOperation.RestoreKeys restore ->
+                cluster.plugin("restore", set.name(), "--backup", backupName(restore.point()), "--keys", "*");
+            case UserOperation.RestoreInPlace restore -> {
+                assertThat(cluster.plugin(
+                                "restore", set.name(), "--backup", backupName(restore.point()), "--in-place", "--yes"))
+                        .contains("To go back");
+                restartedAt.put(set.name(), Instant.now());
+            }
             case UserOperation.CreateStandby create -> create(set, create.hasVolumes(), 1, source(create.source()));
             case UserOperation.Follow follow -> follow(set, follow.source());
             case UserOperation.CutOver _ -> {
@@ -102,6 +119,15 @@ final class UserDriver {
                         .hasMessageNotContaining("no write was lost");
             case UserOperation.FailBack back -> patch(set, source(back.successor()));
             case UserOperation.Resize resize -> patch(set, "replicas: " + resize.replicas());
+            case UserOperation.ChangeVolumes _ -> {
+                sizesMib.put(set.name(), sizeMib(set) - 1);
+                update(set, "persistence: " + volumes(set));
+            }
+            case UserOperation.ChangeSecret _ -> {
+                boolean hasShared =
+                        NodeSecret.reference(set.resource().require()).name().equals(SHARED);
+                update(set, "auth: {secretRef: {name: " + (hasShared ? OTHER_SECRET : SHARED) + "}}");
+            }
             case UserOperation.Hibernate _ -> patch(set, "hibernated: true");
             case UserOperation.Wake _ -> {
                 patch(set, "hibernated: false");
@@ -126,9 +152,30 @@ final class UserDriver {
                 "\n",
                 "replicas: " + replicas,
                 "auth: {secretRef: {name: " + SHARED + "}}",
-                "persistence: " + (hasVolumes ? "{enabled: true, size: 1Gi}" : "{enabled: false}"),
+                "persistence: " + (hasVolumes ? volumes(set) : "{enabled: false}"),
                 "backup: {" + (archivesNewSet ? "archive: {intervalSeconds: 1}, " : "") + STORE + "}",
                 more));
+    }
+
+    private int sizeMib(UserSet set) {
+        return sizesMib.getOrDefault(set.name(), FIRST_SIZE_MIB);
+    }
+
+    private String volumes(UserSet set) {
+        return "{enabled: true, size: " + sizeMib(set) + "Mi}";
+    }
+
+    /// Makes an edit, and waits until it has replaced every pod.
+    private void update(UserSet set, String field) throws IOException, InterruptedException {
+        List<String> pods = set.podUids();
+        patch(set, field);
+        UserChecks.eventually(() -> {
+            assertThat(set.podUids()).hasSameSizeAs(pods).doesNotContainAnyElementsOf(pods);
+            assertThat(ShardRollout.isSettled(set.resource().require())
+                            || !model.set(set.name()).takesWrites())
+                    .isTrue();
+        });
+        restartedAt.put(set.name(), Instant.now());
     }
 
     private void patch(UserSet set, String field) throws IOException, InterruptedException {
@@ -148,8 +195,12 @@ final class UserDriver {
         return "bootstrap: " + targets.get(point).bootstrap();
     }
 
+    private static String backupName(int point) {
+        return "point-" + point;
+    }
+
     private void backUp(UserSet set) throws IOException, InterruptedException {
-        String name = "point-" + targets.size();
+        String name = backupName(targets.size());
         assertThat(cluster.plugin("backup", set.name(), "--name", name)).contains("Completed");
         String path = cluster.client()
                 .resources(RedisReplicaSetBackup.class)

@@ -77,6 +77,18 @@ final class UserModel {
             case UserOperation.RestoreBackup restore -> restore(name, restore.point());
             case UserOperation.RestoreArchive restore -> restore(name, restore.point());
             case UserOperation.CorrectTarget corrected -> restore(name, corrected.point());
+            case UserOperation.RestoreKeys restore -> {
+                Map<String, String> keys =
+                        new HashMap<>(points.get(restore.point()).keys());
+                keys.putAll(set(name).keys());
+                change(name, set -> set.withKeys(keys));
+            }
+            case UserOperation.RestoreInPlace restore -> {
+                endFailbackTo(name);
+                change(
+                        name,
+                        set -> set.withKeys(points.get(restore.point()).keys()).as(new Primary(), new Unspecified()));
+            }
             case UserOperation.CreateStandby create -> {
                 apply(new UserOperation.Create(name, create.hasVolumes()));
                 change(name, set -> set.following(create.source()));
@@ -86,7 +98,8 @@ final class UserModel {
                 change(name, set -> set.following(follow.source()));
             }
             case UserOperation.CutOver _ -> cutOver(name);
-            case UserOperation.CutOverTooLate _ -> {}
+            case UserOperation.CutOverTooLate _, UserOperation.ChangeSecret _ -> {}
+            case UserOperation.ChangeVolumes _ -> change(name, ExpectedSet::withVolumes);
             case UserOperation.FailBack back -> change(name, set -> set.following(back.successor()));
             case UserOperation.Resize resize -> change(name, set -> set.withReplicas(resize.replicas()));
             case UserOperation.Hibernate _ -> change(name, set -> set.withHibernated(true));

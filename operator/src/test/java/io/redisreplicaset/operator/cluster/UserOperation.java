@@ -24,6 +24,11 @@ sealed interface UserOperation {
     /// Restores a backup with a setting under which it cannot load, and then corrects both the setting and the target.
     record CorrectTarget(String set, int wrongPoint, int point) implements UserOperation {}
 
+    /// Copies the keys of a backup into a live set, whose own keys stay.
+    record RestoreKeys(String set, int point) implements UserOperation {}
+
+    record RestoreInPlace(String set, int point) implements UserOperation {}
+
     record CreateStandby(String set, String source, boolean hasVolumes) implements UserOperation {}
 
     /// Makes a primary follow another, and approves the replacement of its data.
@@ -37,6 +42,12 @@ sealed interface UserOperation {
     record FailBack(String set, String successor) implements UserOperation {}
 
     record Resize(String set, int replicas) implements UserOperation {}
+
+    /// Adds volumes, or shrinks the present ones.
+    record ChangeVolumes(String set) implements UserOperation {}
+
+    /// Names the other of two Secrets. Both have the same password, so that no standby has to follow.
+    record ChangeSecret(String set) implements UserOperation {}
 
     record Hibernate(String set) implements UserOperation {}
 

@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 /// Draws the operations of one user from a seed, among those that the manual allows in the [UserModel]'s state.
 final class UserSequence {
     /// A seed whose first operations include the main ones.
-    static final long CI_SEED = 70_058;
+    static final long CI_SEED = 304_945;
 
-    static final int CI_LENGTH = 10;
+    static final int CI_LENGTH = 12;
     static final int FULL_LENGTH = 30;
 
     private static final List<String> NAMES = List.of("east", "west", "north");
@@ -73,6 +73,8 @@ final class UserSequence {
             case UserOperation.BackUp _, UserOperation.CreateStandby _, UserOperation.Delete _ -> 2;
             case UserOperation.Create _, UserOperation.Flush _, UserOperation.NoteTime _ -> 1;
             case UserOperation.Resize _, UserOperation.Hibernate _, UserOperation.Recreate _ -> 1;
+            case UserOperation.RestoreKeys _, UserOperation.RestoreInPlace _ -> 1;
+            case UserOperation.ChangeVolumes _, UserOperation.ChangeSecret _ -> 1;
         };
     }
 
@@ -130,6 +132,7 @@ final class UserSequence {
                 all.add(new UserOperation.Resize(name, replicas));
             }
         }
+        all.addAll(List.of(new UserOperation.ChangeVolumes(name), new UserOperation.ChangeSecret(name)));
         if (set.hasVolumes()) {
             all.add(new UserOperation.Hibernate(name));
         }
@@ -144,6 +147,15 @@ final class UserSequence {
         if (!set.keys().isEmpty()) {
             all.addAll(List.of(
                     new UserOperation.Flush(name), new UserOperation.BackUp(name), new UserOperation.NoteTime(name)));
+        }
+        List<UserModel.Point> points = model.points();
+        for (int point = 0; point < points.size(); point++) {
+            if (points.get(point).isBackup()) {
+                all.add(new UserOperation.RestoreKeys(name, point));
+                if (set.specSource().isEmpty() && model.standbysOf(name).isEmpty()) {
+                    all.add(new UserOperation.RestoreInPlace(name, point));
+                }
+            }
         }
         if (model.standbysOf(name).isEmpty()) {
             // A source that the spec still names from the last cut-over would be no change.

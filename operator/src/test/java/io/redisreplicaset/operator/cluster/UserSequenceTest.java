@@ -39,7 +39,16 @@ final class UserSequenceTest {
     void the_sequence_of_ci_has_the_main_operations() {
         assertThat(kinds(UserSequence.of(UserSequence.CI_SEED, UserSequence.CI_LENGTH)))
                 .contains(
-                        "Write", "BackUp", "Flush", "CorrectTarget", "CreateStandby", "Follow", "CutOver", "FailBack");
+                        "Write",
+                        "BackUp",
+                        "Flush",
+                        "CorrectTarget",
+                        "CreateStandby",
+                        "Follow",
+                        "CutOver",
+                        "FailBack",
+                        "ChangeVolumes",
+                        "ChangeSecret");
     }
 
     @Test
