@@ -4,7 +4,6 @@ import io.redisreplicaset.operator.api.NodeFailureSpec;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.Reachability;
-import io.redisreplicaset.operator.topology.model.RolloutGates;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -110,11 +109,11 @@ public final class LostMembers {
                     where + ", and is not replaced until another data node has saved the data",
                     Optional.empty());
         }
-        if (view.intent().maintenance().rolloutGates().hold().orElse(null)
-                instanceof RolloutGates.Hold.Refused(String why)) {
+        Optional<String> refusal = view.intent().maintenance().rolloutGates().refusal();
+        if (refusal.isPresent()) {
             return new Decision.Wait(
                     member,
-                    where + ", and is not replaced while its new pod would be refused: " + why,
+                    where + ", and is not replaced while its new pod would be refused: " + refusal.get(),
                     Optional.empty());
         }
         Instant due = silentSince.get().plusSeconds(seconds);

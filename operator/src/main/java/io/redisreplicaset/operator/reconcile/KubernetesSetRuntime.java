@@ -267,7 +267,10 @@ final class KubernetesSetRuntime implements SetRuntime {
                 .of(set, node)
                 .ifPresent(pod -> cluster.pods().delete(pod, set.getSpec().terminationGracePeriodSeconds()));
         int ordinal = ordinal(set, node);
-        if (ordinal >= parts.volumeReplacer.changes(set).members()) {
+        // A stand-in is beyond spec.replicas too, and keeps its PVC while it is needed or votes.
+        boolean isVoter = recordOf(parts.status.stored()).voters().stream()
+                .anyMatch(voter -> voter.name().equals(node));
+        if (!isVoter && ordinal >= parts.volumeReplacer.changes(set).members()) {
             cluster.pvcs().delete(set, ordinal);
         }
     }

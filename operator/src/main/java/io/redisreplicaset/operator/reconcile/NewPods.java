@@ -20,6 +20,7 @@ import io.redisreplicaset.operator.reconcile.secret.TlsReconciler;
 import io.redisreplicaset.operator.reconcile.volume.VolumeReplacer;
 import io.redisreplicaset.operator.topology.model.MemberChanges;
 import io.redisreplicaset.operator.topology.model.RestartLimits;
+import io.redisreplicaset.operator.topology.model.RolloutGates;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -64,15 +65,14 @@ record NewPods(ReconcileContext cluster, SetStatusWriter status, TlsReconciler t
         Optional<String> ofSecret = Optional.of(NodeSecret.reference(set))
                 .filter(_ -> !hasPassword && outdated.stream().anyMatch(pod -> NodePods.mountsOtherPassword(set, pod)))
                 .map(secret -> "spec.auth.secretRef: expected a Secret " + secret.name()
-                        + " with a password in the key " + secret.key() + ", got none");
+                        + " with a password in the key " + secret.key() + ", but could not read one");
         dryRunGate.run(
                 new PodDryRunGate.Inputs(revision, uids, PvcRequest.of(set), hasPassword),
-                () -> ofSecret.or(() -> volumes.refusal(set))
-                        .or(() -> PodDryRun.refusal(cluster.env().client(), next, outdated)
+                () -> ofSecret.or(() -> PodDryRun.refusal(cluster.env().client(), next, outdated)
                                 .map(why -> field + ": expected a pod that the API server accepts, got: " + why))
                         .map(PodDryRunGate.Result::refused)
                         .orElseGet(() -> new PodDryRunGate.Result(
-                                Optional.empty(),
+                                volumes.refusal(set).map(RolloutGates.Hold.VolumeRefused::new),
                                 memory(PodDryRun.admitted(cluster.env().client(), next)))));
     }
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// Decides which PVC to expand next, and whether all have enough free space.
 ///
 /// PVCs expand one at a time, because some storage is slow or unavailable during expansion. All get the same size,
-/// because all hold the same data. A volume that is about to be replaced is left as it is.
+/// because all hold the same data.
 ///
 /// @param awaitingVolume the data nodes that still have an emptyDir
 public record VolumePlan(PersistenceSpec spec, List<Volume> volumes, Set<String> awaitingVolume) {
@@ -44,6 +44,11 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes, Set<String>
             boolean needsReplacement) {
         boolean isGrowing() {
             return capacityBytes < requestedBytes;
+        }
+
+        /// A replacement can wait for long, so a nearly full volume grows regardless.
+        boolean mayGrow() {
+            return !needsReplacement || isFilling();
         }
 
         boolean isFilling() {
@@ -76,7 +81,7 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes, Set<String>
     public Optional<Growth> next() {
         long wanted = wantedBytes();
         List<Volume> staying = volumes.stream()
-                .filter(volume -> !volume.isTerminating() && !volume.needsReplacement())
+                .filter(volume -> !volume.isTerminating() && volume.mayGrow())
                 .toList();
         if (staying.stream().anyMatch(Volume::isGrowing)) {
             return staying.stream()
@@ -108,7 +113,7 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes, Set<String>
         long allowed =
                 spec.autoGrow() == null ? 0 : PvcRequest.bytes(spec.autoGrow().maxSize());
         long needed = volumes.stream()
-                .filter(volume -> !volume.needsReplacement())
+                .filter(Volume::mayGrow)
                 .mapToLong(volume -> Math.max(volume.requestedBytes(), volume.neededBytes()))
                 .max()
                 .orElse(0);
@@ -153,7 +158,7 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes, Set<String>
 
     private Optional<Finding> growing() {
         long wanted = wantedBytes();
-        return pvcNames(volume -> !volume.needsReplacement() && (volume.isGrowing() || volume.capacityBytes() < wanted))
+        return pvcNames(volume -> volume.mayGrow() && (volume.isGrowing() || volume.capacityBytes() < wanted))
                 .map(names -> new Finding(Reason.VOLUME_RESIZING, "Waiting to be expanded, one at a time: " + names));
     }
 

@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.shardcoordinator;
 
 import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.resource.Health.Finding;
 import java.util.EnumMap;
@@ -49,8 +50,22 @@ record ShardConditions(ShardedSetSnapshot set) {
     /// Empty if no shard has the condition.
     private Optional<SetCondition> summary(ConditionType type) {
         return quote(type, SetCondition::showsProblem)
+                .map(this::pastReturn)
                 .or(() -> quote(type, SetCondition::warns))
                 .or(() -> reports(type).findFirst().map(first -> condition(HEALTHY, first.condition)));
+    }
+
+    /// The reason `VolumeAdding` lets the user switch persistence off again. A shard that has its volumes would
+    /// refuse that.
+    private SetCondition pastReturn(SetCondition quoted) {
+        String adding = Reason.VOLUME_ADDING.word();
+        boolean isPast = quoted.reason().equals(adding)
+                && set.shards().stream()
+                        .filter(shard ->
+                                shard.resource().getSpec().persistence().enabled())
+                        .flatMap(shard -> shard.status().condition(quoted.type()).stream())
+                        .anyMatch(own -> !own.reason().equals(adding));
+        return isPast ? condition(new Finding(Reason.VOLUME_CHANGING.word(), quoted.message()), quoted) : quoted;
     }
 
     /// Joins the messages of the matching shards. The status and reason are those of the first.

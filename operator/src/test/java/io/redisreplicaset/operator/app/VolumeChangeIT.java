@@ -47,7 +47,7 @@ final class VolumeChangeIT {
             client.resource(quota).subresource("status").patch(PatchContext.of(PatchType.JSON_MERGE), """
                     {"status": {"hard": {"requests.storage": "1Gi"}, "used": {"requests.storage": "1Gi"}}}""");
 
-            here.set().patch("{persistence: {enabled: true, size: 1Gi}}");
+            here.set().patch("{persistence: {enabled: true, size: 1Gi, reclaimPolicy: Delete}}");
             awaitHalt(here, "PVC data-cache-0 holds the data of an earlier set");
             client.resource(leftover).patch(PatchContext.of(PatchType.JSON_MERGE), """
                     {"metadata": {"labels": {"redisreplicaset.io/replaced": "set-aside"}}}""");
@@ -60,6 +60,8 @@ final class VolumeChangeIT {
                 assertThat(here.set().status().phase()).isEqualTo(Phase.RUNNING);
             });
             assertThat(here.call("cache-0", "GET", "key")).isEqualTo("kept");
+            assertThat(client.resource(leftover).require().getMetadata().getOwnerReferences())
+                    .isEmpty();
         }
     }
 
@@ -69,7 +71,7 @@ final class VolumeChangeIT {
 
     private static void awaitHalt(OperatedNamespace here, String words) {
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(here.eventMessages("ReconcileFailed"))
-                        .anyMatch(message -> message.contains(words)));
+                .untilAsserted(() ->
+                        assertThat(here.eventMessages("ReconcileFailed")).anyMatch(message -> message.contains(words)));
     }
 }

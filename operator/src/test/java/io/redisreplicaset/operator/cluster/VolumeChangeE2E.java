@@ -88,7 +88,7 @@ final class VolumeChangeE2E {
             awaitPvcs(ledger, 3);
             awaitPvcs(single, 1);
 
-            change(List.of(ledger), "auth: {secretRef: {name: mine}}");
+            change(sets, "auth: {secretRef: {name: mine}}");
 
             for (PacedWriter writer : List.of(first, second)) {
                 writer.awaitWrite();
@@ -98,7 +98,7 @@ final class VolumeChangeE2E {
             }
         }
         assertThat(sets).map(UserSet::masterAddress).isEqualTo(addresses);
-        assertPassword(ledger);
+        sets.forEach(VolumeChangeE2E::assertPassword);
         for (UserSet set : sets) {
             assertThat(set.reasons())
                     .contains("VolumeAdding", "VolumeChanging", "OldVolumeKept", "OldVolumeDeleted")

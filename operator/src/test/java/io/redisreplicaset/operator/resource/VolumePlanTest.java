@@ -132,6 +132,14 @@ final class VolumePlanTest {
     }
 
     @Test
+    void a_nearly_full_volume_grows_while_it_waits_for_its_replacement() {
+        var old = new VolumePlan.Volume(
+                "a", true, 100 * MIB, 100 * MIB, new DiskSpace(100 * MIB, 90), "fast", false, true, true);
+
+        assertThat(plan(AUTO, old).next()).contains(new VolumePlan.Growth("a", "150Mi"));
+    }
+
+    @Test
     void a_pvc_that_was_rounded_up_or_grew_automatically_causes_no_size_warning() {
         assertThat(plan("size: 1Mi", volume("b", 1, 4)).warnings()).isEmpty();
         assertThat(plan(AUTO, volume("b", 150, 150)).warnings()).isEmpty();

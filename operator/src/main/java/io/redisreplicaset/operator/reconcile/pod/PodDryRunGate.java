@@ -38,16 +38,16 @@ public final class PodDryRunGate {
 
     /// The result of a dry run.
     ///
-    /// @param refusal the reason if the pod is rejected
+    /// @param hold present if the pod or its PVC is rejected
     /// @param memory the memory limit of the admitted pod
-    public record Result(Optional<String> refusal, Optional<RestartLimits.Memory> memory) {
+    public record Result(Optional<Hold> hold, Optional<RestartLimits.Memory> memory) {
         public static Result refused(String why) {
-            return new Result(Optional.of(why), Optional.empty());
+            return new Result(Optional.of(new Hold.Refused(why)), Optional.empty());
         }
     }
 
     private record Answer(
-            Inputs dryRunInputs, Optional<String> refusal, Optional<RestartLimits.Memory> memory, Instant at) {}
+            Inputs dryRunInputs, Optional<Hold> refusal, Optional<RestartLimits.Memory> memory, Instant at) {}
 
     private final InstantSource clock;
     private final Executor executor;
@@ -95,8 +95,10 @@ public final class PodDryRunGate {
     private void executeDryRun(Inputs asked, Supplier<Result> dryRun) {
         try {
             Result result = resultOf(dryRun);
-            outcome.record(result.refusal().stream().map(Obstacle::of).toList());
-            answer = new Answer(asked, result.refusal(), result.memory(), clock.instant());
+            outcome.record(result.hold().flatMap(Hold::refusal).stream()
+                    .map(Obstacle::of)
+                    .toList());
+            answer = new Answer(asked, result.hold(), result.memory(), clock.instant());
         } finally {
             isRunning = false;
         }
@@ -128,9 +130,10 @@ public final class PodDryRunGate {
         MaintenanceIntent maintenance = intent.maintenance();
         return intent.with(answered()
                 .filter(known -> known.dryRunInputs().revision().equals(intent.revision()))
-                .map(known -> known.refusal()
-                        .map(why -> maintenance.withUpdateHeld(new Hold.Refused(why)))
-                        .orElseGet(() -> maintenance.withNextPodMemory(known.memory())))
+                .map(known -> {
+                    MaintenanceIntent sized = maintenance.withNextPodMemory(known.memory());
+                    return known.refusal().map(sized::withUpdateHeld).orElse(sized);
+                })
                 .orElseGet(() -> maintenance.withUpdateHeld(new Hold.Undecided())));
     }
 

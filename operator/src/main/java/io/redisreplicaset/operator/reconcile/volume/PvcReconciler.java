@@ -15,6 +15,7 @@ import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.NodeVolumes;
 import io.redisreplicaset.operator.desired.PvcName;
 import io.redisreplicaset.operator.desired.PvcRequest;
+import io.redisreplicaset.operator.desired.SetIdentity;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
@@ -34,6 +35,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Manages the PVCs of data nodes. A PVC is created with its pod, outlives it, and is expanded with the spec. It is
@@ -173,6 +175,7 @@ public final class PvcReconciler {
         List<Obstacle> refusals = new ArrayList<>();
         for (PersistentVolumeClaim existingPvc : sources.pvcs.getSecondaryResources(set)) {
             PvcName.parse(set.getMetadata().getName(), existingPvc.getMetadata().getName()).stream()
+                    .filter(_ -> !isOfOtherSet(set, existingPvc))
                     .flatMap(name -> NodeVolumes.pvc(set, name).stream())
                     .map(wanted -> accepting(set, wanted, existingPvc))
                     .forEach(wanted -> change(existingPvc, difference(wanted, existingPvc), refusals::add));
@@ -180,9 +183,18 @@ public final class PvcReconciler {
         return refusals.stream().sorted(Comparator.comparing(Obstacle::failure)).toList();
     }
 
-    /// Adds [PvcRequest#ACCEPTED_FOR] to the desired PVC, if the actual one meets the spec or stays regardless.
+    /// Whether an earlier set of this name left the PVC. An owner reference would have it deleted with this set.
+    static boolean isOfOtherSet(RedisReplicaSet set, PersistentVolumeClaim pvc) {
+        return SetIdentity.on(pvc).filter(id -> !id.equals(SetIdentity.of(set))).isPresent();
+    }
+
+    /// Adds [PvcRequest#ACCEPTED_FOR] to the desired PVC, if the actual one meets the spec or stays regardless. A
+    /// stand-in's PVC remains one unless the set is scaled up.
     private static PersistentVolumeClaim accepting(
             RedisReplicaSet set, PersistentVolumeClaim wanted, PersistentVolumeClaim actual) {
+        if (set.getSpec().replicas() == 1) {
+            wanted.getMetadata().getAnnotations().put(MemberPvcs.STAND_IN, "true");
+        }
         if (PvcRequest.isBound(actual) && !PvcRequest.needsReplacement(set, actual)) {
             wanted.getMetadata().getAnnotations().put(PvcRequest.ACCEPTED_FOR, PvcRequest.of(set));
         }
@@ -192,7 +204,7 @@ public final class PvcReconciler {
     /// Returns the bound volumes of the desired data nodes. An unbound PVC has no capacity and cannot be resized.
     List<VolumePlan.Volume> volumes(RedisReplicaSet set, ClusterView view) {
         List<VolumePlan.Volume> volumes = new ArrayList<>();
-        for (int ordinal = 0; ordinal < set.getSpec().replicas(); ordinal++) {
+        for (int ordinal = 0; ordinal < view.intent().replicas(); ordinal++) {
             String node = view.intent().name(ordinal);
             current(set, ordinal)
                     .filter(PvcRequest::isBound)
@@ -282,9 +294,10 @@ public final class PvcReconciler {
             metadata.put("labels", Map.of(Labels.SHARDED_SET, shardedSet));
         }
         Map<String, @Nullable String> annotations = new HashMap<>();
-        if (NodeVolumes.isRestoring(actual) && !NodeVolumes.isRestoring(wanted)) {
-            annotations.put(NodeVolumes.UNFINISHED_RESTORE, null);
-        }
+        Stream.of(NodeVolumes.UNFINISHED_RESTORE, MemberPvcs.STAND_IN)
+                .filter(key -> Annotations.get(actual, key).isPresent()
+                        && Annotations.get(wanted, key).isEmpty())
+                .forEach(key -> annotations.put(key, null));
         Annotations.get(wanted, PvcRequest.ACCEPTED_FOR)
                 .filter(request ->
                         !Annotations.get(actual, PvcRequest.ACCEPTED_FOR).equals(Optional.of(request)))

@@ -27,7 +27,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Compares the volumes of a set's pods with its spec, and finds the PVCs that a finished change has left. Pure.
+/// Compares the data volumes and password Secrets of a set's pods with its spec, and finds the PVCs that a finished
+/// change has left. Pure.
 public record VolumeChanges(RedisReplicaSet set, MemberPvcs pvcs, List<Pod> pods) {
     /// Returns what the rolling update has to change.
     public MemberChanges pending() {
@@ -42,7 +43,7 @@ public record VolumeChanges(RedisReplicaSet set, MemberPvcs pvcs, List<Pod> pods
                 names(pod -> pvcOf(pod)
                         .filter(pvc -> PvcRequest.needsReplacement(set, pvc))
                         .isPresent()),
-                names(pod -> hasEmptyDir(pod) && NodePods.mountsOtherPassword(set, pod)),
+                names(pod -> NodePods.mountsOtherPassword(set, pod)),
                 getsLess ? Optional.of(limitOf(spec)) : Optional.empty());
     }
 
@@ -51,10 +52,10 @@ public record VolumeChanges(RedisReplicaSet set, MemberPvcs pvcs, List<Pod> pods
         return new MemberChanges.VolumeLimit(String.valueOf(spec.size()), maxDataBytes);
     }
 
-    /// Returns how many data nodes may need a PVC now. That includes a [StandIn].
+    /// Returns how many data nodes may need a PVC now. That includes a [StandIn] that has yet to be created.
     public int members() {
         int replicas = set.getSpec().replicas();
-        return replicas == 1 && pending().emptiesNode(Names.node(pvcs.set(), 0)) ? StandIn.MEMBERS : replicas;
+        return replicas == 1 && pending().needsStandIn(Names.node(pvcs.set(), 0)) ? StandIn.MEMBERS : replicas;
     }
 
     /// Returns the PVCs that the rest of the change will mount, in the order of their data nodes.

@@ -8,7 +8,6 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.NodeVolumes;
 import io.redisreplicaset.operator.desired.PvcRequest;
-import io.redisreplicaset.operator.desired.SetIdentity;
 import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.pod.SetPods;
@@ -38,8 +37,8 @@ public record VolumeReplacer(OperatorEnvironment env, SetPods pods, PvcReconcile
     }
 
     private static Optional<String> ofOtherSet(RedisReplicaSet set, PersistentVolumeClaim pvc) {
-        return SetIdentity.on(pvc)
-                .filter(id -> !id.equals(SetIdentity.of(set)))
+        return Optional.of(pvc)
+                .filter(_ -> PvcReconciler.isOfOtherSet(set, pvc))
                 .map(_ -> "PVC " + pvc.getMetadata().getName() + " holds the data of an earlier set of this name."
                         + " Delete it, or keep it with the label " + Labels.REPLACED + "=" + MemberPvcs.SET_ASIDE);
     }

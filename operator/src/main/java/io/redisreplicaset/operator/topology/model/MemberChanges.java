@@ -8,7 +8,7 @@ import java.util.Set;
 ///
 /// @param addingVolume the data nodes that still have an emptyDir, although the spec has volumes
 /// @param replacingVolume the data nodes whose PVC has a class or size that the spec has given up
-/// @param changingSecret the data nodes without a volume that mount another password Secret than the spec's
+/// @param changingSecret the data nodes that mount another password Secret than the spec's
 /// @param smallerVolume present if a new volume may hold less than the storage that it replaces
 public record MemberChanges(
         Set<String> addingVolume,
@@ -30,8 +30,8 @@ public record MemberChanges(
         return addingVolume.contains(node) || replacingVolume.contains(node);
     }
 
-    /// Whether the data node's next pod starts empty because of such a change.
-    public boolean emptiesNode(String node) {
+    /// Whether a set of one gets a second data node while this one is replaced.
+    public boolean needsStandIn(String node) {
         return needsNewVolume(node) || changingSecret.contains(node);
     }
 }

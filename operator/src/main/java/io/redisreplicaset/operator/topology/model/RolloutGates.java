@@ -17,11 +17,27 @@ public record RolloutGates(boolean masterIsApproved, Duration stabilization, lon
 
     /// The reason why a rolling update is waiting: the next replacement pod has not passed its server-side dry run.
     public sealed interface Hold {
+        /// The next PVC would be rejected. A data node that keeps its volume can still get a new pod.
+        record VolumeRefused(String why) implements Hold {}
+
         /// The replacement pod would be rejected.
         record Refused(String why) implements Hold {}
 
         /// The dry run of the replacement pod has no result yet. This is usually brief, so no Event is emitted.
         record Undecided() implements Hold {}
+
+        /// Returns why a new pod on a new volume would be rejected.
+        default Optional<String> refusal() {
+            return switch (this) {
+                case Refused(String why) -> Optional.of(why);
+                case VolumeRefused(String why) -> Optional.of(why);
+                case Undecided() -> Optional.empty();
+            };
+        }
+    }
+
+    public Optional<String> refusal() {
+        return hold.flatMap(Hold::refusal);
     }
 
     public boolean lags(ClusterView view, NodeStatus replica) {

@@ -8,6 +8,7 @@ import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Observation;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.Reachability;
+import io.redisreplicaset.operator.topology.model.RolloutGates;
 import java.util.List;
 
 /// Gives a changed spec to the outdated data nodes that cannot run or load their data, all at once and also without a
@@ -48,8 +49,17 @@ public final class BrokenNodes {
         }
         return isDown(view, node)
                 && view.intent().isInService(node.name())
-                && view.intent().maintenance().rolloutGates().hold().isEmpty()
+                && !isHeld(view, node)
                 && (node.address().isEmpty() || !newSpecFails(view));
+    }
+
+    private static boolean isHeld(ClusterView view, ObservedNode node) {
+        return view.intent()
+                .maintenance()
+                .rolloutGates()
+                .hold()
+                .filter(hold -> !(hold instanceof RolloutGates.Hold.VolumeRefused && view.hasVolume(node)))
+                .isPresent();
     }
 
     /// Whether the data node has never started, keeps failing, or does not finish loading. Silence alone could be a

@@ -66,9 +66,8 @@ final class RollingUpdate {
     }
 
     private static Plan nextStep(ClusterView view, ObservedNode master, List<ObservedNode> outdated) {
-        Optional<RolloutGates.Hold> hold = pace(view).hold();
-        if (hold.isPresent()) {
-            return held(hold.get());
+        if (pace(view).hold().isPresent()) {
+            return held(pace(view));
         }
         if (outdated.stream().allMatch(node -> view.intent().fences(node.name()))) {
             String name = outdated.getFirst().name();
@@ -89,11 +88,10 @@ final class RollingUpdate {
         return new Plan(actions, Optional.empty());
     }
 
-    private static Plan held(RolloutGates.Hold hold) {
-        List<Action> events = switch (hold) {
-            case RolloutGates.Hold.Refused(String why) -> List.of(Action.emit(Reason.ROLLING_UPDATE_HALTED, why));
-            case RolloutGates.Hold.Undecided() -> List.of();
-        };
+    private static Plan held(RolloutGates gates) {
+        List<Action> events = gates.refusal().stream()
+                .<Action>map(why -> Action.emit(Reason.ROLLING_UPDATE_HALTED, why))
+                .toList();
         return new Plan(events, Optional.empty());
     }
 
@@ -221,7 +219,7 @@ final class RollingUpdate {
     }
 
     private static Plan replaceOnlyNode(ClusterView view, ObservedNode only) {
-        return only.deleting() || view.changes().emptiesNode(only.name())
+        return only.deleting() || view.changes().needsStandIn(only.name())
                 ? new Plan(List.of(), Optional.empty())
                 : new StopCheck(view)
                         .ofAll(only)

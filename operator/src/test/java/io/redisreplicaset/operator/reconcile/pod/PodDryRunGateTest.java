@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.kube.Obstacles;
 import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.RolloutGates;
 import io.redisreplicaset.operator.topology.model.RolloutGates.Hold;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -31,7 +32,7 @@ final class PodDryRunGateTest {
     private void run(Optional<String> answer, String... pods) {
         trial.run(
                 new PodDryRunGate.Inputs(set.revision, Set.of(pods), "", true),
-                () -> new PodDryRunGate.Result(answer, Optional.empty()));
+                () -> new PodDryRunGate.Result(answer.map(RolloutGates.Hold.Refused::new), Optional.empty()));
     }
 
     private static String reported(String refusal) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.MemberChanges;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.RolloutGates;
@@ -106,7 +107,7 @@ final class VolumeChangeTest {
                 replacing(first),
                 new MemberChanges(first, Set.of(), Set.of(), Optional.empty()),
                 new MemberChanges(Set.of(), Set.of(), first, Optional.empty()))) {
-            SetFixture set = changing(1, changes).async();
+            SetFixture set = changing(1, changes).async().with(0, node -> node.revision = "r0");
             assertThat(TopologyPlanner.alwaysSafeActions(set.view()))
                     .contains(new Action.CreateNode("cache-1", SetFixture.REVISION));
             assertThat(deletions(set)).isEmpty();
@@ -114,6 +115,31 @@ final class VolumeChangeTest {
             set.learner(1).changes = MemberChanges.NONE;
             assertThat(set.view().intent().wants("cache-1")).isFalse();
         }
+    }
+
+    @Test
+    void a_stand_in_stays_desired_while_it_is_the_only_voter() {
+        SetFixture set = changing(2, MemberChanges.NONE).async().without(0);
+        set.replicas = 1;
+        set.record(record ->
+                record.withVoters(set.groupOf(1), Optional.empty()).withMaster(new MasterRecord(set.voter(1), 2), 1));
+
+        assertThat(set.view().intent().wants("cache-1")).isTrue();
+    }
+
+    @Test
+    void a_corrected_spec_reaches_a_broken_pod_while_a_new_pvc_is_refused() {
+        SetFixture set = changing(3, replacing(ALL)).killed(2);
+        set.revision = "r2";
+        set.unstarted = Set.of("cache-2");
+        set.rolloutGates =
+                new RolloutGates(true, Duration.ZERO, 0, Optional.of(new RolloutGates.Hold.VolumeRefused("quota")));
+
+        assertThat(BrokenNodes.replacements(set.later(Duration.ofHours(1)).view()))
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Action.DeleteNode.class,
+                        delete -> assertThat(delete.replacesVolume()).isFalse());
     }
 
     @Test
