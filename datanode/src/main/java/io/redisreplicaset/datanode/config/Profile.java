@@ -14,9 +14,14 @@ import java.util.Map;
 /// @param users the ACL rules of each user, including passwords
 /// @param setPasswords the passwords for internal logins within the replica set. This node logs in with the first one.
 ///     If the list is empty, the node keeps its current password
+/// @param revocations the id of each user's latest revocation. A new id closes that user's connections
 public record Profile(
-        long serial, Map<Directive<?>, String> config, Map<String, List<String>> users, List<String> setPasswords) {
-    public static final Profile NONE = new Profile(0, Map.of(), Map.of(), List.of());
+        long serial,
+        Map<Directive<?>, String> config,
+        Map<String, List<String>> users,
+        List<String> setPasswords,
+        Map<String, String> revocations) {
+    public static final Profile NONE = new Profile(0, Map.of(), Map.of(), List.of(), Map.of());
 
     /// Parses the settings, users and passwords from their text form.
     ///
@@ -30,6 +35,7 @@ public record Profile(
         Map<Directive<?>, String> config = new LinkedHashMap<>();
         Map<String, List<String>> users = new LinkedHashMap<>();
         List<String> setPasswords = new ArrayList<>();
+        Map<String, String> revocations = new LinkedHashMap<>();
         for (String line : text.lines().toList()) {
             String[] words = line.split(" ", 3);
             try {
@@ -44,6 +50,7 @@ public record Profile(
                     case "user" -> rulesOf(users, words[1]).addAll(List.of(words[2].split(" ", -1)));
                     case "password" -> rulesOf(users, words[1]).add("#" + words[2].split(" ", 2)[0]);
                     case "set-password" -> setPasswords.add(decoded(words[1]));
+                    case "revoked" -> revocations.put(words[1], words[2]);
                     default -> {} // skip lines that only the operator uses, and line types from newer releases
                 }
             } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
@@ -51,7 +58,7 @@ public record Profile(
                 throw new ConfigException("a line '" + words[0] + "' of the profile is malformed");
             }
         }
-        return new Profile(serial, config, users, setPasswords);
+        return new Profile(serial, config, users, setPasswords, revocations);
     }
 
     private static String decoded(String base64) throws ConfigException {

@@ -57,6 +57,7 @@ import java.util.function.BooleanSupplier;
 /// point that it needs.
 public final class EngineWiring {
     private final SnapshotControl snapshots;
+    private final ServerContext node;
     private final Engine engine;
     private final Sessions sessions;
     private final StreamApplier applier;
@@ -111,7 +112,7 @@ public final class EngineWiring {
                 new Eviction(env, diagnostics, dataset, writePath, limits, deletions, deletionsSuspended, ports, pause);
 
         // The request path.
-        ServerContext node = newContext(core, commands, ports);
+        node = newContext(core, commands, ports);
         Admission admission = new Admission(
                 ports.state(),
                 dataset.loadProgress(),
@@ -265,6 +266,10 @@ public final class EngineWiring {
 
     private Engine engine() {
         return engine;
+    }
+
+    public ServerContext context() {
+        return node;
     }
 
     public Sessions sessions() {

@@ -43,7 +43,8 @@ public final class InternalPassword {
         byte[] _ = sign(keys.getFirst(), "");
     }
 
-    /// Replaces the passwords used for future logins. Connections that are already authenticated stay logged in.
+    /// Replaces the passwords used for future logins. The caller closes the connections whose login is now
+    /// [retired][InternalLogin#isRetired].
     ///
     /// @param texts the new passwords; an empty list is ignored
     public void replace(List<String> texts) {
@@ -104,6 +105,11 @@ public final class InternalPassword {
     /// Checks a plain-text password for an internal user, in constant time.
     public boolean is(InternalUser user, byte[] given) {
         return keys(user).stream().anyMatch(key -> MessageDigest.isEqual(key, given));
+    }
+
+    /// Logs an internal user in with a plain-text password. Returns empty if that is wrong.
+    public Optional<InternalLogin> logIn(InternalUser user, byte[] given) {
+        return is(user, given) ? Optional.of(new InternalLogin(this, user, given.clone())) : Optional.empty();
     }
 
     /// Starts a login to another data node.

@@ -22,10 +22,10 @@ public final class LoginChallenge {
         this.nodeNonce = nodeNonce;
     }
 
-    /// The user who is logging in, as named in the first AUTH command. The user name in the second AUTH command is
-    /// ignored.
-    public InternalUser user() {
-        return user;
+    /// The login that a valid proof completes. Its user is that of the first AUTH command; the user name in the
+    /// second one is ignored.
+    public InternalLogin login() {
+        return new InternalLogin(password, user, key);
     }
 
     /// The reply to the caller's first AUTH: this node's nonce, and an HMAC that proves that it knows the password.

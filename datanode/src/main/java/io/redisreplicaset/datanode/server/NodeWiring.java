@@ -36,6 +36,7 @@ import io.redisreplicaset.datanode.server.member.Membership;
 import io.redisreplicaset.datanode.server.member.NoMembership;
 import io.redisreplicaset.datanode.server.member.ProfileCommand;
 import io.redisreplicaset.datanode.server.member.ProfileFiles;
+import io.redisreplicaset.datanode.server.member.ProfileWatch;
 import io.redisreplicaset.datanode.server.sentinel.SentinelPort;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
 import io.redisreplicaset.datanode.transport.link.MigrateConnectionPool;
@@ -198,6 +199,17 @@ public final class NodeWiring {
             info.addAll(List.of(shard.member(), shard.broadcast()));
             parts.add(services.newCutCommand(core, membership.get().member()));
         }
+        ProfileCommand profile = new ProfileCommand(
+                control,
+                log,
+                core.diagnostics().runtimeChanges(),
+                core.dataset().runtimeState(),
+                core.clientState().access(),
+                profiles);
+        if (membership.isPresent()
+                && !settings.get(Directives.REPLICASET_PROFILE_FILE).isEmpty()) {
+            parts.add(new ProfileWatch(profiles, profile, () -> engine().context(), disks.newWorker("profile"), log));
+        }
         engine = new EngineWiring(
                 core,
                 commands,
@@ -205,13 +217,7 @@ public final class NodeWiring {
                         replication,
                         snapshots,
                         config,
-                        new ProfileCommand(
-                                control,
-                                log,
-                                core.diagnostics().runtimeChanges(),
-                                core.dataset().runtimeState(),
-                                core.clientState().access(),
-                                profiles),
+                        profile,
                         transfers,
                         shutdown,
                         services.newServerState(core, gate),

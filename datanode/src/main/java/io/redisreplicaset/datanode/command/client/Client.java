@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.command.client;
 import io.redisreplicaset.datanode.acl.User;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.config.OutputLimits;
+import io.redisreplicaset.datanode.login.InternalLogin;
 import io.redisreplicaset.datanode.login.LoginChallenge;
 import io.redisreplicaset.datanode.resp.Request;
 import java.util.Objects;
@@ -44,6 +45,7 @@ public final class Client {
     private boolean isAuthenticated;
     private boolean wasAuthenticated;
     private @Nullable LoginChallenge challenge;
+    private @Nullable InternalLogin internalLogin;
     private ReplyMode replyMode = ReplyMode.ON;
     private @Nullable Transaction transaction;
     private final OvertakenWrite overtaken = new OvertakenWrite();
@@ -196,6 +198,24 @@ public final class Client {
     public void loggedIn(User value) {
         user = value;
         isAuthenticated = true;
+    }
+
+    /// Marks the client as authenticated as an internal user.
+    public void loggedInInternally(InternalLogin login) {
+        loggedIn(login.user().user());
+        internalLogin = login;
+    }
+
+    /// The latest login as an internal user. It outlasts RESET and a login as another user, because the connection
+    /// keeps what it started before, such as a replication stream.
+    public @Nullable InternalLogin internalLogin() {
+        return internalLogin;
+    }
+
+    /// Marks a connection that another data node has opened for an application. It outlives the internal password.
+    public void markProxied() {
+        internalLogin = null;
+        connection.markProxied();
     }
 
     /// Resets to the initial state: the `default` user, authenticated only if that user needs no password.

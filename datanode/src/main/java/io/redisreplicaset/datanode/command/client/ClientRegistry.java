@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.command.client;
 import io.redisreplicaset.datanode.buffer.BufferMemory;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.heap.HeapSize;
+import io.redisreplicaset.datanode.login.InternalLogin;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -137,7 +138,7 @@ public final class ClientRegistry {
     }
 
     /// Disconnects the matching clients, and returns their number. The `caller` receives its reply first.
-    public int kill(Client caller, Predicate<Client> wanted) {
+    public int kill(@Nullable Client caller, Predicate<Client> wanted) {
         int killed = 0;
         for (Client client : List.copyOf(all())) {
             if (!wanted.test(client)) {
@@ -151,6 +152,15 @@ public final class ClientRegistry {
             }
         }
         return killed;
+    }
+
+    /// Disconnects the clients that logged in with an internal password that is no longer accepted, and returns their
+    /// number.
+    public int killRetiredLogins(@Nullable Client caller) {
+        return kill(caller, client -> {
+            InternalLogin login = client.internalLogin();
+            return login != null && login.isRetired();
+        });
     }
 
     public int size() {

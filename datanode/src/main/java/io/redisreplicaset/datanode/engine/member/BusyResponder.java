@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.port.BusyLimits;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.state.BusyClock;
+import io.redisreplicaset.datanode.login.InternalLogin;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.login.LoginCall;
 import io.redisreplicaset.datanode.login.LoginChallenge;
@@ -29,14 +30,18 @@ public final class BusyResponder {
     /// A connection's login state. It is passed to and from the background thread that answers heartbeats while the
     /// main thread is busy.
     ///
-    /// @param user null unless the connection is logged in as the operator or another node
+    /// @param internal null unless the connection is logged in as the operator or another node
     /// @param challenge the pending authentication challenge; null for none
     public record Login(
-            @Nullable InternalUser user, @Nullable LoginChallenge challenge, int protocol, boolean watches) {
+            @Nullable InternalLogin internal, @Nullable LoginChallenge challenge, int protocol, boolean watches) {
         public static final Login ANONYMOUS = new Login(null, null, 2, false);
 
-        Login as(InternalUser newUser) {
-            return new Login(newUser, null, protocol, watches);
+        public @Nullable InternalUser user() {
+            return internal == null ? null : internal.user();
+        }
+
+        Login as(InternalLogin next) {
+            return new Login(next, null, protocol, watches);
         }
     }
 
@@ -96,20 +101,22 @@ public final class BusyResponder {
 
     private Optional<Login> logIn(
             Request request, InternalUser user, Login login, String localAddress, RespWriter reply) {
-        if (request.count() == 3 && password.is(user, request.bytes(2))) {
+        Optional<InternalLogin> plain =
+                request.count() == 3 ? password.logIn(user, request.bytes(2)) : Optional.empty();
+        if (plain.isPresent()) {
             reply.ok();
-            return Optional.of(login.as(user));
+            return plain.map(login::as);
         }
         String step = request.count() == 4 ? request.text(2) : "";
         if (step.equals(LoginCall.HELLO) && InternalPassword.isNonce(request.text(3))) {
             LoginChallenge challenge = password.challenge(user, localAddress, request.text(3));
             reply.simple(challenge.reply());
-            return Optional.of(new Login(login.user(), challenge, login.protocol(), login.watches()));
+            return Optional.of(new Login(login.internal(), challenge, login.protocol(), login.watches()));
         }
         LoginChallenge open = login.challenge();
         if (step.equals(LoginCall.PROOF) && open != null && open.verify(request.bytes(3))) {
             reply.ok();
-            return Optional.of(login.as(open.user()));
+            return Optional.of(login.as(open.login()));
         }
         return Optional.empty();
     }
@@ -123,7 +130,7 @@ public final class BusyResponder {
         } else if (subcommand.equals("watch") && request.count() == 2) {
             reply.ok();
             push("watching", login, reply);
-            return Optional.of(new Login(login.user(), login.challenge(), login.protocol(), true));
+            return Optional.of(new Login(login.internal(), login.challenge(), login.protocol(), true));
         } else if (subcommand.equals("heartbeat")
                 && request.count() == 6
                 && request.text(2).equals(snapshot.setId())) {
@@ -159,16 +166,24 @@ public final class BusyResponder {
                 && !client.isInSubscribedMode();
         return isAtRest
                 ? Optional.of(new Login(
-                        client.user().internalUser(), client.challenge(), client.protocol(), client.isStatusWatcher()))
+                        client.isControl() ? client.internalLogin() : null,
+                        client.challenge(),
+                        client.protocol(),
+                        client.isStatusWatcher()))
                 : Optional.empty();
     }
 
     /// Copies the login state back to the client, after a background thread served it while the main thread was
     /// busy. Main thread only.
     public void restore(Client client, Login login) {
-        InternalUser user = login.user();
-        if (user != null) {
-            client.loggedIn(user.user());
+        InternalLogin internal = login.internal();
+        if (internal != null && internal.isRetired()) {
+            // The main thread did not know of this login when it retired the password.
+            client.kill();
+            return;
+        }
+        if (internal != null) {
+            client.loggedInInternally(internal);
         }
         client.challenge(login.challenge());
         if (login.watches()) {

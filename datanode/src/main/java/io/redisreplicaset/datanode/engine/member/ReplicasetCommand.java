@@ -246,7 +246,7 @@ final class ReplicasetCommand implements MembershipControl {
             throw new ErrorReply(ConnectionLimit.REFUSAL);
         }
         in.node().access().assignDefaultUser(in.client());
-        in.client().connection().markProxied();
+        in.client().markProxied();
         in.reply().ok();
     }
 

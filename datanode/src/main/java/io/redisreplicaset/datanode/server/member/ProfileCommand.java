@@ -4,6 +4,8 @@ import io.redisreplicaset.datanode.acl.InternalUser;
 import io.redisreplicaset.datanode.command.AccessControl;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.MembershipControl;
+import io.redisreplicaset.datanode.command.ServerContext;
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.family.acl.ProfileUsers;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
@@ -16,16 +18,18 @@ import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.engine.state.RuntimeStateReplicator;
 import io.redisreplicaset.datanode.linux.PlainReason;
 import io.redisreplicaset.datanode.login.InternalPassword;
+import io.redisreplicaset.datanode.resp.MapWriter;
 import io.redisreplicaset.datanode.server.process.SystemMemory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// Handles `REPLICASET PROFILE [TRY|KEEP <sealed>]`, with which the operator sends settings, users and passwords to a
-/// running node. They are applied atomically, and only if the node could also restart with them. Other subcommands are
-/// delegated.
+/// Handles `REPLICASET PROFILE [TRY|KEEP <sealed> | REVOKED]`, with which the operator sends settings, users and
+/// passwords to a running node. They are applied atomically, and only if the node could also restart with them. Other
+/// subcommands are delegated.
 public final class ProfileCommand implements MembershipControl {
     private final MembershipControl member;
     private final NodeLog log;
@@ -35,7 +39,7 @@ public final class ProfileCommand implements MembershipControl {
     private final ProfileFiles files;
     private Profile active;
 
-    /// The operator-provided settings, users and passwords that were last saved to disk. A restart would load these.
+    /// The operator-provided settings, users and passwords that a restart would load.
     private Profile persisted;
 
     /// Applies the ACL users and passwords from the operator. This runs at startup, before any client can connect.
@@ -75,6 +79,12 @@ public final class ProfileCommand implements MembershipControl {
             member.run(in);
             return;
         }
+        if (in.count() == 3 && in.is(2, "revoked")) {
+            MapWriter reply = new MapWriter(in.reply());
+            active.revocations().forEach(reply::text);
+            reply.end();
+            return;
+        }
         if (in.count() == 4 && (in.is(2, "try") || in.is(2, "keep"))) {
             applyProfile(in);
         } else if (in.count() != 2) {
@@ -99,12 +109,9 @@ public final class ProfileCommand implements MembershipControl {
                 throw new ErrorReply(
                         "STALEPROFILE expected serial " + persisted.serial() + " or more, got " + next.serial());
             }
-            ProfileUsers.check(access.users(), next);
-            configure(in, next);
-            ProfileUsers.change(in, active, next);
-            password.replace(next.setPasswords());
-            active = next;
+            activate(in.node(), next);
             if (in.is(2, "keep")) {
+                closeRetiredLogins(in.node(), in.client());
                 files.persist(text);
                 persisted = next;
                 log.notice("Applied profile " + next.serial() + " (settings, users and passwords)");
@@ -116,9 +123,38 @@ public final class ProfileCommand implements MembershipControl {
         }
     }
 
+    /// Applies the profile from the mounted file, unless the operator has sent a later one. It does replace a trial
+    /// of the same serial, since the file has what the operator stored in the end.
+    ///
+    /// @throws ConfigException this node refuses the profile, and nothing has changed
+    void applyMounted(ServerContext node, Profile mounted) throws ConfigException {
+        if (mounted.serial() > persisted.serial() && mounted.serial() >= active.serial()) {
+            activate(node, mounted);
+            closeRetiredLogins(node, null);
+            persisted = mounted;
+            log.notice("Applied profile " + mounted.serial() + " (settings, users and passwords) from its file");
+        }
+    }
+
+    private void activate(ServerContext node, Profile next) throws ConfigException {
+        ProfileUsers.check(access.users(), next);
+        configure(node, next);
+        ProfileUsers.change(node, active, next);
+        password().orElseThrow().replace(next.setPasswords());
+        active = next;
+    }
+
+    /// A trial does not call this, because it may be undone.
+    private void closeRetiredLogins(ServerContext node, @Nullable Client caller) {
+        int closed = node.clients().killRetiredLogins(caller);
+        if (closed > 0) {
+            log.notice("Closed " + closed + " connections that had logged in with a retired internal password");
+        }
+    }
+
     /// Applies the operator's new settings all at once, like a single CONFIG SET. The resulting values are the same
     /// as after a restart with those settings.
-    private void configure(Invocation in, Profile next) throws ConfigException {
+    private void configure(ServerContext node, Profile next) throws ConfigException {
         if (next.config().equals(active.config())) {
             return;
         }
@@ -136,13 +172,11 @@ public final class ProfileCommand implements MembershipControl {
                 .flatMap(directive -> Stream.of(directive.name(), wanted.render(directive)))
                 .toList();
         try {
-            in.node().config().setFromProfile(namesAndValues);
+            node.config().setFromProfile(namesAndValues);
         } catch (ErrorReply refused) {
             throw new ConfigException(refused.text());
         }
-        directives.stream()
-                .filter(directive -> !wanted.isExplicit(directive))
-                .forEach(in.node().settings()::unsetIfDefault);
+        directives.stream().filter(directive -> !wanted.isExplicit(directive)).forEach(node.settings()::unsetIfDefault);
         directives.forEach(directive -> runtimeChanges.settingConfigured(directive.name()));
         runtimeState.eventsConfigured(wanted.get(Directives.NOTIFY_EVENTS));
     }

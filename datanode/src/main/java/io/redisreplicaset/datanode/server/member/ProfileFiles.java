@@ -35,6 +35,11 @@ public final class ProfileFiles {
         }
     }
 
+    /// Reads the mounted file as it is now; [Profile#NONE] without one. Thread-safe, and may block.
+    Profile readMounted() throws ConfigException {
+        return read(base.get(Directives.REPLICASET_PROFILE_FILE));
+    }
+
     private static Profile readCopy(String path) {
         try {
             return read(path);

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.acl.InternalUser;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.FakeEngineDependencies;
 import io.redisreplicaset.datanode.engine.VirtualClock;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
+import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.server.WiredNode;
@@ -14,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -472,10 +475,24 @@ final class MemberBusyTest {
 
     private Optional<String> fromStandby(InternalUser user, String line) {
         RespWriter reply = new RespWriter();
-        var login = new BusyResponder.Login(user, null, 2, false);
+        var login = new BusyResponder.Login(
+                FakeEngineDependencies.PASSWORD.challenge(user, "", "").login(), null, 2, false);
         return node.responder()
                 .answer(Request.of(line.split(" ", -1)), login, "10.0.0.1:6379", reply)
                 .map(_ -> new String(reply.toBytes(), StandardCharsets.UTF_8).replace("\r\n", " "));
+    }
+
+    @Test
+    void a_login_on_the_standby_thread_ends_if_its_password_was_retired_meanwhile() {
+        InternalPassword password = new InternalPassword("old", new Random(1));
+        var login = new BusyResponder.Login(
+                password.challenge(InternalUser.OPERATOR, "", "").login(), null, 2, false);
+        ClientUnderTest caller = node.engine.client();
+        password.replace(List.of("new"));
+
+        node.responder().restore(caller.client(), login);
+
+        assertThat(caller.isDisconnected()).isTrue();
     }
 
     @Test

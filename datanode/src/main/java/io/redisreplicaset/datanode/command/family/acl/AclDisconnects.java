@@ -15,12 +15,15 @@ final class AclDisconnects {
 
     /// Disconnects clients whose user was deleted, or replaced by a new user of the same name.
     static void closeThoseWithoutUser(Invocation in) {
-        Users users = in.node().access().users();
-        close(in, client -> {
+        close(in, hasLostUser(in.node().access().users()));
+    }
+
+    static Predicate<Client> hasLostUser(Users users) {
+        return client -> {
             User user = client.user();
             boolean isInternal = client.isControl() || client.isUpstream();
             return !isInternal && users.find(user.name()) != user;
-        });
+        };
     }
 
     /// Disconnects clients subscribed to a channel or pattern that their user may no longer access.
@@ -31,8 +34,12 @@ final class AclDisconnects {
     /// Like [#closeThoseWithoutChannels(Invocation)], after a change to one user.
     static void closeThoseWithoutChannels(Invocation in, User user, Rules before) {
         if (!user.rules().keepsChannelsOf(before)) {
-            close(in, client -> client.user() == user && !maySubscribe(client, user.rules()));
+            close(in, hasLostChannel(user));
         }
+    }
+
+    static Predicate<Client> hasLostChannel(User user) {
+        return client -> client.user() == user && !maySubscribe(client, user.rules());
     }
 
     private static boolean maySubscribe(Client client, Rules rules) {

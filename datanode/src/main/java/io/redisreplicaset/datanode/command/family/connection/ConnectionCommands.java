@@ -21,6 +21,7 @@ import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.login.InternalLogin;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.resp.MapWriter;
 import io.redisreplicaset.datanode.resp.RespWriter;
@@ -134,20 +135,18 @@ public final class ConnectionCommands {
     }
 
     private static void authenticate(Invocation in, String name, byte[] password) {
-        Optional<InternalUser> internal = InternalUser.named(name).filter(named -> isPasswordOf(named, in, password));
-        User user = internal.isPresent()
-                ? internal.get().user()
-                : in.node().access().users().authenticate(name, password);
+        Optional<InternalLogin> internal = InternalUser.named(name)
+                .flatMap(named -> in.node().membership().password().flatMap(known -> known.logIn(named, password)));
+        if (internal.isPresent()) {
+            in.client().loggedInInternally(internal.get());
+            return;
+        }
+        User user = in.node().access().users().authenticate(name, password);
         if (user == null) {
             in.node().access().logFailedLogin(in, name);
             throw new ErrorReply("WRONGPASS invalid username-password pair or user is disabled.");
         }
         in.client().loggedIn(user);
-    }
-
-    private static boolean isPasswordOf(InternalUser user, Invocation in, byte[] given) {
-        Optional<InternalPassword> internal = in.node().membership().password();
-        return internal.isPresent() && internal.get().is(user, given);
     }
 
     private static void hello(Invocation in) {

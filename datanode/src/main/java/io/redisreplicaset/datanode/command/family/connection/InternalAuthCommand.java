@@ -50,7 +50,7 @@ final class InternalAuthCommand {
         if (challenge == null || !challenge.verify(in.bytes(3))) {
             throw new ErrorReply("WRONGPASS invalid proof of the set's internal password");
         }
-        in.client().loggedIn(challenge.user().user());
+        in.client().loggedInInternally(challenge.login());
         in.reply().ok();
     }
 }
