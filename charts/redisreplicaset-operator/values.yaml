@@ -33,6 +33,10 @@ rbac:
 # Namespaces to manage (namespace scope only). Default: the release's namespace.
 watchNamespaces: []
 
+backups:
+  # Treat every set as if it had spec.backup.confined: a backup may use only its set's store and ServiceAccount.
+  confined: false
+
 serviceAccount:
   # Default: the full name of the release.
   name: ""

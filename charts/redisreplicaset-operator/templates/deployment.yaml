@@ -54,6 +54,10 @@ spec:
             {{- with include "rrs.namespaces" . | fromJsonArray }}
             - --namespaces={{ join "," . }}
             {{- end }}
+            {{- /* `helm upgrade --reuse-values` from an older chart has no `backups`. */}}
+            {{- if (.Values.backups).confined }}
+            - --confine-backups
+            {{- end }}
             {{- if .Values.page.enabled }}
             - --page-port={{ .Values.page.port }}
             {{- end }}

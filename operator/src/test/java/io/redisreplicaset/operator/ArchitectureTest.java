@@ -64,6 +64,7 @@ final class ArchitectureTest extends ArchitectureRules {
                             "archive",
                             "topology",
                             "failure",
+                            "profile",
                             "resource",
                             "desired",
                             "source",
@@ -79,6 +80,7 @@ final class ArchitectureTest extends ArchitectureRules {
                     Set.of(
                             "api",
                             "placement",
+                            "profile",
                             "topology",
                             "failure",
                             "node",
@@ -136,6 +138,7 @@ final class ArchitectureTest extends ArchitectureRules {
                     "app",
                     Set.of(
                             "api",
+                            "backup",
                             "topology",
                             "failover",
                             "failure",

@@ -49,7 +49,13 @@ public record BackupPolicy(
         @JsonPropertyDescription("Requests and limits of new backup Jobs, and of the archiver, which a change restarts."
                 + " A restore runs with the resources of its data node.")
         @Nullable
-        TransferResources resources) {
+        TransferResources resources,
+
+        @JsonPropertyDescription("If true, a backup of this set fails if it names another store or has jobMetadata,"
+                + " so its creator cannot choose where the data goes or as which ServiceAccount its Jobs run."
+                + " Default: false. The Helm value backups.confined turns it on for all sets.")
+        @Nullable
+        Boolean confined) {
 
     private static final int DEFAULT_KEEP = 7;
     private static final Duration DEFAULT_TIMEOUT = Duration.ofHours(1);
@@ -79,6 +85,18 @@ public record BackupPolicy(
             @Nullable MetadataSpec jobMetadata,
             @Nullable ArchivePolicy archive) {
         this(store, schedule, keep, timeoutSeconds, jobMetadata, archive, null);
+    }
+
+    /// A policy without `confined`.
+    public BackupPolicy(
+            BackupStore store,
+            @Nullable String schedule,
+            @Nullable Integer keep,
+            @Nullable Integer timeoutSeconds,
+            @Nullable MetadataSpec jobMetadata,
+            @Nullable ArchivePolicy archive,
+            @Nullable TransferResources resources) {
+        this(store, schedule, keep, timeoutSeconds, jobMetadata, archive, resources, null);
     }
 
     public int kept() {

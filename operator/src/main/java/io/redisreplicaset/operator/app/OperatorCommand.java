@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.app;
 
+import io.redisreplicaset.operator.backup.Confinement;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -53,6 +54,15 @@ final class OperatorCommand implements Callable<Integer> {
                     + "release's image. [RRS_OPERATOR_IMAGE]",
             defaultValue = "${env:RRS_OPERATOR_IMAGE}")
     private @Nullable String operatorImage;
+
+    @Option(
+            names = "--confine-backups",
+            description = "Treat every set as if it had spec.backup.confined: a backup may use only its set's store. "
+                    + "[RRS_CONFINE_BACKUPS]",
+            defaultValue = "${env:RRS_CONFINE_BACKUPS:-false}",
+            arity = "0..1",
+            fallbackValue = "true")
+    private boolean confinesBackups;
 
     @Option(
             names = "--leader-election",
@@ -126,7 +136,9 @@ final class OperatorCommand implements Callable<Integer> {
         String own = operatorImage == null || operatorImage.isBlank()
                 ? OPERATOR_REPOSITORY + ":" + RrsVersion.text()
                 : operatorImage;
-        return new OperatorSettings(Set.copyOf(watched), image, own, leaderElection, lease, leaseNamespace, port);
+        Confinement confinement = confinesBackups ? Confinement.ALL_SETS : Confinement.PER_SET;
+        return new OperatorSettings(
+                Set.copyOf(watched), image, own, leaderElection, lease, leaseNamespace, port, confinement);
     }
 
     private void checkPort(String option, int number) {

@@ -79,7 +79,7 @@ final class OperatorProcess implements AutoCloseable {
         reconciler = new SetReconciler(env, settings.dataNodeImage(), settings.operatorImage(), coordinator, leads);
         operator = new Operator(configuration -> OperatorSdkConfig.configure(configuration, client));
         operator.register(reconciler, controller -> OperatorSdkConfig.configure(controller, settings.namespaces()));
-        var backups = new BackupReconciler(env, settings.operatorImage(), leads);
+        var backups = new BackupReconciler(env, settings.operatorImage(), settings.confinement(), leads);
         backupController = new DeferredController(
                 client, settings.namespaces(), RedisReplicaSetBackup.class, backups, (_, _) -> true);
         shardedSets = new ShardedSetReconciler(env, settings.operatorImage(), reconciler::observeShard, leads);

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.app;
 
+import io.redisreplicaset.operator.backup.Confinement;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +18,29 @@ record OperatorSettings(
         boolean leaderElection,
         String lease,
         @Nullable String leaseNamespace,
-        int port) {
+        int port,
+        Confinement confinement) {
     OperatorSettings {
         namespaces = Set.copyOf(namespaces);
+    }
+
+    /// Settings that leave it to each set whether its backups are confined.
+    OperatorSettings(
+            Set<String> namespaces,
+            String dataNodeImage,
+            String operatorImage,
+            boolean leaderElection,
+            String lease,
+            @Nullable String leaseNamespace,
+            int port) {
+        this(
+                namespaces,
+                dataNodeImage,
+                operatorImage,
+                leaderElection,
+                lease,
+                leaseNamespace,
+                port,
+                Confinement.PER_SET);
     }
 }

@@ -37,6 +37,7 @@ public record BackupMachine(
         RedisReplicaSetBackup backup,
         Optional<? extends BackupSubject> set,
         List<RedisReplicaSet> shards,
+        Confinement confinement,
         Instant now) {
     static final int MAX_ATTEMPTS = 3;
 
@@ -107,6 +108,10 @@ public record BackupMachine(
                 .or(() -> Optional.ofNullable(own.get().backupPolicy()).map(BackupPolicy::store));
         if (store.isEmpty()) {
             return fail("spec.store: expected a store, here or in spec.backup of the set, got none");
+        }
+        Optional<String> refusal = confinement.refusal(backup.getSpec(), store.get(), set);
+        if (refusal.isPresent()) {
+            return fail(refusal.get());
         }
         return switch (own.get()) {
             case RedisReplicaSet single -> beginSingle(single, store.get());
@@ -189,7 +194,7 @@ public record BackupMachine(
         return switch (job) {
             case JobOutcome.Absent() ->
                 ownSet().filter(own -> !hasLasted(BackupPolicy.timeout(own.backupPolicy())))
-                        .map(this::startSaving)
+                        .map(own -> refusalOfJob().map(this::fail).orElseGet(() -> startSaving(own)))
                         .orElseGet(() -> retry("its Job was deleted or could not be created"));
             case JobOutcome.UnderWay(Optional<String> obstacle) ->
                 updateStatus(
@@ -209,6 +214,19 @@ public record BackupMachine(
                         .orElseGet(() -> retry("its pod was deleted before the checksum was read"));
             case JobOutcome.Failed(String why) -> retry(why);
         };
+    }
+
+    /// Checks the recorded store before each Job. The set may have changed since the attempt began, and a status from
+    /// the result annotation is whatever the backup's creator wrote there.
+    private Optional<String> refusalOfJob() {
+        return Optional.ofNullable(status().store())
+                .flatMap(store -> confinement.refusal(backup.getSpec(), store, set));
+    }
+
+    private BackupStep startRemoving() {
+        return refusalOfJob()
+                .map(why -> notRemoved(why + ". Delete the files yourself, and then this backup"))
+                .orElseGet(BackupStep.StartRemoving::new);
     }
 
     private BackupStep startSaving(BackupSubject own) {
@@ -244,8 +262,7 @@ public record BackupMachine(
 
     private BackupStep expire(JobOutcome job) {
         return switch (job) {
-            case JobOutcome.Absent() ->
-                status().attempts() == 0 ? new BackupStep.Forget() : new BackupStep.StartRemoving();
+            case JobOutcome.Absent() -> status().attempts() == 0 ? new BackupStep.Forget() : startRemoving();
             case JobOutcome.UnderWay _ -> new BackupStep.Wait();
             case JobOutcome.Succeeded _ -> new BackupStep.Forget();
             // Both the upload and its cleanup have failed, usually for the same reason. Delete the backup resource

@@ -74,10 +74,16 @@ public record BackupResult(
 
     private static Optional<BackupResult> parse(String text) {
         try {
-            return Optional.ofNullable(JSON.readValue(text, BackupResult.class));
+            return Optional.ofNullable(JSON.readValue(text, BackupResult.class))
+                    .filter(BackupResult::hasPossibleAttempts);
         } catch (JsonProcessingException unreadable) {
             return Optional.empty();
         }
+    }
+
+    /// The creator of a backup can write the annotation, and a deletion Job gets one argument for each attempt.
+    private static boolean hasPossibleAttempts(BackupResult result) {
+        return result.status == null || result.status.attempts() <= BackupMachine.MAX_ATTEMPTS;
     }
 
     public static boolean isFinal(BackupStatus status) {

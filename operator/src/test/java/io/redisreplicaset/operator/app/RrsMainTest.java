@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.operator.backup.Confinement;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Set;
@@ -35,6 +36,7 @@ final class RrsMainTest {
                         "--leader-election-lease=mine",
                         "--leader-election-namespace=there",
                         "--operator-image=operator:2",
+                        "--confine-backups",
                         "--port=0")
                 .settings();
 
@@ -46,7 +48,8 @@ final class RrsMainTest {
                         false,
                         "mine",
                         "there",
-                        0));
+                        0,
+                        Confinement.ALL_SETS));
     }
 
     @Test

@@ -31,7 +31,7 @@ final class BackupMachineTest {
     private Instant now = day(1);
 
     private BackupStep step(JobOutcome job) {
-        BackupStep step = new BackupMachine(backup, set, List.of(), now).next(job);
+        BackupStep step = new BackupMachine(backup, set, List.of(), Confinement.PER_SET, now).next(job);
         if (step instanceof BackupStep.Write write) {
             backup.setStatus(write.status());
         }

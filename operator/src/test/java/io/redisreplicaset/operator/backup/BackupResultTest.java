@@ -86,8 +86,8 @@ final class BackupResultTest {
     }
 
     private static BackupStatus next(RedisReplicaSetBackup backup) {
-        BackupStep step =
-                new BackupMachine(backup, Optional.of(set(POLICY, 2)), List.of(), day(9)).next(new JobOutcome.Absent());
+        BackupStep step = new BackupMachine(backup, Optional.of(set(POLICY, 2)), List.of(), Confinement.PER_SET, day(9))
+                .next(new JobOutcome.Absent());
         assertThat(step).isInstanceOf(BackupStep.Write.class);
         return ((BackupStep.Write) step).status();
     }

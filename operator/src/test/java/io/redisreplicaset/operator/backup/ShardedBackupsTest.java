@@ -59,7 +59,8 @@ final class ShardedBackupsTest {
 
     private BackupStatus step(BackupSubject set, List<RedisReplicaSet> members, int minute) {
         Instant now = day(1).plus(Duration.ofMinutes(minute));
-        BackupStep step = new BackupMachine(backup, Optional.of(set), members, now).next(new JobOutcome.Absent());
+        BackupStep step = new BackupMachine(backup, Optional.of(set), members, Confinement.PER_SET, now)
+                .next(new JobOutcome.Absent());
         backup.setStatus(((BackupStep.Write) step).status());
         return backup.getStatus();
     }

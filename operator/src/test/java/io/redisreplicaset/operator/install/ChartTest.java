@@ -81,6 +81,12 @@ final class ChartTest {
     }
 
     @Test
+    void backups_are_confined_on_request_and_values_of_an_older_chart_still_render() throws IOException {
+        assertThat(arguments(Manifests.ofChart("backups: {confined: true}"))).contains("--confine-backups");
+        assertThat(arguments(Manifests.ofChart("backups: null"))).doesNotContain("--confine-backups");
+    }
+
+    @Test
     void namespace_rbac_scope_renders_no_cluster_role_and_watches_only_the_release_namespace() throws IOException {
         Manifests manifests = Manifests.ofChart("rbac: {scope: namespace}");
 

@@ -21,6 +21,7 @@ import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.backup.BackupMachine;
 import io.redisreplicaset.operator.backup.BackupResult;
 import io.redisreplicaset.operator.backup.BackupStep;
+import io.redisreplicaset.operator.backup.Confinement;
 import io.redisreplicaset.operator.backup.JobOutcome;
 import io.redisreplicaset.operator.backup.ShardedBackups;
 import io.redisreplicaset.operator.desired.BackupJobs;
@@ -58,11 +59,13 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
     private final OperatorEnvironment env;
     private final StatusWriter<BackupSpec, BackupStatus, RedisReplicaSetBackup> statuses;
     private final String image;
+    private final Confinement confinement;
     private final BooleanSupplier leads;
 
     /// @param image the operator's image, which the Jobs run
     /// @param leads false while this process is a standby
-    public BackupReconciler(OperatorEnvironment env, String image, BooleanSupplier leads) {
+    public BackupReconciler(OperatorEnvironment env, String image, Confinement confinement, BooleanSupplier leads) {
+        this.confinement = confinement;
         this.leads = leads;
         this.env = env;
         this.statuses = new StatusWriter<>(env, RedisReplicaSetBackup::new, BackupStatus.class);
@@ -97,7 +100,9 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
     private boolean step(RedisReplicaSetBackup backup) {
         Optional<BackupSubject> set = named(RedisReplicaSet.class, backup).or(() -> shardedSet(backup));
         List<RedisReplicaSet> shards = set.orElse(null) instanceof RedisShardedSet parent ? members(parent) : List.of();
-        BackupStep step = new BackupMachine(backup, set, shards, env.wallClock().instant()).next(outcome(backup));
+        BackupStep step = new BackupMachine(
+                        backup, set, shards, confinement, env.wallClock().instant())
+                .next(outcome(backup));
         switch (step) {
             case BackupStep.Rest(), BackupStep.Wait() -> {}
             case BackupStep.Write(BackupStatus status, Optional<Reason> reason) -> {
