@@ -3,10 +3,13 @@ package io.redisreplicaset.operator.archive;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.redisreplicaset.operator.api.ArchiveStatus;
+import io.redisreplicaset.operator.api.Bounds;
+import io.redisreplicaset.operator.api.MessageText;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// What an archiver reports to the operator, as JSON.
@@ -34,6 +37,9 @@ public record ArchiveReport(
 
     /// Begins the error of a sharded set whose streams are archived, but whose cuts are refused.
     public static final String NO_CUT = "no consistent cut: ";
+
+    private static final int MAX_TEXT_CHARS = 2048;
+    private static final int MAX_WORD_CHARS = 64;
 
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -114,7 +120,41 @@ public record ArchiveReport(
         return JSON.valueToTree(this).toString();
     }
 
+    /// Parses what a pod has sent, and keeps no more of it than a status holds.
+    ///
+    /// @throws IOException if it is not a report
     public static ArchiveReport parse(String json) throws IOException {
-        return JSON.readValue(json, ArchiveReport.class);
+        ArchiveReport sent = JSON.readValue(json, ArchiveReport.class);
+        if (sent == null || !sent.isWellFormed()) {
+            throw new IOException("its report lacks a field, or has one that is too long");
+        }
+        return new ArchiveReport(
+                sent.loaded,
+                List.copyOf(latest(sent.windows, ArchiveStatus.MAX_WINDOWS)),
+                List.copyOf(latest(sent.flushes, ArchiveStatus.MAX_FLUSHES)),
+                MessageText.abbreviate(sent.error, MAX_TEXT_CHARS),
+                MessageText.abbreviate(sent.warning, MAX_TEXT_CHARS),
+                sent.progress,
+                List.copyOf(latest(sent.losses, ArchiveStatus.MAX_LOSSES)));
+    }
+
+    /// Jackson leaves a missing field null, whatever its declaration says.
+    private boolean isWellFormed() {
+        return isListOf(windows, _ -> true)
+                && isListOf(
+                        flushes, flush -> isWord(flush.id()) && isWord(flush.command()) && areShards(flush.shards()))
+                && isListOf(losses, loss -> areShards(loss.shards()));
+    }
+
+    private static boolean isWord(@Nullable String text) {
+        return text != null && text.length() <= MAX_WORD_CHARS;
+    }
+
+    private static boolean areShards(@Nullable List<Integer> shards) {
+        return shards == null || (shards.size() <= Bounds.MAX_SHARDS && isListOf(shards, _ -> true));
+    }
+
+    private static <T> boolean isListOf(@Nullable List<T> list, Predicate<T> isValid) {
+        return list != null && list.stream().allMatch(each -> each != null && isValid.test(each));
     }
 }

@@ -26,16 +26,26 @@ public record SourceNode(
         SlotRanges slots,
         boolean isMigrating) {
     /// Bounds the connections of one survey: 64 masters with seven replicas each.
-    static final int MAX_NODES = 512;
+    public static final int MAX_NODES = 512;
+
+    /// Bounds the memory for the slots of all nodes. Two nodes may claim a slot while it changes its owner.
+    public static final int MAX_SLOT_RANGES = 2 * SlotRanges.SLOT_COUNT;
+
+    /// A line has about ten words besides its slots.
+    private static final int MAX_WORDS = MAX_SLOT_RANGES + 20 * MAX_NODES;
 
     private static final Pattern LINE = Pattern.compile("(?<id>[0-9a-f]{40}) (?<host>[-\\w.:]{0,253}):(?<port>\\d{1,5})"
-            + "(?:@\\d+(?:,(?<hostname>[-\\w.]{0,253})\\S*)?)? (?<flags>\\S+) \\S+ \\S+ \\S+"
+            + "(?:@\\d+(?:,(?<hostname>[-\\w.]{0,253})\\S*)?)? (?<flags>\\S{1,200}) \\S+ \\S+ \\S+"
             + " (?<epoch>\\d{1,18}) \\S+(?<slots>.*)");
 
     /// Parses a reply, without the nodes that are still in their handshake and have no ID yet.
     ///
     /// @throws IllegalArgumentException if the reply is malformed or too long
     public static List<SourceNode> parseAll(String reply) {
+        // Count before parsing, which takes many times the memory of the text.
+        if (reply.chars().filter(each -> each == ' ' || each == ',').count() > MAX_WORDS) {
+            throw new IllegalArgumentException("CLUSTER NODES: expected at most " + MAX_WORDS + " words, got more");
+        }
         List<SourceNode> nodes =
                 reply.lines().flatMap(line -> parse(line).stream()).toList();
         if (nodes.size() > MAX_NODES) {

@@ -143,7 +143,7 @@ public final class DigestCollector {
                     ended.put(name, refusal(error));
                     return 0;
                 }
-                StatusMap fields = StatusMap.of(reply);
+                StatusMap fields = StatusMap.abridged(reply);
                 outcome(status.get().nodeId(), fields).ifPresent(outcome -> ended.put(name, outcome));
                 return fields.integer("offset");
             } catch (IOException failed) {

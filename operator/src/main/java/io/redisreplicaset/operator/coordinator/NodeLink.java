@@ -122,7 +122,7 @@ final class NodeLink implements AutoCloseable {
 
     NodeConnection openWatch() throws IOException {
         return NodeConnection.openForPushes(
-                address.host(), address.port(), runtime.tls(name), runtime.passwords(), timeout);
+                address.host(), address.port(), runtime.tls(name), runtime.passwords(), timeout, runtime.replyBudget());
     }
 
     private NodeConnection open() throws IOException {
@@ -171,7 +171,9 @@ final class NodeLink implements AutoCloseable {
     private void storePush(Observation<NodeStatus> pushed, RespReply reply) {
         status.replace(pushed);
         // The end of a memory hold depends on the time and on `usedMemory`, so it needs every push parsed.
-        template = fullMemory.lastFull().isFull() ? null : new KeepAliveTemplate(reply, schedule.maxHeardMillis());
+        KeepAliveTemplate next =
+                fullMemory.lastFull().isFull() ? null : new KeepAliveTemplate(reply, schedule.maxHeardMillis());
+        template = next != null && next.fitsOneRead() ? next : null;
     }
 
     /// Whether [#onRepeat] is likely to accept the next push.

@@ -106,7 +106,7 @@ public final class NodeSave {
     private String info(String section) throws IOException {
         RespReply reply = node.call(REPLY, List.of("INFO", section));
         if (!(reply instanceof RespReply.Bulk(String info))) {
-            throw new IOException("INFO: expected a bulk string, got " + reply);
+            throw new IOException("INFO: expected a bulk string, got %.200s".formatted(reply));
         }
         return info;
     }

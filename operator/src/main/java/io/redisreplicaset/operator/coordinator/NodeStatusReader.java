@@ -53,7 +53,7 @@ final class NodeStatusReader {
             return new Reading.Invalid(error);
         }
         try {
-            StatusMap map = StatusMap.of(reply);
+            StatusMap map = StatusMap.abridged(reply);
             if (!map.text("setId").equals(setId) || !map.text("name").equals(name)) {
                 return new Reading.Invalid(
                         "its address belongs to " + map.text("name") + " of set '" + map.text("setId") + "' instead");
@@ -67,7 +67,7 @@ final class NodeStatusReader {
     /// Parses a reply that differs only in its numbers from one that [#read] has accepted.
     static NodeStatus reread(RespReply reply) {
         try {
-            return status(StatusMap.of(reply));
+            return status(StatusMap.abridged(reply));
         } catch (StatusMap.MissingField missing) {
             throw new IllegalStateException("a repeated status cannot be parsed", missing);
         }

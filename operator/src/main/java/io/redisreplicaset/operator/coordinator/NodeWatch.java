@@ -16,7 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Keeps one data node's status up to date by reading its `REPLICASET WATCH` pushes. Polls the status when the node
-/// announces a change, on disconnect, and when the [PollSchedule] asks for it.
+/// announces a change, on disconnect, and when the [PollSchedule] asks for it. A node that exceeds its
+/// [PushAllowance] is disconnected, and only polled for a while.
 final class NodeWatch implements AutoCloseable {
     private static final List<String> WATCH = List.of("REPLICASET", "WATCH");
     private static final String ALIVE = "alive";
@@ -33,6 +34,7 @@ final class NodeWatch implements AutoCloseable {
 
     private final InstantSource clock;
     private final Runnable wakeup;
+    private final PushAllowance allowance = new PushAllowance();
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile @Nullable NodeConnection connection;
     private volatile Instant lastPush = Instant.MIN;
@@ -78,12 +80,16 @@ final class NodeWatch implements AutoCloseable {
     }
 
     private NodeConnection connect() throws IOException {
+        if (!allowance.admitsConnection(clock.instant())) {
+            throw new IOException("too many pushes");
+        }
         NodeConnection open = link.openWatch();
         connection = open;
         RespReply answer = open.call(link.timeout(), WATCH);
         if (answer instanceof RespReply.Failure(String error)) {
             throw new IOException("the node cannot be watched: " + error);
         }
+        allowance.connected(clock.instant());
         nextPoll = link.pollStatus();
         lastPush = clock.instant();
         return open;
@@ -100,6 +106,9 @@ final class NodeWatch implements AutoCloseable {
             Optional<RespReply> push = open.poll(timeUntil(nextPoll), link.timeout());
             if (push.isPresent()) {
                 lastPush = clock.instant();
+                if (!allowance.admitsPush(lastPush)) {
+                    throw new IOException("too many pushes");
+                }
             } else if (clock.instant().isAfter(lastPush.plus(MAX_SILENCE))) {
                 throw new IOException("no push for " + MAX_SILENCE.toSeconds() + " s");
             }
@@ -128,7 +137,7 @@ final class NodeWatch implements AutoCloseable {
     private boolean consumeRepeat(byte[] input, int from, int to) {
         Instant arrived = clock.instant();
         lastPush = arrived;
-        return link.onRepeat(input, from, to, arrived);
+        return allowance.admitsPush(arrived) && link.onRepeat(input, from, to, arrived);
     }
 
     private static Optional<RespReply> statusOfKeepAlive(RespReply push) {

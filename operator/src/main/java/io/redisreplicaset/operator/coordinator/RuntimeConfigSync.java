@@ -209,7 +209,12 @@ public final class RuntimeConfigSync {
             confirmed.put(node, new Confirmed(status.runId(), serial));
         } else {
             confirmed.remove(node);
-            failures.put(node, node + ": " + (reply instanceof RespReply.Failure(String error) ? error : reply));
+            failures.put(
+                    node,
+                    node + ": "
+                            + (reply instanceof RespReply.Failure(String error)
+                                    ? error
+                                    : "expected a serial, got another reply"));
             retryAt = clock.instant().plus(RETRY);
         }
     }

@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.failover.FailoverStep;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.node.NodeConnection;
+import io.redisreplicaset.operator.node.ReplyBudget;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.topology.model.ClusterView;
@@ -36,7 +37,12 @@ public interface SetRuntime {
 
     /// Connects to a data node, and logs in as the operator.
     default NodeConnection connect(String node, Address address, Duration timeout) throws IOException {
-        return NodeConnection.open(address.host(), address.port(), tls(node), passwords(), timeout);
+        return NodeConnection.open(address.host(), address.port(), tls(node), passwords(), timeout, replyBudget());
+    }
+
+    /// The memory for the replies of the data nodes.
+    default ReplyBudget replyBudget() {
+        return ReplyBudget.UNLIMITED;
     }
 
     /// The latest known desired state.

@@ -45,6 +45,12 @@ public final class KeepAliveTemplate {
         limits = encoder.limits.build().toArray();
     }
 
+    /// Whether a push of this size can arrive in one read. Otherwise nothing matches, and the template only takes
+    /// memory.
+    public boolean fitsOneRead() {
+        return fixed.length < RespReader.MAX_BUFFER_BYTES;
+    }
+
     /// Returns the counters if the bytes from `from` to `to` are exactly one matching push.
     public Optional<long[]> match(byte[] input, int from, int to) {
         long[] counters = new long[gaps.length];

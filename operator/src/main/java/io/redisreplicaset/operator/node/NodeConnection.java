@@ -19,6 +19,10 @@ import javax.net.ssl.SSLSocket;
 
 /// A blocking connection to a data node. Not thread-safe, except for [#close], which wakes a blocked reader.
 public final class NodeConnection implements AutoCloseable {
+    /// An operation may take this many times its timeout in total. The timeout itself applies to each silence.
+    private static final int TIMEOUTS_PER_OPERATION = 2;
+
+    private static final Duration MAX_TLS_RECORD_TIME = Duration.ofSeconds(10);
 
     /// The TCP socket beneath TLS. It is closed directly, because closing the TLS socket could block on a frozen node.
     private final Socket socket;
@@ -26,15 +30,19 @@ public final class NodeConnection implements AutoCloseable {
     private final OutputStream wire;
 
     private final RespReader reader;
+    private final ReplyBudget.Account account;
+    private final boolean usesTls;
 
     /// The credentials that this connection authenticated with, out of the candidate passwords; empty before
     /// authentication.
     private Optional<NodeLogin> proven = Optional.empty();
 
-    private NodeConnection(Socket socket, Socket outermost) throws IOException {
+    private NodeConnection(Socket socket, Socket outermost, ReplyBudget budget) throws IOException {
         this.socket = socket;
         this.wire = outermost.getOutputStream();
-        this.reader = new RespReader(outermost.getInputStream());
+        this.account = budget.open();
+        this.reader = new RespReader(outermost.getInputStream(), account);
+        this.usesTls = outermost instanceof SSLSocket;
     }
 
     /// Connects and authenticates as the operator. The password itself is never sent.
@@ -68,16 +76,33 @@ public final class NodeConnection implements AutoCloseable {
     public static NodeConnection open(
             String host, int port, Optional<SSLContext> tls, SetUser user, List<String> passwords, Duration timeout)
             throws IOException {
-        return connect(new Socket(), host, port, tls, user, passwords, timeout);
+        return connect(new Socket(), host, port, tls, user, passwords, timeout, ReplyBudget.UNLIMITED);
+    }
+
+    /// Connects and authenticates as the operator, for a process that serves several namespaces.
+    public static NodeConnection open(
+            String host,
+            int port,
+            Optional<SSLContext> tls,
+            List<String> passwords,
+            Duration timeout,
+            ReplyBudget budget)
+            throws IOException {
+        return connect(new Socket(), host, port, tls, SetUser.OPERATOR, passwords, timeout, budget);
     }
 
     /// Connects and authenticates as the operator, for a caller that will spend its time in [#skipPushes].
     public static NodeConnection openForPushes(
-            String host, int port, Optional<SSLContext> tls, List<String> passwords, Duration timeout)
+            String host,
+            int port,
+            Optional<SSLContext> tls,
+            List<String> passwords,
+            Duration timeout,
+            ReplyBudget budget)
             throws IOException {
         // A TLS socket can only be read by a blocking call, so it has no use for a channel.
         Socket socket = tls.isPresent() ? new Socket() : SocketChannel.open().socket();
-        return connect(socket, host, port, tls, SetUser.OPERATOR, passwords, timeout);
+        return connect(socket, host, port, tls, SetUser.OPERATOR, passwords, timeout, budget);
     }
 
     private static NodeConnection connect(
@@ -87,7 +112,8 @@ public final class NodeConnection implements AutoCloseable {
             Optional<SSLContext> tls,
             SetUser user,
             List<String> passwords,
-            Duration timeout)
+            Duration timeout,
+            ReplyBudget budget)
             throws IOException {
         try {
             socket.setTcpNoDelay(true);
@@ -95,11 +121,11 @@ public final class NodeConnection implements AutoCloseable {
             socket.connect(address, millis(timeout));
             Socket outermost = socket;
             if (tls.isPresent()) {
-                outermost = shakeHands(layer(tls.get(), socket, address.getHostString()), timeout);
+                outermost = shakeHands(socket, layer(tls.get(), socket, address.getHostString()), timeout);
             }
-            NodeConnection connection = new NodeConnection(socket, outermost);
+            NodeConnection connection = new NodeConnection(socket, outermost, budget);
             if (!passwords.isEmpty()) {
-                connection.logIn(NodeLogin.at(address, user, passwords.getFirst()), passwords, timeout);
+                connection.logInOrClose(NodeLogin.at(address, user, passwords.getFirst()), passwords, timeout);
             }
             return connection;
         } catch (IOException failed) {
@@ -111,19 +137,20 @@ public final class NodeConnection implements AutoCloseable {
     /// Connects to a server that is not a data node, without logging in. It cannot prove its identity otherwise,
     /// so its certificate must have `serverName`.
     public static NodeConnection openExternal(
-            String host, int port, Optional<SSLContext> tls, String serverName, Duration timeout) throws IOException {
+            String host, int port, Optional<SSLContext> tls, String serverName, Duration timeout, ReplyBudget budget)
+            throws IOException {
         Socket socket = new Socket();
         try {
             socket.setTcpNoDelay(true);
             socket.connect(new InetSocketAddress(host, port), millis(timeout));
             if (tls.isEmpty()) {
-                return new NodeConnection(socket, socket);
+                return new NodeConnection(socket, socket, budget);
             }
             SSLSocket secured = layer(tls.get(), socket, serverName);
             SSLParameters parameters = secured.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             secured.setSSLParameters(parameters);
-            return new NodeConnection(socket, shakeHands(secured, timeout));
+            return new NodeConnection(socket, shakeHands(socket, secured, timeout), budget);
         } catch (IOException failed) {
             socket.close();
             throw failed;
@@ -134,19 +161,30 @@ public final class NodeConnection implements AutoCloseable {
         return (SSLSocket) tls.getSocketFactory().createSocket(socket, peer, socket.getPort(), true);
     }
 
-    private static Socket shakeHands(SSLSocket secured, Duration timeout) throws IOException {
+    private static Socket shakeHands(Socket socket, SSLSocket secured, Duration timeout) throws IOException {
         secured.setSoTimeout(millis(timeout));
         try {
-            secured.startHandshake();
+            return SocketDeadline.within(total(timeout), socket, "TLS handshake", () -> {
+                secured.startHandshake();
+                return secured;
+            });
         } catch (SocketTimeoutException silent) {
             throw new IOException("no TLS handshake within " + millis(timeout) + " ms", silent);
         }
-        return secured;
     }
 
     /// Encrypts text for the node, to protect it in transit. The connection must be authenticated.
     public String seal(String text) {
         return proven.orElseThrow().seal(text);
+    }
+
+    private void logInOrClose(NodeLogin login, List<String> passwords, Duration timeout) throws IOException {
+        try {
+            logIn(login, passwords, timeout);
+        } catch (IOException | RuntimeException failed) {
+            close();
+            throw failed;
+        }
     }
 
     private void logIn(NodeLogin login, List<String> passwords, Duration timeout) throws IOException {
@@ -171,16 +209,21 @@ public final class NodeConnection implements AutoCloseable {
     }
 
     private RespReply callInLogin(Duration timeout, List<String> words) throws IOException {
-        send(words);
-        return read(timeout, "reply to the login");
+        return call(timeout, words, "reply to the login");
     }
 
     /// Sends one command and reads its reply.
     ///
     /// @throws IOException on a timeout or disconnect; the caller must then close the connection
     public RespReply call(Duration timeout, List<String> words) throws IOException {
-        send(words);
-        return read(timeout, "reply");
+        return call(timeout, words, "reply");
+    }
+
+    private RespReply call(Duration timeout, List<String> words, String what) throws IOException {
+        return SocketDeadline.within(total(timeout), socket, what, () -> {
+            send(words);
+            return read(timeout, what);
+        });
     }
 
     public void send(List<String> words) throws IOException {
@@ -211,7 +254,9 @@ public final class NodeConnection implements AutoCloseable {
     /// @param firstByteTimeout the timeout for the first byte
     /// @param timeout the timeout for the rest
     public Optional<RespReply> poll(Duration firstByteTimeout, Duration timeout) throws IOException {
-        return awaitInput(firstByteTimeout) ? Optional.of(read(timeout, "reply")) : Optional.empty();
+        return awaitInput(firstByteTimeout)
+                ? Optional.of(SocketDeadline.within(total(timeout), socket, "reply", () -> read(timeout, "reply")))
+                : Optional.empty();
     }
 
     /// Passes pushes to the filter until it declines one, which [#poll] then returns, or until a timeout expires.
@@ -232,7 +277,15 @@ public final class NodeConnection implements AutoCloseable {
         }
     }
 
+    /// With TLS, the first byte arrives only with the whole record, which takes any number of socket reads.
     private boolean awaitInput(Duration timeout) throws IOException {
+        return usesTls
+                ? SocketDeadline.within(
+                        timeout.plus(MAX_TLS_RECORD_TIME), socket, "TLS record", () -> awaitByte(timeout))
+                : awaitByte(timeout);
+    }
+
+    private boolean awaitByte(Duration timeout) throws IOException {
         socket.setSoTimeout(millis(timeout));
         try {
             reader.awaitReply();
@@ -283,6 +336,10 @@ public final class NodeConnection implements AutoCloseable {
         }
     }
 
+    private static Duration total(Duration timeout) {
+        return Duration.ofMillis((long) millis(timeout) * TIMEOUTS_PER_OPERATION);
+    }
+
     /// Converts to a socket timeout of at least 1 ms, because 0 would mean no timeout.
     private static int millis(Duration timeout) {
         return Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE);
@@ -290,6 +347,7 @@ public final class NodeConnection implements AutoCloseable {
 
     @Override
     public void close() {
+        account.close();
         try {
             socket.close();
         } catch (IOException alreadyBroken) {

@@ -20,6 +20,17 @@ final class RespReader {
     static final int MAX_ELEMENTS = 4096;
     static final int MAX_DEPTH = 8;
 
+    /// The limit of a whole reply: its strings, and [#ELEMENT_BYTES] for each element of an array.
+    static final int MAX_REPLY_BYTES = 2 * MAX_BULK_BYTES;
+
+    /// Callers keep errors and show them, so the rest of a longer one is dropped.
+    static final int MAX_ERROR_CHARS = 1024;
+
+    private static final int ELEMENT_BYTES = 32;
+
+    /// The budget is shared between threads, so a growing reply draws on it in steps.
+    private static final int BUDGET_STEP_BYTES = 1024;
+
     /// Any number with this many digits fits a long.
     static final int SAFE_DIGITS = 18;
 
@@ -28,7 +39,7 @@ final class RespReader {
     private static final int BUFFER_STEP_BYTES = 512;
 
     private static final int MIN_BUFFER_BYTES = 2048;
-    private static final int MAX_BUFFER_BYTES = 16 * 1024;
+    static final int MAX_BUFFER_BYTES = 16 * 1024;
 
     private final InputStream in;
 
@@ -40,8 +51,17 @@ final class RespReader {
 
     private byte[] lineBytes = new byte[64];
 
+    private final ReplyBudget.Account account;
+    private int replyBytes;
+    private int coveredBytes = ReplyBudget.FREE_BYTES;
+
     RespReader(InputStream in) {
+        this(in, ReplyBudget.UNLIMITED.open());
+    }
+
+    RespReader(InputStream in, ReplyBudget.Account account) {
         this.in = in;
+        this.account = account;
     }
 
     /// Reads the next complete reply.
@@ -49,7 +69,21 @@ final class RespReader {
     /// @throws ProtocolException if the input is not a valid RESP reply
     /// @throws IOException if the stream ended or failed
     RespReply read() throws IOException {
+        replyBytes = 0;
         return read(0);
+    }
+
+    /// Counts a part of the current reply, before its memory is allocated.
+    private void count(int bytes) throws IOException {
+        replyBytes += bytes;
+        if (replyBytes > coveredBytes) {
+            if (replyBytes > MAX_REPLY_BYTES) {
+                throw new ProtocolException("a reply is larger than " + MAX_REPLY_BYTES + " bytes");
+            }
+            int wanted = Math.min(MAX_REPLY_BYTES, replyBytes + BUDGET_STEP_BYTES);
+            account.cover(wanted);
+            coveredBytes = wanted;
+        }
     }
 
     /// Waits for the first byte of a reply without consuming it, so the reader stays usable after a timeout.
@@ -95,6 +129,7 @@ final class RespReader {
     /// Reads the length header of an RDB payload, skipping the keepalive newlines before it.
     long payloadLength() throws IOException {
         skipKeepalives();
+        replyBytes = 0;
         int kind = next();
         String line = line();
         if (kind != '$') {
@@ -115,7 +150,7 @@ final class RespReader {
         int kind = next();
         return switch (kind) {
             case '+' -> new RespReply.Text(line());
-            case '-' -> new RespReply.Failure(line());
+            case '-' -> new RespReply.Failure(beginning(line(), MAX_ERROR_CHARS));
             case ':' -> {
                 long number = plainNumber();
                 yield new RespReply.IntegerReply(number < 0 ? signed(line()) : number);
@@ -131,6 +166,7 @@ final class RespReader {
         if (length < 0) {
             return new RespReply.Absent();
         }
+        count(length);
         if (limit - position >= length + 2) {
             int start = position;
             position += length + 2;
@@ -158,6 +194,7 @@ final class RespReader {
         if (length < 0) {
             return new RespReply.Absent();
         }
+        count(length * ELEMENT_BYTES);
         List<RespReply> elements = new ArrayList<>(length);
         for (int i = 0; i < length; i++) {
             elements.add(read(depth + 1));
@@ -208,7 +245,11 @@ final class RespReader {
         } catch (NumberFormatException _) {
             // Overflow and non-numeric text both get the error below.
         }
-        throw new ProtocolException(what + ": expected a number, got '" + text + "'");
+        throw new ProtocolException(what + ": expected a number, got '" + beginning(text, MAX_ERROR_CHARS) + "'");
+    }
+
+    static String beginning(String text, int maxChars) {
+        return text.length() <= maxChars ? text : text.substring(0, maxChars - 1) + "…";
     }
 
     private String line() throws IOException {
@@ -217,6 +258,7 @@ final class RespReader {
             if (length == MAX_LINE_BYTES) {
                 throw new ProtocolException("a line is longer than " + MAX_LINE_BYTES + " bytes");
             }
+            count(1);
             if (length == lineBytes.length) {
                 lineBytes = Arrays.copyOf(lineBytes, length * 2);
             }

@@ -11,6 +11,10 @@ import java.util.Map;
 /// Getters with a default tolerate a missing field, because older releases may not report it. A field that is present
 /// must have the requested type.
 public final class StatusMap {
+    // The limits of [#abridged]. A data node reports at most 32 rows of a kind that the operator reads.
+    private static final int MAX_TEXT_CHARS = 1024;
+    private static final int MAX_ROWS = 64;
+
     private final Map<String, RespReply> fields;
 
     private StatusMap(Map<String, RespReply> fields) {
@@ -38,6 +42,32 @@ public final class StatusMap {
             fields.put(text(flat.get(i), "(a name)"), flat.get(i + 1));
         }
         return new StatusMap(fields);
+    }
+
+    /// Like [#of], but cuts long texts and arrays of rows, for fields that end up in a status, an Event or a log.
+    public static StatusMap abridged(RespReply reply) throws MissingField {
+        StatusMap map = of(reply);
+        map.fields.replaceAll((_, value) -> abridge(value));
+        return map;
+    }
+
+    private static RespReply abridge(RespReply value) {
+        return switch (value) {
+            case RespReply.Bulk(String text) -> text.length() > MAX_TEXT_CHARS ? cut(text) : value;
+            case RespReply.Text(String text) -> text.length() > MAX_TEXT_CHARS ? cut(text) : value;
+            case RespReply.Sequence(List<RespReply> elements) -> {
+                boolean hasRows = !elements.isEmpty() && elements.getFirst() instanceof RespReply.Sequence;
+                yield new RespReply.Sequence(elements.stream()
+                        .limit(hasRows ? MAX_ROWS : elements.size())
+                        .map(StatusMap::abridge)
+                        .toList());
+            }
+            case RespReply.Failure _, RespReply.IntegerReply _, RespReply.Absent _ -> value;
+        };
+    }
+
+    private static RespReply cut(String text) {
+        return new RespReply.Bulk(RespReader.beginning(text, MAX_TEXT_CHARS));
     }
 
     public String text(String name) throws MissingField {

@@ -18,6 +18,7 @@ import io.redisreplicaset.operator.desired.RestartRequest;
 import io.redisreplicaset.operator.desired.SetIdentity;
 import io.redisreplicaset.operator.failover.FailoverStep;
 import io.redisreplicaset.operator.failure.Obstacle;
+import io.redisreplicaset.operator.node.ReplyBudget;
 import io.redisreplicaset.operator.page.SetJournal;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.placement.SetHosts;
@@ -323,6 +324,11 @@ final class KubernetesSetRuntime implements SetRuntime {
     @Override
     public void actionsFailed(List<Obstacle> failures) {
         parts.obstacles.source("carrying out actions").record(failures);
+    }
+
+    @Override
+    public ReplyBudget replyBudget() {
+        return ReplyBudget.ofNamespace(reference.namespace());
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.redisreplicaset.operator.clusterimport.ImportView;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.coordinator.SourceSync;
 import io.redisreplicaset.operator.desired.Annotations;
+import io.redisreplicaset.operator.node.ReplyBudget;
 import io.redisreplicaset.operator.sharding.ShardReport;
 import io.redisreplicaset.operator.sharding.ShardingIntent;
 import io.redisreplicaset.operator.sharding.ShardingState;
@@ -69,6 +70,11 @@ final class ClusterImport implements AutoCloseable {
                 ? intent
                 : new ShardingIntent(intent.shards(), SlotLayout.of(slots), intent.migrations())
                         .suspend("the import from spec.source ends");
+    }
+
+    private ReplyBudget replyBudget() {
+        return ReplyBudget.ofNamespace(
+                Objects.toString(runtime.resource().getMetadata().getNamespace(), ""));
     }
 
     private static ClusterSourceStatus stored(RedisShardedSet resource) {
@@ -170,7 +176,7 @@ final class ClusterImport implements AutoCloseable {
         if (spec != null && access(set, spec) instanceof SourceAccess.Known access) {
             plan.survey()
                     .ifPresent(
-                            kind -> surveys.refresh(kind, access, plan.status().masters(), now));
+                            kind -> surveys.refresh(kind, access, plan.status().masters(), replyBudget(), now));
         }
         for (RuntimeShard shard : set.shards()) {
             Optional.ofNullable(plan.orders().get(shard.index())).ifPresent(words -> send(shard, words, now));

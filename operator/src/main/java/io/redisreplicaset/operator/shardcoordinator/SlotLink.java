@@ -141,7 +141,7 @@ final class SlotLink implements AutoCloseable {
                     OptionalLong.of(ShardReport.crossSlotRequests(fields)),
                     Optional.empty());
         } catch (IOException | RuntimeException failed) {
-            return Reply.missing(Optional.of(PlainReason.of(failed)));
+            return Reply.missing(Optional.of("%.1000s".formatted(PlainReason.of(failed))));
         }
     }
 

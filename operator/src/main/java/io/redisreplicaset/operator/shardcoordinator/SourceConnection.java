@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.clusterimport.SourceNode;
 import io.redisreplicaset.operator.clusterimport.SourceRoute;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.node.NodeConnection;
+import io.redisreplicaset.operator.node.ReplyBudget;
 import io.redisreplicaset.operator.node.RespReply;
 import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.topology.model.Address;
@@ -34,9 +35,10 @@ final class SourceConnection implements AutoCloseable {
     }
 
     /// Connects by the first route that works, and logs in.
-    static SourceConnection open(List<SourceRoute> routes, SourceAccess.Known access, Optional<SSLContext> tls)
+    static SourceConnection open(
+            List<SourceRoute> routes, SourceAccess.Known access, Optional<SSLContext> tls, ReplyBudget budget)
             throws IOException {
-        SourceConnection opened = connect(routes, access, tls);
+        SourceConnection opened = connect(routes, access, tls, budget);
         String user = access.field("user");
         String password = access.field("password");
         try {
@@ -46,7 +48,7 @@ final class SourceConnection implements AutoCloseable {
                 opened.call("AUTH", password);
             }
             return opened;
-        } catch (IOException refused) {
+        } catch (IOException | RuntimeException refused) {
             opened.close();
             throw refused;
         }
@@ -54,7 +56,8 @@ final class SourceConnection implements AutoCloseable {
 
     /// An address is tried with another name only after a failed TLS handshake.
     private static SourceConnection connect(
-            List<SourceRoute> routes, SourceAccess.Known access, Optional<SSLContext> tls) throws IOException {
+            List<SourceRoute> routes, SourceAccess.Known access, Optional<SSLContext> tls, ReplyBudget budget)
+            throws IOException {
         Set<Address> unreachable = new HashSet<>();
         Set<String> reasons = new LinkedHashSet<>();
         for (SourceRoute route : routes) {
@@ -65,7 +68,7 @@ final class SourceConnection implements AutoCloseable {
             String name = route.ownName().filter(access::acceptsOwnName).orElse(access.field("tls-name"));
             try {
                 return new SourceConnection(
-                        NodeConnection.openExternal(address.host(), address.port(), tls, name, TIMEOUT), route);
+                        NodeConnection.openExternal(address.host(), address.port(), tls, name, TIMEOUT, budget), route);
             } catch (IOException failed) {
                 reasons.add(PlainReason.of(failed));
                 if (!(failed instanceof SSLHandshakeException)) {

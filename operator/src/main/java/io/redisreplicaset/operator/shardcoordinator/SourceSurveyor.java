@@ -1,11 +1,13 @@
 package io.redisreplicaset.operator.shardcoordinator;
 
+import io.redisreplicaset.operator.api.Bounds;
 import io.redisreplicaset.operator.api.ClusterSourceStatus.Master;
 import io.redisreplicaset.operator.clusterimport.SourceNode;
 import io.redisreplicaset.operator.clusterimport.SourceRoute;
 import io.redisreplicaset.operator.clusterimport.SourceSurvey;
 import io.redisreplicaset.operator.clusterimport.SourceSurvey.Kind;
 import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.node.ReplyBudget;
 import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.tls.ClientTls;
 import io.redisreplicaset.operator.tls.InvalidTlsSecretException;
@@ -23,16 +25,22 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
-/// Makes one survey of the Redis Cluster being imported. It blocks, and visits all nodes in parallel.
+/// Makes one survey of the Redis Cluster being imported. It blocks, and visits the nodes in parallel.
 final class SourceSurveyor {
     /// How many other nodes are asked for the list of nodes while the one in `spec.source` is unreachable.
     private static final int MAX_FALLBACKS = 4;
 
+    /// Enough to close all masters of the largest cluster at once.
+    private static final int MAX_CONNECTIONS = Bounds.MAX_SHARDS;
+
+    private final ReplyBudget budget;
+    private final Semaphore connections = new Semaphore(MAX_CONNECTIONS);
     private final SourceAccess.Known access;
     private final Optional<SSLContext> tls;
     private final List<SourceRoute> lastRoutes;
@@ -42,8 +50,10 @@ final class SourceSurveyor {
     private final AtomicInteger unsavedNodes = new AtomicInteger();
     private boolean isNamedNodeUp;
 
-    private SourceSurveyor(SourceAccess.Known access, List<SourceNode> lastReached, Set<String> closedIds)
+    private SourceSurveyor(
+            SourceAccess.Known access, List<SourceNode> lastReached, Set<String> closedIds, ReplyBudget budget)
             throws InvalidTlsSecretException {
+        this.budget = budget;
         this.closedIds = closedIds;
         this.access = access;
         this.lastRoutes = lastReached.stream().map(SourceNode::route).toList();
@@ -64,9 +74,10 @@ final class SourceSurveyor {
             SourceAccess.Known access,
             List<Master> masters,
             List<SourceNode> lastReached,
-            Set<String> closedIds) {
+            Set<String> closedIds,
+            ReplyBudget budget) {
         try {
-            SourceSurveyor surveyor = new SourceSurveyor(access, lastReached, closedIds);
+            SourceSurveyor surveyor = new SourceSurveyor(access, lastReached, closedIds, budget);
             return surveyor.visitCluster(kind, surveyor.findNodes(masters));
         } catch (IOException | InvalidTlsSecretException | RuntimeException failed) {
             return SourceSurvey.failed(kind, PlainReason.of(failed));
@@ -110,7 +121,7 @@ final class SourceSurveyor {
     }
 
     private List<SourceNode> listedBy(SourceRoute route) throws IOException {
-        try (SourceConnection connection = SourceConnection.open(List.of(route), access, tls)) {
+        try (SourceConnection connection = SourceConnection.open(List.of(route), access, tls, budget)) {
             return connection.nodes().stream()
                     .map(node -> node.isMyself() && node.address().host().isEmpty() ? node.at(route) : node)
                     .toList();
@@ -141,30 +152,40 @@ final class SourceSurveyor {
 
     private List<SourceNode> visitAll(Kind kind, List<SourceNode> nodes) {
         List<Future<Optional<SourceNode>>> visits;
+        AtomicInteger slotRanges = new AtomicInteger();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             visits = nodes.stream()
                     .sorted(Comparator.comparing(SourceNode::id))
-                    .map(node -> threads.submit(() -> visit(kind, node)))
+                    .map(node -> threads.submit(() -> visit(kind, node, slotRanges)))
                     .toList();
         }
         return visits.stream().flatMap(visit -> visit.resultNow().stream()).toList();
     }
 
     /// Returns the node's own description, even if it then refuses to be closed.
-    private Optional<SourceNode> visit(Kind kind, SourceNode listed) {
+    ///
+    /// @param slotRanges counts the ranges that the nodes of this round claim
+    private Optional<SourceNode> visit(Kind kind, SourceNode listed, AtomicInteger slotRanges) {
         Optional<SourceNode> own = Optional.empty();
         // The route that worked last goes first, because the source logs every failed handshake.
         List<SourceRoute> routes = listed.routes(access::acceptsOwnName).stream()
                 .sorted(Comparator.comparing(route -> !lastRoutes.contains(route)))
                 .toList();
-        try (SourceConnection connection = SourceConnection.open(routes, access, tls)) {
-            own = Optional.of(identify(listed, connection.nodes()).at(connection.route()));
+        connections.acquireUninterruptibly();
+        try (SourceConnection connection = SourceConnection.open(routes, access, tls, budget)) {
+            SourceNode found = identify(listed, connection.nodes());
+            if (slotRanges.addAndGet(found.slots().ranges().size()) > SourceNode.MAX_SLOT_RANGES) {
+                throw new ProtocolException("the nodes claim more than " + SourceNode.MAX_SLOT_RANGES + " slot ranges");
+            }
+            own = Optional.of(found.at(connection.route()));
             applyFence(
                     kind,
                     listed.id(),
                     new SourceFence(connection, access, !own.get().slots().isEmpty()));
         } catch (IOException | IllegalArgumentException failed) {
             fail(listed.id(), listed.address(), PlainReason.of(failed));
+        } finally {
+            connections.release();
         }
         return own;
     }
@@ -191,11 +212,14 @@ final class SourceSurveyor {
                 .filter(node -> node.isMyself() && node.id().equals(listed.id()))
                 .findFirst()
                 .orElseThrow(() -> new ProtocolException("another node has that address now"));
-        reply.forEach(node -> mentionedById.put(node.id(), node.address()));
+        // A cluster lists at most `MAX_NODES`, so one more shows that its nodes disagree.
+        reply.stream()
+                .takeWhile(_ -> mentionedById.size() <= SourceNode.MAX_NODES)
+                .forEach(node -> mentionedById.put(node.id(), node.address()));
         return own;
     }
 
     private void fail(String id, Address address, String why) {
-        failuresById.put(id, "node " + id + " at " + address + " fails: " + why);
+        failuresById.put(id, "node %s at %s fails: %.500s".formatted(id, address, why));
     }
 }

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.shardcoordinator;
 import io.redisreplicaset.operator.api.ClusterSourceStatus;
 import io.redisreplicaset.operator.clusterimport.SourceNode;
 import io.redisreplicaset.operator.clusterimport.SourceSurvey;
+import io.redisreplicaset.operator.node.ReplyBudget;
 import io.redisreplicaset.operator.source.SourceAccess;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +50,11 @@ final class SourceSurveys {
 
     /// Starts a survey if the latest one is old or of another kind.
     void refresh(
-            SourceSurvey.Kind kind, SourceAccess.Known access, List<ClusterSourceStatus.Master> masters, Instant now) {
+            SourceSurvey.Kind kind,
+            SourceAccess.Known access,
+            List<ClusterSourceStatus.Master> masters,
+            ReplyBudget budget,
+            Instant now) {
         if (running != null) {
             if (now.isAfter(startedAt.plus(MAX_DURATION))) {
                 interrupt();
@@ -63,7 +68,7 @@ final class SourceSurveys {
         }
         List<SourceNode> lastReached = latest(access).map(SourceSurvey::nodes).orElse(List.of());
         Thread thread = Thread.ofVirtual().name("source-survey").unstarted(() -> {
-            last = new Result(request, SourceSurveyor.survey(kind, access, masters, lastReached, closedIds));
+            last = new Result(request, SourceSurveyor.survey(kind, access, masters, lastReached, closedIds, budget));
             running = null;
             wake.run();
         });

@@ -11,13 +11,16 @@ final class ShardSyntax {
     /// Stands for an empty or missing value.
     static final String NONE = "-";
 
+    /// Parsing takes many times the memory of the text, which may come from a data node.
+    private static final int MAX_PARTS = 4 * SlotRanges.SLOT_COUNT;
+
     private ShardSyntax() {}
 
     /// Splits `text` into at least `count` parts. Callers ignore further parts, which a later release may add.
     static List<String> split(String field, String text, String separator, int count) {
-        List<String> parts = Arrays.asList(text.split(separator, -1));
+        List<String> parts = parts(text, separator);
         if (parts.size() < count) {
-            throw new IllegalArgumentException(field + ": expected " + count + " parts, got '" + text + "'");
+            throw new IllegalArgumentException("%s: expected %d parts, got '%.200s'".formatted(field, count, text));
         }
         return parts;
     }
@@ -25,7 +28,15 @@ final class ShardSyntax {
     static <T> List<T> list(String text, Function<String, T> parser) {
         return text.equals(NONE)
                 ? List.of()
-                : Arrays.stream(text.split(",", -1)).map(parser).toList();
+                : parts(text, ",").stream().map(parser).toList();
+    }
+
+    private static List<String> parts(String text, String separator) {
+        String[] parts = text.split(separator, MAX_PARTS + 1);
+        if (parts.length > MAX_PARTS) {
+            throw new IllegalArgumentException("a list: expected at most " + MAX_PARTS + " parts, got more");
+        }
+        return Arrays.asList(parts);
     }
 
     static String listText(Collection<?> items) {

@@ -29,7 +29,7 @@ final class SkippedPushesTest {
     final class OnTheSharedSelector extends Cases {
         @Override
         NodeConnection open(String host, int port) throws IOException {
-            return NodeConnection.openForPushes(host, port, Optional.empty(), List.of(), NEVER);
+            return NodeConnection.openForPushes(host, port, Optional.empty(), List.of(), NEVER, ReplyBudget.UNLIMITED);
         }
     }
 

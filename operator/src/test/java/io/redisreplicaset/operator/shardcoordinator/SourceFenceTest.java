@@ -4,6 +4,7 @@ import static io.redisreplicaset.operator.shardcoordinator.FakeSourceNode.MASTER
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.clusterimport.SourceSurvey.Kind;
+import io.redisreplicaset.operator.node.ReplyBudget;
 import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.source.SourceSpecs;
 import java.io.IOException;
@@ -41,7 +42,7 @@ final class SourceFenceTest {
                             .onBehalfOf("shop", "orders", id);
             return String.join(
                     "; ",
-                    SourceSurveyor.survey(kind, access, List.of(), List.of(), closedIds)
+                    SourceSurveyor.survey(kind, access, List.of(), List.of(), closedIds, ReplyBudget.UNLIMITED)
                             .failures());
         }
 
@@ -59,6 +60,13 @@ final class SourceFenceTest {
     @AfterEach
     void stop() throws IOException {
         node.close();
+    }
+
+    @Test
+    void a_source_that_lists_more_slots_than_a_cluster_has_is_refused_before_they_are_parsed() {
+        node.slots = "0 ".repeat(400_000);
+
+        assertThat(west.survey(Kind.READ)).contains("CLUSTER NODES: expected at most");
     }
 
     @Test

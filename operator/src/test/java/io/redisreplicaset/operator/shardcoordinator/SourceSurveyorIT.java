@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.api.ClusterSourceStatus.Master;
 import io.redisreplicaset.operator.api.SourceSpec;
 import io.redisreplicaset.operator.clusterimport.SourceSurvey;
 import io.redisreplicaset.operator.clusterimport.SourceSurvey.Kind;
+import io.redisreplicaset.operator.node.ReplyBudget;
 import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.tls.TestCertificates;
 import java.io.IOException;
@@ -121,7 +122,13 @@ final class SourceSurveyorIT {
                 access(null, "secret"),
                 second,
                 survey -> survey.nodes().size() == 2);
-        assertThat(SourceSurveyor.survey(Kind.READ, access("127.0.0.1", "secret"), List.of(second), List.of(), Set.of())
+        assertThat(SourceSurveyor.survey(
+                                Kind.READ,
+                                access("127.0.0.1", "secret"),
+                                List.of(second),
+                                List.of(),
+                                Set.of(),
+                                ReplyBudget.UNLIMITED)
                         .nodes())
                 .isEmpty();
     }
@@ -151,7 +158,12 @@ final class SourceSurveyorIT {
         return await().atMost(Duration.ofMinutes(1))
                 .until(
                         () -> SourceSurveyor.survey(
-                                kind, access, List.of(master), List.of(), ConcurrentHashMap.newKeySet()),
+                                kind,
+                                access,
+                                List.of(master),
+                                List.of(),
+                                ConcurrentHashMap.newKeySet(),
+                                ReplyBudget.UNLIMITED),
                         isExpected);
     }
 
