@@ -25,6 +25,9 @@ import java.util.stream.Stream;
 final class NodePartition {
     private static final Duration COMMAND = Duration.ofSeconds(10);
 
+    /// Later than any profile file, which the node would otherwise apply and thereby end the partition.
+    private static final long TRIAL_SERIAL = Long.MAX_VALUE;
+
     /// Matches an internal connection in CLIENT LIST. CLIENT KILL USER does not work for internal users.
     private static final Pattern INTERNAL_CLIENT = Pattern.compile("(?m)^id=(\\d+) .* user=replicaset\\b");
 
@@ -46,7 +49,7 @@ final class NodePartition {
     /// would then tell the node of the new master.
     void make() throws IOException {
         try (NodeConnection node = open()) {
-            givePassword(node, "TRY", partitionPassword);
+            givePassword(node, "TRY", partitionPassword, TRIAL_SERIAL);
             // Clear the node's peer list to make it close its heartbeat connections, then restore the list. The node
             // cannot reconnect, because it now has the wrong password.
             List<String> peers = peers(StatusMap.of(call(node, List.of("REPLICASET", "STATUS"))));
@@ -80,7 +83,7 @@ final class NodePartition {
     /// Ends the partition. Safe to call if it was never applied, or only partly.
     void heal() throws IOException {
         try (NodeConnection node = open()) {
-            givePassword(node, "KEEP", setPassword);
+            givePassword(node, "KEEP", setPassword, profile.get().serial());
         }
     }
 
@@ -113,10 +116,10 @@ final class NodePartition {
         return words;
     }
 
-    private void givePassword(NodeConnection node, String verb, String password) throws IOException {
+    private void givePassword(NodeConnection node, String verb, String password, long serial) throws IOException {
         RuntimeConfig now = profile.get();
-        RuntimeConfig next =
-                new RuntimeConfig(now.serial(), now.config(), now.startConfig(), now.users(), List.of(password));
+        RuntimeConfig next = new RuntimeConfig(
+                serial, now.config(), now.startConfig(), now.users(), List.of(password), now.revocations());
         call(node, List.of("REPLICASET", "PROFILE", verb, node.seal(ProfileText.of(next))));
     }
 

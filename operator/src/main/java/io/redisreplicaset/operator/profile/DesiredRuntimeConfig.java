@@ -24,7 +24,8 @@ public record DesiredRuntimeConfig(
         Map<String, String> passwords,
         Optional<String> setPassword,
         Duration grace,
-        boolean isDefaultPasswordless) {
+        boolean isDefaultPasswordless,
+        Revocations revocations) {
     private static final String EVERYTHING = "~* &* +@all";
 
     /// The directive that lets a replica forward a client's connection to the master with no time limit. Normally
@@ -55,12 +56,24 @@ public record DesiredRuntimeConfig(
             config.put(PERSISTENT_PROXY, "yes");
         }
         return new DesiredRuntimeConfig(
-                config, rules, passwords, setPassword, auth.rotationGrace(), spec.allowsPasswordless());
+                config,
+                rules,
+                passwords,
+                setPassword,
+                auth.rotationGrace(),
+                spec.allowsPasswordless(),
+                Revocations.NONE);
     }
 
     /// Builds the desired configuration without ACL users or passwords, for `rrs local`, which has no Secrets.
     public static DesiredRuntimeConfig ofConfig(RedisReplicaSetSpec spec) {
-        return new DesiredRuntimeConfig(configOf(spec), Map.of(), Map.of(), Optional.empty(), Duration.ZERO, false);
+        return new DesiredRuntimeConfig(
+                configOf(spec), Map.of(), Map.of(), Optional.empty(), Duration.ZERO, false, Revocations.NONE);
+    }
+
+    /// @param requested must have been read before the passwords. Otherwise a revocation could keep the leaked one
+    public DesiredRuntimeConfig revoking(Revocations requested) {
+        return new DesiredRuntimeConfig(config, rules, passwords, setPassword, grace, isDefaultPasswordless, requested);
     }
 
     private static Map<String, String> configOf(RedisReplicaSetSpec spec) {

@@ -40,6 +40,7 @@ public final class ProfileText {
                 lines.add("config " + PROTECTED_MODE + " no");
             }
         });
+        profile.revocations().forEach((name, id) -> lines.add("revoked " + name + " " + id));
         for (String password : profile.setPasswords()) {
             lines.add("set-password " + Base64.getEncoder().encodeToString(password.getBytes(StandardCharsets.UTF_8)));
         }
@@ -67,6 +68,7 @@ public final class ProfileText {
         Map<String, String> startConfig = new TreeMap<>();
         Map<String, AclUser> users = new TreeMap<>();
         List<String> setPasswords = new ArrayList<>();
+        Map<String, String> revocations = new TreeMap<>();
         for (String line : text.lines().toList()) {
             String[] words = line.split(" ", 3);
             switch (words[0]) {
@@ -77,11 +79,12 @@ public final class ProfileText {
                 case "password" -> users.computeIfPresent(words[1], (_, account) -> withPassword(account, words[2]));
                 case "set-password" ->
                     setPasswords.add(new String(Base64.getDecoder().decode(words[1]), StandardCharsets.UTF_8));
+                case "revoked" -> revocations.put(words[1], words[2]);
                 default -> {}
             }
         }
         config.remove(PROTECTED_MODE);
-        return new RuntimeConfig(serial, config, startConfig, users, setPasswords);
+        return new RuntimeConfig(serial, config, startConfig, users, setPasswords, revocations);
     }
 
     private static AclUser withRules(@Nullable AclUser account, String rules) {

@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.profile.ProfileStep.Store;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,24 @@ final class Rotation {
             }
         }
         return Optional.empty();
+    }
+
+    /// Carries out all new revocations in one step, so that no revoked user is left to create another. Call only when
+    /// [#begin] has nothing to do. It waits for no data node, and skips a user whose new password cannot be read.
+    static Optional<Store> revoke(RuntimeConfig stored, DesiredRuntimeConfig desired) {
+        RuntimeConfig next = stored;
+        List<String> names = new ArrayList<>();
+        for (String name : stored.users().keySet()) {
+            Optional<String> id = desired.revocations().id(name);
+            if (id.isPresent()
+                    && !id.get().equals(stored.revocations().get(name))
+                    && desired.passwords().containsKey(name)) {
+                next = next.withRevocation(name, id.get());
+                names.add(name);
+            }
+        }
+        String message = "Revoked " + String.join(", ", names) + ": earlier passwords and open connections end";
+        return names.isEmpty() ? Optional.empty() : Optional.of(new Store(next, Reason.SECRET_ROTATED, message));
     }
 
     static Optional<Instant> nextEndOfGrace(RuntimeConfig stored, Duration grace, Instant now) {

@@ -13,17 +13,20 @@ import java.util.TreeMap;
 /// @param config the directives that can change without a restart
 /// @param startConfig the rest of `spec.config`, as last rolled out to the command lines of all data nodes
 /// @param setPasswords internal passwords of the operator and data nodes: the first is used to log in, all are accepted
+/// @param revocations the id of each user's latest revocation
 public record RuntimeConfig(
         long serial,
         Map<String, String> config,
         Map<String, String> startConfig,
         Map<String, AclUser> users,
-        List<String> setPasswords) {
+        List<String> setPasswords,
+        Map<String, String> revocations) {
     public RuntimeConfig {
         config = Collections.unmodifiableMap(new TreeMap<>(config));
         startConfig = Collections.unmodifiableMap(new TreeMap<>(startConfig));
         users = Collections.unmodifiableMap(new TreeMap<>(users));
         setPasswords = List.copyOf(setPasswords);
+        revocations = Collections.unmodifiableMap(new TreeMap<>(revocations));
     }
 
     /// Creates the runtime configuration of a new replica set. Its first data node validates it at startup.
@@ -40,6 +43,8 @@ public record RuntimeConfig(
     private static RuntimeConfig create(DesiredRuntimeConfig desired, Map<String, String> defaults, Instant now) {
         Map<String, AclUser> users = new TreeMap<>();
         desired.rules().forEach((name, rules) -> users.put(name, desired.account(name, rules, List.of())));
+        Map<String, String> revocations = new TreeMap<>();
+        users.keySet().forEach(name -> desired.revocations().id(name).ifPresent(id -> revocations.put(name, id)));
         // Start the version number at the current time. If an earlier configuration was lost, running data nodes still
         // have its version number, and the new one must differ.
         return new RuntimeConfig(
@@ -47,32 +52,47 @@ public record RuntimeConfig(
                 desired.liveConfig(defaults),
                 ConfigKeys.readAtStart(desired.config()),
                 users,
-                desired.setPassword().stream().toList());
+                desired.setPassword().stream().toList(),
+                revocations);
     }
 
     /// Returns a copy of this configuration whose version number is `earlier + 1`.
     RuntimeConfig after(long earlier) {
-        return new RuntimeConfig(earlier + 1, config, startConfig, users, setPasswords);
+        return new RuntimeConfig(earlier + 1, config, startConfig, users, setPasswords, revocations);
     }
 
     RuntimeConfig withConfig(Map<String, String> live, Map<String, String> atStart) {
-        return new RuntimeConfig(serial + 1, live, atStart, users, setPasswords);
+        return new RuntimeConfig(serial + 1, live, atStart, users, setPasswords, revocations);
     }
 
     RuntimeConfig withUser(String name, AclUser account) {
         Map<String, AclUser> next = new TreeMap<>(users);
         next.put(name, account);
-        return new RuntimeConfig(serial + 1, config, startConfig, next, setPasswords);
+        return new RuntimeConfig(serial + 1, config, startConfig, next, setPasswords, revocations);
     }
 
     RuntimeConfig withoutUser(String name) {
         Map<String, AclUser> next = new TreeMap<>(users);
         next.remove(name);
-        return new RuntimeConfig(serial + 1, config, startConfig, next, setPasswords);
+        Map<String, String> others = new TreeMap<>(revocations);
+        others.remove(name);
+        return new RuntimeConfig(serial + 1, config, startConfig, next, setPasswords, others);
+    }
+
+    /// Returns a copy in which the user has only its latest password.
+    RuntimeConfig withRevocation(String name, String id) {
+        Map<String, AclUser> next = new TreeMap<>(users);
+        next.computeIfPresent(
+                name,
+                (_, user) ->
+                        user.withPasswords(user.passwords().stream().limit(1).toList()));
+        Map<String, String> all = new TreeMap<>(revocations);
+        all.put(name, id);
+        return new RuntimeConfig(serial + 1, config, startConfig, next, setPasswords, all);
     }
 
     RuntimeConfig withSetPasswords(String... passwords) {
-        return new RuntimeConfig(serial + 1, config, startConfig, users, List.of(passwords));
+        return new RuntimeConfig(serial + 1, config, startConfig, users, List.of(passwords), revocations);
     }
 
     @Override

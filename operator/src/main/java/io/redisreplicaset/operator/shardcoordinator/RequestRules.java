@@ -8,6 +8,7 @@ import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.desired.Annotations;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.ShardSets;
+import io.redisreplicaset.operator.profile.Revocations;
 import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.resource.MaintenanceIntentReader;
 import io.redisreplicaset.operator.source.DesiredSource;
@@ -95,6 +96,14 @@ record RequestRules(ShardedSetSnapshot set, boolean isFile) {
         }
         if (key.equals(VerifyRequest.ANNOTATION) && !isFile) {
             return Optional.of("applies only to a shard. Use: kubectl rrs verify -n "
+                    + set.resource().getMetadata().getNamespace() + " rrsharded/"
+                    + set.resource().getMetadata().getName());
+        }
+        if (key.equals(Annotations.REVOKED_AT)) {
+            return Optional.empty();
+        }
+        if (key.equals(Revocations.ANNOTATION) && !isFile) {
+            return Optional.of("applies only to a shard. Use: kubectl rrs revoke -n "
                     + set.resource().getMetadata().getNamespace() + " rrsharded/"
                     + set.resource().getMetadata().getName());
         }

@@ -78,6 +78,34 @@ final class ProfilePlannerTest {
     }
 
     @Test
+    void a_revocation_ends_the_grace_period_once_and_waits_for_no_unreachable_node() {
+        states.put("a", State.OUT_OF_REACH);
+        Revocations first = Revocations.NONE.with(List.of("default", "unknown"), "1\nuser x");
+        desired = desired("{}", "new", "old").revoking(first);
+        runUntilIdle();
+
+        assertThat(takes(stored, "old")).isFalse();
+        assertThat(takes(stored, "new")).isTrue();
+        assertThat(stored.revocations()).containsOnlyKeys("default");
+        assertThat(held).containsEntry("b", stored).containsEntry("c", stored);
+
+        states.clear();
+        desired = desired("{}", "newer", "old").revoking(first);
+        runUntilIdle();
+
+        assertThat(takes(stored, "new")).isTrue();
+    }
+
+    @Test
+    void a_revocation_waits_until_the_new_password_can_be_read() {
+        desired = DesiredRuntimeConfig.of(SpecYaml.spec("{}"), Map.of(), Optional.of("old"))
+                .revoking(Revocations.NONE.with(List.of("default"), "1"));
+
+        assertThat(runUntilIdle().reason()).isEqualTo("SecretMissing");
+        assertThat(stored.revocations()).isEmpty();
+    }
+
+    @Test
     void a_config_change_is_validated_on_a_replica_and_applied_to_the_master_last() {
         desired = desired("config: {save: ''}", "old", "old");
 
