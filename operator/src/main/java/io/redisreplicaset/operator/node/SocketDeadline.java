@@ -33,7 +33,7 @@ final class SocketDeadline {
                 () -> {
                     hasExpired.set(true);
                     socket.close();
-                    return null;
+                    return socket;
                 },
                 limit.toNanos(),
                 TimeUnit.NANOSECONDS);
