@@ -771,6 +771,9 @@ spec:
                             type: string
                         type: object
                     type: object
+                  confined:
+                    description: "If true, a backup of this set fails if it names another store or has jobMetadata, so its creator cannot choose where the data goes or as which ServiceAccount its Jobs run. Default: false. The Helm value backups.confined turns it on for all sets."
+                    type: boolean
                   jobMetadata:
                     description: "Labels and annotations of new backup Jobs and their pods, and of the archiver. They override inheritedMetadata."
                     properties:

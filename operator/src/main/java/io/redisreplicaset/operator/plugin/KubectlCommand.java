@@ -19,6 +19,7 @@ import picocli.CommandLine.ScopeType;
             FailoversCommand.class,
             PromoteCommand.class,
             RestartCommand.class,
+            RevokeCommand.class,
             VerifyCommand.class,
             BackupCommand.class,
             ArchiveListCommand.class,

@@ -17,6 +17,7 @@ import io.redisreplicaset.operator.node.SetUser;
 import io.redisreplicaset.operator.profile.AclUser;
 import io.redisreplicaset.operator.profile.DesiredRuntimeConfig;
 import io.redisreplicaset.operator.profile.ProfileText;
+import io.redisreplicaset.operator.profile.Revocations;
 import io.redisreplicaset.operator.profile.RuntimeConfig;
 import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
 import io.redisreplicaset.operator.reconcile.kube.ReconcilePredicate;
@@ -160,7 +161,7 @@ public final class SetSecrets implements ProfileStore {
         ofConnection = read(Names.connectionSecret(set.getMetadata().getName()), lacking);
         Optional<RuntimeConfig> found = Optional.ofNullable(ofProfile).flatMap(secret -> profileIn(set, secret));
         found.ifPresent(this::use);
-        desired = readDesired(lacking);
+        desired = readDesired(lacking).revoking(Revocations.on(set));
         if (found.isEmpty()) {
             store(Objects.requireNonNullElseGet(profile, this::missingProfile));
         } else if (found.get().setPasswords().isEmpty() && desired.setPassword().isPresent()) {
