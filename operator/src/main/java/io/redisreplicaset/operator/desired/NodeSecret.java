@@ -62,6 +62,10 @@ public final class NodeSecret {
         return of(Metadata.owned(set, name), "Opaque", entries);
     }
 
+    public static Secret withPassword(Secret secret, String password) {
+        return secret.edit().addToData(PASSWORD_KEY, base64(password)).build();
+    }
+
     static Secret of(ObjectMetaBuilder metadata, String type, Map<String, String> entries) {
         Map<String, String> data = new TreeMap<>(entries);
         data.replaceAll((_, text) -> base64(text));

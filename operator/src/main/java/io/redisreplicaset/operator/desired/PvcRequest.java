@@ -66,6 +66,13 @@ public final class PvcRequest {
         return accepted(set, pvc).filter(last -> wanted < last.bytes()).isPresent() && wanted < usableBytes(pvc);
     }
 
+    /// Whether this resource, and not an earlier one with the same identity, has used the PVC.
+    public static boolean isAcceptedBy(RedisReplicaSet set, PersistentVolumeClaim pvc) {
+        return Annotations.get(pvc, ACCEPTED_FOR)
+                .filter(request -> request.startsWith(set.getMetadata().getUid() + " "))
+                .isPresent();
+    }
+
     private record Accepted(long bytes, String storageClass) {}
 
     /// Empty for a PVC without a volume, and for one that this set has not annotated.

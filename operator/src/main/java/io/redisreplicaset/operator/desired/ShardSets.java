@@ -50,11 +50,15 @@ public final class ShardSets {
 
     /// The Secret key with the client password of all shards.
     public static AuthSpec.SecretRef passwordSecret(RedisShardedSet parent) {
-        String generatedFor = Objects.requireNonNullElse(
-                parent.getSpec().adopt(), parent.getMetadata().getName());
         return Objects.requireNonNullElse(
                 parent.getSpec().template().passwordSecret(),
-                new AuthSpec.SecretRef(Names.generatedSecret(generatedFor), NodeSecret.PASSWORD_KEY));
+                new AuthSpec.SecretRef(generatedSecret(parent), NodeSecret.PASSWORD_KEY));
+    }
+
+    /// The name of the password Secret of a sharded set whose template names none.
+    public static String generatedSecret(RedisShardedSet parent) {
+        return Names.generatedSecret(Objects.requireNonNullElse(
+                parent.getSpec().adopt(), parent.getMetadata().getName()));
     }
 
     /// The host to which clients are redirected for a shard; empty until its Service exists. With the user's own

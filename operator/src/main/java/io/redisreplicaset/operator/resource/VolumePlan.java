@@ -183,12 +183,14 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes, Set<String>
                         message + ". To replace them, set the field to their value, and then back"));
     }
 
-    /// Builds the `StorageReady` condition. It stays true if a PVC only has another StorageClass or a larger size
+    /// Builds the `StorageReady` condition. It stays true if a PVC only keeps another StorageClass or a larger size
     /// than the spec, since that endangers no data.
     public SetCondition condition(Instant now, long generation) {
-        Optional<Finding> fault =
-                adding().or(this::terminating).or(this::filling).or(this::growing);
-        Optional<Finding> finding = fault.or(this::changing).or(this::mismatch);
+        Optional<Finding> fault = adding().or(this::terminating)
+                .or(this::filling)
+                .or(this::growing)
+                .or(this::changing);
+        Optional<Finding> finding = fault.or(this::mismatch);
         return SetCondition.of(
                 ConditionType.STORAGE_READY,
                 fault.isEmpty(),

@@ -128,7 +128,7 @@ final class VolumePlanTest {
 
         assertThat(plan.next()).isEmpty();
         assertThat(plan.warnings()).extracting(VolumePlan.Finding::reason).containsExactly(Reason.VOLUME_CHANGING);
-        assertThat(plan.condition(Instant.EPOCH, 1).status()).isEqualTo(ConditionStatus.TRUE);
+        assertThat(plan.condition(Instant.EPOCH, 1).status()).isEqualTo(ConditionStatus.FALSE);
     }
 
     @Test

@@ -6,7 +6,9 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.desired.Ownership;
 import io.redisreplicaset.operator.desired.UserMetadata;
@@ -16,6 +18,7 @@ import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
 import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -95,6 +98,25 @@ public record NamedSecrets(KubernetesClient client, OperatorMetrics metrics) {
                 .update();
         metrics.wrote("secret");
         return adopted;
+    }
+
+    /// Copies the current password to the generated Secret, if the spec now names another one. Otherwise removing
+    /// `secretRef` would bring back a password that was retired, or that has leaked.
+    void updateUnusedPassword(HasMetadata set, RedisReplicaSetSpec spec, String generated, String password) {
+        AuthSpec auth = Objects.requireNonNullElse(spec.auth(), AuthSpec.UNSAID);
+        AuthSpec.SecretRef named = auth.secretRef();
+        if (named == null
+                || named.name().equals(generated)
+                || auth.users().stream()
+                        .anyMatch(user -> user.secretRef().name().equals(generated))) {
+            return;
+        }
+        Secret unused = read(set, generated);
+        if (unused != null
+                && unused.hasOwnerReferenceFor(set)
+                && !NodeSecret.password(unused, NodeSecret.PASSWORD_KEY).equals(Optional.of(password))) {
+            write(set, NodeSecret.withPassword(unused, password), unused);
+        }
     }
 
     /// Creates or updates a Secret. Fails if it has changed since it was read, or does not belong to the set.

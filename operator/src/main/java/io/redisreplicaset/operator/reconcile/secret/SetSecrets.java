@@ -36,8 +36,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and writes one replica set's Secrets by name, because the operator may not list or watch Secrets. Password
-/// Secrets belong to the user, so they are only created if missing. The operator updates two Secrets: the data nodes'
-/// runtime configuration, and the connection details for applications.
+/// Secrets belong to the user, so they are only created if missing while they are in use. The operator updates two
+/// Secrets: the data nodes' runtime configuration, and the connection details for applications.
 ///
 /// Except for [#setPasswords] and the prefetch methods, call only from the reconcile thread, after [#refresh].
 public final class SetSecrets implements ProfileStore {
@@ -169,6 +169,7 @@ public final class SetSecrets implements ProfileStore {
             // replace it; no gradual password rotation is needed.
             store(RuntimeConfig.first(desired, clock.instant()));
         }
+        updateUnusedPassword();
         if (connectionIsForeign()) {
             lacking.add(new Obstacle(
                     Obstacle.Cause.NAME_CONFLICT,
@@ -289,6 +290,15 @@ public final class SetSecrets implements ProfileStore {
     @Override
     public void publish() {
         ofConnection = write(wantedConnection().orElseThrow(), ofConnection);
+        updateUnusedPassword();
+    }
+
+    /// A shard has no generated Secret of its own.
+    private void updateUnusedPassword() {
+        String generated = Names.generatedSecret(set.getMetadata().getName());
+        published()
+                .filter(_ -> set.getSpec().shard() == null)
+                .ifPresent(password -> secrets.updateUnusedPassword(set, set.getSpec(), generated, password));
     }
 
     /// Creates or updates a Secret. Fails if it has changed since it was read; the next reconcile then rereads all

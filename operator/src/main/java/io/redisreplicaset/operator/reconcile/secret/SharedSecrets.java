@@ -139,6 +139,7 @@ public final class SharedSecrets {
         Secret present = connection(set);
         Optional<Access> first = accessTo(set, shards.getFirst()).filter(access -> access.has(password));
         if (first.isPresent()) {
+            secrets.updateUnusedPassword(set, set.getSpec().template(), ShardSets.generatedSecret(set), password);
             Secret wanted = ConnectionSecret.of(set, password, first.get().authorities());
             if (present != null && wanted.getData().equals(present.getData())) {
                 return new Publication.Current();

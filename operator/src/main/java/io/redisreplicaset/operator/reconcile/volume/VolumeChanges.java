@@ -76,16 +76,20 @@ public record VolumeChanges(RedisReplicaSet set, MemberPvcs pvcs, List<Pod> pods
                 .toList();
     }
 
-    /// Returns the PVCs of stand-ins that have left, and that are not yet labelled as replaced.
-    List<PersistentVolumeClaim> ofFormerStandIns() {
-        return unused(pvc -> Annotations.get(pvc, MemberPvcs.STAND_IN).isPresent()
-                && set.getSpec().replicas() == 1
-                && !MemberPvcs.isReplaced(pvc));
+    /// Returns the PVCs that are left over but not yet labelled as replaced: that of a stand-in, and those of a set
+    /// whose persistence was switched off again.
+    List<PersistentVolumeClaim> abandoned() {
+        return unused(pvc -> !MemberPvcs.isReplaced(pvc)
+                && (set.getSpec().persistence().enabled()
+                        ? Annotations.get(pvc, MemberPvcs.STAND_IN).isPresent()
+                                && set.getSpec().replicas() == 1
+                        : PvcRequest.isAcceptedBy(set, pvc)));
     }
 
     /// Returns the PVCs that `replacedVolumePolicy` lets the operator delete now.
     List<PersistentVolumeClaim> deletable() {
-        return unused(pvc -> set.getSpec().persistence().replacedVolumePolicy() == ReclaimPolicy.DELETE
+        return unused(pvc -> set.getSpec().persistence().enabled()
+                && set.getSpec().persistence().replacedVolumePolicy() == ReclaimPolicy.DELETE
                 && MemberPvcs.isLeftBySpecChange(pvc)
                 && SetIdentity.on(pvc).equals(Optional.of(SetIdentity.of(set))));
     }
@@ -96,7 +100,8 @@ public record VolumeChanges(RedisReplicaSet set, MemberPvcs pvcs, List<Pod> pods
                 .toList();
     }
 
-    /// Whether each member has saved the data on a volume that stays. The status says so, but can lag behind the pods.
+    /// Whether each member has the data on the storage that it keeps. The status says so, but can lag behind the
+    /// pods.
     private boolean isFinished() {
         RedisReplicaSetStatus status = set.getStatus();
         return SteadyState.holds(status)
@@ -105,7 +110,9 @@ public record VolumeChanges(RedisReplicaSet set, MemberPvcs pvcs, List<Pod> pods
                 && pods.stream()
                         .allMatch(pod -> !pod.isMarkedForDeletion()
                                 && Readiness.isPodReady(pod)
-                                && pvcOf(pod).filter(this::stays).isPresent());
+                                && (set.getSpec().persistence().enabled()
+                                        ? pvcOf(pod).filter(this::stays).isPresent()
+                                        : hasEmptyDir(pod)));
     }
 
     private boolean stays(PersistentVolumeClaim pvc) {

@@ -67,7 +67,8 @@ public record VolumeReplacer(OperatorEnvironment env, SetPods pods, PvcReconcile
     private void retire(RedisReplicaSet set, PersistentVolumeClaim pvc, String why) {
         String name = pvc.getMetadata().getName();
         pvcs.markReplaced(set, name, MemberPvcs.SPEC_CHANGED);
-        if (set.getSpec().persistence().replacedVolumePolicy() != ReclaimPolicy.DELETE) {
+        if (!set.getSpec().persistence().enabled()
+                || set.getSpec().persistence().replacedVolumePolicy() != ReclaimPolicy.DELETE) {
             env.emit(
                     set, Reason.OLD_VOLUME_KEPT, why + ". PVC " + name + " is kept: delete it once the set is Running");
         }
@@ -77,7 +78,7 @@ public record VolumeReplacer(OperatorEnvironment env, SetPods pods, PvcReconcile
     public List<Runnable> cleanUp(RedisReplicaSet set) {
         VolumeChanges changes = changes(set);
         List<Runnable> writes = new ArrayList<>();
-        changes.ofFormerStandIns().forEach(pvc -> writes.add(() -> retire(set, pvc, "The stand-in has left")));
+        changes.abandoned().forEach(pvc -> writes.add(() -> retire(set, pvc, "A volume is no longer used")));
         changes.deletable().forEach(pvc -> writes.add(() -> delete(set, pvc)));
         return writes;
     }

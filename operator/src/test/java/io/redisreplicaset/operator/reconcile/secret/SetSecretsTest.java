@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.desired.ConnectionSecret;
+import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.FakeSecrets;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
@@ -89,6 +90,20 @@ final class SetSecretsTest {
         api.refusesWrites = true;
 
         assertThatThrownBy(() -> afterOperatorRestart().refresh(set)).hasMessage("exceeded quota");
+    }
+
+    @Test
+    void removing_the_secret_reference_does_not_bring_back_the_generated_password() {
+        SetSecrets secrets = afterOperatorRestart();
+        secrets.refresh(set);
+        secrets.publish();
+        stored.put("mine", NodeSecret.holding(set, "mine", Map.of("password", "my own")));
+        secrets.refresh(set.withSpec(SpecYaml.spec("auth: {secretRef: {name: mine}}"), 2));
+        secrets.publish();
+
+        secrets.refresh(set.withSpec(set.getSpec(), 3));
+
+        assertThat(secrets.desired().passwords()).containsEntry("default", "my own");
     }
 
     @Test

@@ -112,6 +112,18 @@ final class VolumeChangesTest {
     }
 
     @Test
+    void a_pvc_is_left_over_once_persistence_has_been_switched_off_again() {
+        RedisReplicaSet set = set(FAST).withSpec(SpecYaml.spec("replicas: 1"), 2);
+        PersistentVolumeClaim pvc = pvc(PvcName.first("cache", 0), FAST, FAST);
+
+        assertThat(changes(set, pod(set(FAST)), pvc).abandoned()).isEmpty();
+        assertThat(changes(set, pod(set), pvc).abandoned()).containsExactly(pvc);
+
+        pvc.getMetadata().getAnnotations().remove(PvcRequest.ACCEPTED_FOR);
+        assertThat(changes(set, pod(set), pvc).abandoned()).isEmpty();
+    }
+
+    @Test
     void an_old_pvc_is_deleted_only_on_request_and_after_the_change() {
         RedisReplicaSet set = set(FAST + ", replacedVolumePolicy: Delete");
         PvcName name = PvcName.first("cache", 0);
