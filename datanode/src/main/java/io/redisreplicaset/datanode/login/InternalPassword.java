@@ -43,7 +43,7 @@ public final class InternalPassword {
         byte[] _ = sign(keys.getFirst(), "");
     }
 
-    /// Replaces the passwords used for future logins. The caller closes the connections whose login is now
+    /// Replaces the passwords used for future logins. Logins with any other password are then
     /// [retired][InternalLogin#isRetired].
     ///
     /// @param texts the new passwords; an empty list is ignored

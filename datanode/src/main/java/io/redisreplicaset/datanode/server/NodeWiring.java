@@ -37,6 +37,7 @@ import io.redisreplicaset.datanode.server.member.NoMembership;
 import io.redisreplicaset.datanode.server.member.ProfileCommand;
 import io.redisreplicaset.datanode.server.member.ProfileFiles;
 import io.redisreplicaset.datanode.server.member.ProfileWatch;
+import io.redisreplicaset.datanode.server.member.RetiredLogins;
 import io.redisreplicaset.datanode.server.sentinel.SentinelPort;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
 import io.redisreplicaset.datanode.transport.link.MigrateConnectionPool;
@@ -199,12 +200,21 @@ public final class NodeWiring {
             info.addAll(List.of(shard.member(), shard.broadcast()));
             parts.add(services.newCutCommand(core, membership.get().member()));
         }
+        RetiredLogins retiredLogins = new RetiredLogins(
+                core.clientState().clients(),
+                replication::isFullSyncRunning,
+                core.env().clock(),
+                log);
+        if (membership.isPresent()) {
+            parts.add(retiredLogins);
+        }
         ProfileCommand profile = new ProfileCommand(
                 control,
                 log,
                 core.diagnostics().runtimeChanges(),
                 core.dataset().runtimeState(),
                 core.clientState().access(),
+                retiredLogins,
                 profiles);
         if (membership.isPresent()
                 && !settings.get(Directives.REPLICASET_PROFILE_FILE).isEmpty()) {

@@ -79,10 +79,43 @@ final class RevocationIT {
                         return haveResynced;
                     });
 
-                    assertThat(List.of(operator, disguised, backup)).allMatch(wire -> wire.isClosedWithin(TIMEOUT));
+                    assertThat(List.of(operator, disguised)).allMatch(wire -> wire.isClosedWithin(TIMEOUT));
+                    assertThat(backup.callText("PING")).isEqualTo("PONG");
+                    try (Wire plugin = loggedIn(set.node(2), "replicaset", NEW)) {
+                        assertThat(revoked(plugin)).startsWith("-TRYAGAIN");
+                        mount(USERS + "revoked default 1\n", NEW);
+                        await().atMost(TIMEOUT).until(() -> revoked(plugin).contains("default"));
+                    }
+                    assertThat(backup.isClosedWithin(TIMEOUT)).isTrue();
                     assertThat(current.callText("PING")).isEqualTo("PONG");
                     assertThat(statistic(writer, "sync_full")).isEqualTo(fullSyncs);
                 }
+            }
+        }
+    }
+
+    private static String revoked(Wire operator) {
+        return operator.callText("REPLICASET", "PROFILE", "REVOKED");
+    }
+
+    @Test
+    void a_watcher_or_a_retired_login_cannot_become_an_application() throws IOException {
+        try (MemberSet set = MemberSet.start(directory, 1, "--replicaset-profile-file", mount(USERS, OLD))) {
+            set.elect(1, 0);
+            try (Wire watcher = set.node(0).coordinator();
+                    Wire other = loggedIn(set.node(0), "replicaset:node", NodeProcess.NODE_PASSWORD);
+                    Wire retired = loggedIn(set.node(0), "replicaset:node", NodeProcess.NODE_PASSWORD)) {
+                watcher.send("REPLICASET", "WATCH")
+                        .send("AUTH", "replicaset:node", NodeProcess.NODE_PASSWORD)
+                        .send("REPLICASET", "CLIENT", MemberSet.SET_ID, "1");
+                await().atMost(TIMEOUT).until(() -> watcher.readText().contains("PSYNC or WATCH"));
+
+                // The older connections are closed first, which leaves time for this command.
+                mount(USERS, NEW);
+                awaitApplied(set);
+                assertThat(retired.callText("REPLICASET", "CLIENT", MemberSet.SET_ID, "1"))
+                        .contains("password is retired");
+                assertThat(other.isClosedWithin(TIMEOUT)).isTrue();
             }
         }
     }

@@ -212,6 +212,10 @@ public final class Client {
         return internalLogin;
     }
 
+    public boolean hasRetiredLogin() {
+        return internalLogin != null && internalLogin.isRetired();
+    }
+
     /// Marks a connection that another data node has opened for an application. It outlives the internal password.
     public void markProxied() {
         internalLogin = null;

@@ -3,7 +3,6 @@ package io.redisreplicaset.datanode.command.client;
 import io.redisreplicaset.datanode.buffer.BufferMemory;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.heap.HeapSize;
-import io.redisreplicaset.datanode.login.InternalLogin;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -152,15 +151,6 @@ public final class ClientRegistry {
             }
         }
         return killed;
-    }
-
-    /// Disconnects the clients that logged in with an internal password that is no longer accepted, and returns their
-    /// number.
-    public int killRetiredLogins(@Nullable Client caller) {
-        return kill(caller, client -> {
-            InternalLogin login = client.internalLogin();
-            return login != null && login.isRetired();
-        });
     }
 
     public int size() {

@@ -118,6 +118,11 @@ public final class ReplicaRegistry {
         return replicas;
     }
 
+    /// Whether a replica or a backup is waiting for a snapshot, or receiving one.
+    public boolean isFullSyncRunning() {
+        return attached.stream().anyMatch(peer -> !peer.attachedSession().isOnline());
+    }
+
     /// Runs in every event-loop iteration, so it allocates nothing.
     boolean hasStandby() {
         for (int i = 0; i < replicas.size(); i++) {

@@ -177,11 +177,6 @@ public final class BusyResponder {
     /// busy. Main thread only.
     public void restore(Client client, Login login) {
         InternalLogin internal = login.internal();
-        if (internal != null && internal.isRetired()) {
-            // The main thread did not know of this login when it retired the password.
-            client.kill();
-            return;
-        }
         if (internal != null) {
             client.loggedInInternally(internal);
         }

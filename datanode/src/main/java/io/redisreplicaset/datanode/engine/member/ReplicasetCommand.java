@@ -230,6 +230,13 @@ final class ReplicasetCommand implements MembershipControl {
     /// connection. From then on the connection is an ordinary client. It must authenticate, unless its session is
     /// restored from the old master.
     private void client(Invocation in, long nowNanos) {
+        // An application's connection outlives the internal password, so it must keep nothing that the password gave.
+        if (in.client().isReplica() || in.client().isStatusWatcher()) {
+            throw new ErrorReply("ERR A connection that has sent PSYNC or WATCH can't become an application's");
+        }
+        if (in.client().hasRetiredLogin()) {
+            throw new ErrorReply("NOPERM This connection's internal password is retired. Log in again");
+        }
         machine.applyOrThrow(machine.membership().acceptProxiedClient(in.text(2), epoch(in, 3), nowNanos));
         Settings settings = in.node().settings();
         // Apply this node's TLS requirements to the client's original connection. The node that forwards the client

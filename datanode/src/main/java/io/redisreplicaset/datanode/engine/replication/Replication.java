@@ -202,6 +202,10 @@ public final class Replication
         return info().backlogReport();
     }
 
+    public boolean isFullSyncRunning() {
+        return roster.isFullSyncRunning();
+    }
+
     @Override
     public long maxLagBytes() {
         return backlog.maxLagBytes();

@@ -187,7 +187,6 @@ public final class ShardMember implements ShardControl, EventLoopTask, InfoSourc
         if (in.is(3, "map") && words.size() == 2) {
             in.secret(4);
             replaceMap(words.getLast());
-            int _ = in.node().clients().killRetiredLogins(in.client());
         } else if (!in.is(3, "report")) {
             SlotCommand command = parse(SlotCommand::parse, words);
             if (session != null) {

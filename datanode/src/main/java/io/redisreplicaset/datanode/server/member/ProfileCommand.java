@@ -5,7 +5,6 @@ import io.redisreplicaset.datanode.command.AccessControl;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.MembershipControl;
 import io.redisreplicaset.datanode.command.ServerContext;
-import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.family.acl.ProfileUsers;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
@@ -25,7 +24,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Handles `REPLICASET PROFILE [TRY|KEEP <sealed> | REVOKED]`, with which the operator sends settings, users and
 /// passwords to a running node. They are applied atomically, and only if the node could also restart with them. Other
@@ -36,6 +34,7 @@ public final class ProfileCommand implements MembershipControl {
     private final RuntimeChanges runtimeChanges;
     private final RuntimeStateReplicator runtimeState;
     private final AccessControl access;
+    private final RetiredLogins retiredLogins;
     private final ProfileFiles files;
     private Profile active;
 
@@ -49,6 +48,7 @@ public final class ProfileCommand implements MembershipControl {
             RuntimeChanges runtimeChanges,
             RuntimeStateReplicator runtimeState,
             AccessControl access,
+            RetiredLogins retiredLogins,
             ProfileFiles files)
             throws ConfigException {
         this.member = member;
@@ -56,6 +56,7 @@ public final class ProfileCommand implements MembershipControl {
         this.runtimeChanges = runtimeChanges;
         this.runtimeState = runtimeState;
         this.access = access;
+        this.retiredLogins = retiredLogins;
         this.files = files;
         active = files.first();
         persisted = active;
@@ -80,9 +81,7 @@ public final class ProfileCommand implements MembershipControl {
             return;
         }
         if (in.count() == 3 && in.is(2, "revoked")) {
-            MapWriter reply = new MapWriter(in.reply());
-            active.revocations().forEach(reply::text);
-            reply.end();
+            confirmRevocations(in);
             return;
         }
         if (in.count() == 4 && (in.is(2, "try") || in.is(2, "keep"))) {
@@ -91,6 +90,16 @@ public final class ProfileCommand implements MembershipControl {
             throw ErrorReply.syntax();
         }
         in.reply().integer(active.equals(persisted) ? persisted.serial() : 0);
+    }
+
+    private void confirmRevocations(Invocation in) {
+        long open = retiredLogins.count();
+        if (open > 0) {
+            throw new ErrorReply("TRYAGAIN " + open + " connections with a retired internal password are still open");
+        }
+        MapWriter reply = new MapWriter(in.reply());
+        active.revocations().forEach(reply::text);
+        reply.end();
     }
 
     private void applyProfile(Invocation in) {
@@ -111,7 +120,6 @@ public final class ProfileCommand implements MembershipControl {
             }
             activate(in.node(), next);
             if (in.is(2, "keep")) {
-                closeRetiredLogins(in.node(), in.client());
                 files.persist(text);
                 persisted = next;
                 log.notice("Applied profile " + next.serial() + " (settings, users and passwords)");
@@ -130,7 +138,6 @@ public final class ProfileCommand implements MembershipControl {
     void applyMounted(ServerContext node, Profile mounted) throws ConfigException {
         if (mounted.serial() > persisted.serial() && mounted.serial() >= active.serial()) {
             activate(node, mounted);
-            closeRetiredLogins(node, null);
             persisted = mounted;
             log.notice("Applied profile " + mounted.serial() + " (settings, users and passwords) from its file");
         }
@@ -141,15 +148,10 @@ public final class ProfileCommand implements MembershipControl {
         configure(node, next);
         ProfileUsers.change(node, active, next);
         password().orElseThrow().replace(next.setPasswords());
-        active = next;
-    }
-
-    /// A trial does not call this, because it may be undone.
-    private void closeRetiredLogins(ServerContext node, @Nullable Client caller) {
-        int closed = node.clients().killRetiredLogins(caller);
-        if (closed > 0) {
-            log.notice("Closed " + closed + " connections that had logged in with a retired internal password");
+        if (!active.revocations().entrySet().containsAll(next.revocations().entrySet())) {
+            retiredLogins.onRevocation();
         }
+        active = next;
     }
 
     /// Applies the operator's new settings all at once, like a single CONFIG SET. The resulting values are the same

@@ -483,7 +483,7 @@ final class MemberBusyTest {
     }
 
     @Test
-    void a_login_on_the_standby_thread_ends_if_its_password_was_retired_meanwhile() {
+    void a_login_on_the_standby_thread_is_retired_if_its_password_was_replaced_meanwhile() {
         InternalPassword password = new InternalPassword("old", new Random(1));
         var login = new BusyResponder.Login(
                 password.challenge(InternalUser.OPERATOR, "", "").login(), null, 2, false);
@@ -492,7 +492,7 @@ final class MemberBusyTest {
 
         node.responder().restore(caller.client(), login);
 
-        assertThat(caller.isDisconnected()).isTrue();
+        assertThat(caller.client().hasRetiredLogin()).isTrue();
     }
 
     @Test

@@ -55,6 +55,7 @@ final class ProfileCommandTest {
                 node.core.diagnostics().runtimeChanges(),
                 node.core.dataset().runtimeState(),
                 node.core.clientState().access(),
+                retiredLogins(node),
                 files)::run;
         ClientUnderTest coordinator = node.client();
         coordinator.client().loggedIn(InternalUser.OPERATOR.user());
@@ -79,6 +80,7 @@ final class ProfileCommandTest {
                 node.core.diagnostics().runtimeChanges(),
                 node.core.dataset().runtimeState(),
                 node.core.clientState().access(),
+                retiredLogins(node),
                 files)::run;
         ClientUnderTest client = node.client();
         keep(node, "serial 1\nconfig notify-keyspace-events Kg\nuser app +get\n");
@@ -116,6 +118,7 @@ final class ProfileCommandTest {
                 node.core.diagnostics().runtimeChanges(),
                 node.core.dataset().runtimeState(),
                 node.core.clientState().access(),
+                retiredLogins(node),
                 files);
         AtomicReference<ServerContext> context = new AtomicReference<>();
         node.dependencies.replicaset = in -> {
@@ -147,6 +150,14 @@ final class ProfileCommandTest {
                 .contains("stored")
                 .doesNotContain("tried");
         assertThat(send(node, "KEEP", "serial 5\n")).contains("STALEPROFILE");
+    }
+
+    private static RetiredLogins retiredLogins(EngineUnderTest node) {
+        return new RetiredLogins(
+                node.core.clientState().clients(),
+                () -> false,
+                node.clock,
+                node.core.env().log());
     }
 
     /// The first tick starts a read, and the second applies it.
