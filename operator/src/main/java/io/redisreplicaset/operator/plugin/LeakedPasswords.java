@@ -68,7 +68,7 @@ record LeakedPasswords(Map<String, SecretRef> users, List<SecretRef> internal) {
     }
 
     /// The Secret keys that the spec names. Another tool may manage them, or another set share them.
-    List<SecretRef> named(TargetSet target) {
+    List<SecretRef> userSupplied(TargetSet target) {
         boolean isDefaultGenerated = nodeSpec(target).passwordSecret() == null;
         SecretRef generated = isDefaultGenerated ? users.get(AclUser.DEFAULT) : null;
         return users.values().stream()

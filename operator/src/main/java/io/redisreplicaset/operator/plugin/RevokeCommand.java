@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.desired.Annotations;
 import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.profile.AclUser;
 import io.redisreplicaset.operator.profile.Revocations;
+import io.redisreplicaset.operator.profile.RuntimeConfig;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,6 +67,7 @@ final class RevokeCommand extends PluginCommand {
     int run(TargetSet target) throws PluginException, InterruptedException {
         checkTarget(target);
         LeakedPasswords leaked = LeakedPasswords.of(target, user -> revokesAll || users.contains(user), revokesAll);
+        Map<String, RuntimeConfig> before = RevocationCheck.profiles(target);
         Map<SecretRef, String> written = replace(target, toReplace(target, leaked));
         String request = Instant.now().toString();
         request(target, leaked.users().keySet(), request);
@@ -74,19 +76,41 @@ final class RevokeCommand extends PluginCommand {
                 && LeakedPasswords.nodeSpec(target).allowsPasswordless()) {
             warn("spec.auth.defaultUser.passwordless is true, so any client can connect again as default");
         }
-        RevocationCheck check = new RevocationCheck(leaked.users().keySet(), Revocations.idOf(request), written);
+        RevocationCheck check = new RevocationCheck(leaked.users(), Revocations.idOf(request), written, before);
         await(target, check);
+        Map<PasswordChange, Set<String>> changes = check.changes(target);
+        requireNewPasswords(changes);
         String restart =
                 "kubectl rrs restart -n " + target.named().namespace() + " " + target.kind() + "/" + target.name();
         if (!check.outdated().isEmpty()) {
             throw new PluginException("the old passwords are refused, but their connections stay open on "
                     + String.join(", ", check.outdated()) + ", whose release is 0.4.0 or older. Run: " + restart);
         }
-        print("Every data node refuses the old passwords, and has closed their connections");
+        Set<String> unsure = changes.get(PasswordChange.EARLIER_DROPPED);
+        if (unsure != null) {
+            warn("the latest password of " + String.join(", ", unsure) + " is the same as before this command; only"
+                    + " earlier ones are refused. Check that the Secret no longer has the leaked password");
+        }
+        print("Every data node accepts only the passwords in the Secrets, and has closed the earlier connections");
         if (revokesAll) {
             print("To also replace the seed of the hash tables, run: " + restart);
         }
         return 0;
+    }
+
+    private static void requireNewPasswords(Map<PasswordChange, Set<String>> changes) throws PluginException {
+        Set<String> overwritten = changes.get(PasswordChange.OVERWRITTEN);
+        if (overwritten != null) {
+            throw new PluginException("the leaked password of " + String.join(", ", overwritten)
+                    + " may still work, because another program has changed the Secret again. Change the password in"
+                    + " that program, and repeat the command with --keep-secrets");
+        }
+        Set<String> unchanged = changes.get(PasswordChange.NONE);
+        if (unchanged != null) {
+            throw new PluginException("the password of " + String.join(", ", unchanged)
+                    + " is the same as before this command, and still works. If it is the leaked one, wait until the"
+                    + " Secret has a new password, and repeat the command");
+        }
     }
 
     private void checkTarget(TargetSet target) throws PluginException {
@@ -110,14 +134,14 @@ final class RevokeCommand extends PluginCommand {
     }
 
     private List<SecretRef> toReplace(TargetSet target, LeakedPasswords leaked) throws PluginException {
-        List<SecretRef> named = leaked.named(target);
-        if (!named.isEmpty() && !overwrites && !keeps) {
+        List<SecretRef> supplied = leaked.userSupplied(target);
+        if (!supplied.isEmpty() && !overwrites && !keeps) {
             throw new PluginException("nothing was changed, because these Secrets are your own: "
-                    + named.stream().map(SecretRef::name).distinct().collect(Collectors.joining(", "))
+                    + supplied.stream().map(SecretRef::name).distinct().collect(Collectors.joining(", "))
                     + ". Add --overwrite-secrets, or change their passwords first and add --keep-secrets");
         }
         return leaked.all().stream()
-                .filter(reference -> overwrites || !named.contains(reference))
+                .filter(reference -> overwrites || !supplied.contains(reference))
                 .toList();
     }
 

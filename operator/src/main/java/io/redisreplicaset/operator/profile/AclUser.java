@@ -49,7 +49,7 @@ public record AclUser(String rules, List<Password> passwords, boolean isPassword
                 Stream.concat(Stream.of(latest), earlier).limit(MAX_PASSWORDS).toList());
     }
 
-    static String hash(String password) {
+    public static String hash(String password) {
         return Digests.sha256(password);
     }
 }

@@ -34,8 +34,8 @@ public record ProfilePlanner(
                 .or(() -> Rotation.begin(stored, desiredConfig))
                 .or(this::retire)
                 .or(this::rotateInternalPassword)
-                // After the internal password, whose holder can open a connection as any user.
-                .or(() -> Rotation.revoke(stored, desiredConfig))
+                .or(() -> Rotation.revoke(
+                        stored, desiredConfig, internalPasswordStep().isPresent()))
                 .or(this::noteRestart)
                 .or(this::propose)
                 .orElseGet(this::idle);

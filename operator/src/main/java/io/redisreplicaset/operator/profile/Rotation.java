@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 /// A data node logs in with the first internal password and accepts all of them. Two nodes that are one step apart can
 /// therefore authenticate to each other, and each step waits until every node has the previous one.
 final class Rotation {
+    private static final String INTERIM = "-interim";
+
     private Rotation() {}
 
     /// Returns the next ACL change of these kinds: adding a password, turning off `nopass`, or removing a user.
@@ -70,14 +72,19 @@ final class Rotation {
 
     /// Carries out all new revocations in one step, so that no revoked user is left to create another. Call only when
     /// [#begin] has nothing to do. It waits for no data node, and skips a user whose new password cannot be read.
-    static Optional<Store> revoke(RuntimeConfig stored, DesiredRuntimeConfig desired) {
+    ///
+    /// @param isInternalPending whether the internal password is yet to be replaced. Its holder can still connect
+    /// as     any user, so the revocation gets an interim id, and is repeated when that password is gone
+    static Optional<Store> revoke(RuntimeConfig stored, DesiredRuntimeConfig desired, boolean isInternalPending) {
         RuntimeConfig next = stored;
         List<String> names = new ArrayList<>();
         for (String name : stored.users().keySet()) {
-            Optional<String> id = desired.revocations().id(name);
-            if (id.isPresent()
-                    && !id.get().equals(stored.revocations().get(name))
-                    && desired.passwords().containsKey(name)) {
+            String done = stored.revocations().get(name);
+            Optional<String> id = desired.revocations()
+                    .id(name)
+                    .filter(requested -> !requested.equals(done))
+                    .map(requested -> isInternalPending ? requested + INTERIM : requested);
+            if (id.isPresent() && !id.get().equals(done) && desired.passwords().containsKey(name)) {
                 next = next.withRevocation(name, id.get());
                 names.add(name);
             }

@@ -71,12 +71,11 @@ public record RuntimeConfig(
         return new RuntimeConfig(serial + 1, config, startConfig, next, setPasswords, revocations);
     }
 
+    /// Keeps the id of the user's revocation, which would otherwise be repeated if the user is added again.
     RuntimeConfig withoutUser(String name) {
         Map<String, AclUser> next = new TreeMap<>(users);
         next.remove(name);
-        Map<String, String> others = new TreeMap<>(revocations);
-        others.remove(name);
-        return new RuntimeConfig(serial + 1, config, startConfig, next, setPasswords, others);
+        return new RuntimeConfig(serial + 1, config, startConfig, next, setPasswords, revocations);
     }
 
     /// Returns a copy in which the user has only its latest password.

@@ -72,6 +72,11 @@ final class RevokeIT {
                 assertThat(logIn(here, "default", password(here, "cache-connection")))
                         .allMatch(RevokeIT::isOpen);
 
+                Kubectl.Result unsynced = kubectl.run("revoke", "cache", "--user", "shop", "--keep-secrets");
+                assertThat(unsynced.code()).isNotZero();
+                assertThat(unsynced.printed()).contains("password of shop is the same as before");
+                ofShop = logIn(here, "shop", "of-shop");
+
                 assertSucceeds(kubectl.run("revoke", "cache", "--all", "--overwrite-secrets"));
                 assertRevoked(here, ofShop, "shop", "of-shop");
                 assertThat(ofOperator).noneMatch(RevokeIT::isOpen);

@@ -97,6 +97,44 @@ final class ProfilePlannerTest {
     }
 
     @Test
+    void a_revocation_is_repeated_when_a_delayed_rotation_of_the_internal_password_ends() {
+        states.put("a", State.OUT_OF_REACH);
+        desired = desired("{}", "new", "new").revoking(Revocations.NONE.with(List.of("default"), "1"));
+        runUntilIdle();
+
+        assertThat(takes(stored, "old")).isFalse();
+        assertThat(stored.revocations()).doesNotContainValue(Revocations.idOf("1"));
+
+        states.clear();
+        runUntilIdle();
+
+        assertThat(stored.setPasswords()).containsExactly("new");
+        assertThat(stored.revocations()).containsEntry("default", Revocations.idOf("1"));
+
+        states.put("a", State.OUT_OF_REACH);
+        desired = desired("{}", "new", "routine").revoking(desired.revocations());
+        runUntilIdle();
+
+        assertThat(stored.revocations()).containsEntry("default", Revocations.idOf("1"));
+    }
+
+    @Test
+    void a_removed_user_keeps_its_revocation_so_that_adding_it_again_repeats_nothing() {
+        Revocations request = Revocations.NONE.with(List.of("shop"), "1");
+        desired = DesiredRuntimeConfig.of(
+                        SpecYaml.spec("auth: {users: [{name: shop, rules: '+get', secretRef: {name: shop}}]}"),
+                        Map.of("default", "old", "shop", "old"),
+                        Optional.of("old"))
+                .revoking(request);
+        runUntilIdle();
+        desired = desired("{}", "old", "old").revoking(request);
+        runUntilIdle();
+
+        assertThat(stored.users()).containsOnlyKeys("default");
+        assertThat(stored.revocations()).containsEntry("shop", Revocations.idOf("1"));
+    }
+
+    @Test
     void a_revocation_waits_until_the_new_password_can_be_read() {
         desired = DesiredRuntimeConfig.of(SpecYaml.spec("{}"), Map.of(), Optional.of("old"))
                 .revoking(Revocations.NONE.with(List.of("default"), "1"));
