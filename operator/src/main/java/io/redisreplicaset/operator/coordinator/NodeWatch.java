@@ -39,6 +39,7 @@ final class NodeWatch implements AutoCloseable {
     private volatile @Nullable NodeConnection connection;
     private volatile Instant lastPush = Instant.MIN;
     private Instant nextPoll = Instant.MIN;
+    private boolean hasLoggedExcess;
 
     NodeWatch(NodeLink link, InstantSource clock, Runnable wakeup) {
         this.link = link;
@@ -107,6 +108,7 @@ final class NodeWatch implements AutoCloseable {
             if (push.isPresent()) {
                 lastPush = clock.instant();
                 if (!allowance.admitsPush(lastPush)) {
+                    logExcessOnce();
                     throw new IOException("too many pushes");
                 }
             } else if (clock.instant().isAfter(lastPush.plus(MAX_SILENCE))) {
@@ -126,6 +128,14 @@ final class NodeWatch implements AutoCloseable {
             if (link.expectsRepeats()) {
                 return;
             }
+        }
+    }
+
+    /// Logs once, because the node could otherwise fill the operator's log.
+    private void logExcessOnce() {
+        if (!hasLoggedExcess) {
+            hasLoggedExcess = true;
+            LOG.warn("{} at {} sends too many pushes; polling it while that lasts", link.name(), link.address());
         }
     }
 

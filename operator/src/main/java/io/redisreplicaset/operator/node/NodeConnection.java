@@ -22,6 +22,9 @@ public final class NodeConnection implements AutoCloseable {
     /// An operation may take this many times its timeout in total. The timeout itself applies to each silence.
     private static final int TIMEOUTS_PER_OPERATION = 2;
 
+    /// The total includes the operator's own work, such as a TLS handshake in a cold or throttled JVM.
+    private static final Duration MIN_TOTAL = Duration.ofSeconds(5);
+
     private static final Duration MAX_TLS_RECORD_TIME = Duration.ofSeconds(10);
 
     /// The TCP socket beneath TLS. It is closed directly, because closing the TLS socket could block on a frozen node.
@@ -337,7 +340,7 @@ public final class NodeConnection implements AutoCloseable {
     }
 
     private static Duration total(Duration timeout) {
-        return Duration.ofMillis((long) millis(timeout) * TIMEOUTS_PER_OPERATION);
+        return Duration.ofMillis(Math.max((long) millis(timeout) * TIMEOUTS_PER_OPERATION, MIN_TOTAL.toMillis()));
     }
 
     /// Converts to a socket timeout of at least 1 ms, because 0 would mean no timeout.

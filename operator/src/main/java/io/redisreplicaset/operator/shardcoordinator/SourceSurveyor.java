@@ -27,6 +27,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -36,7 +37,7 @@ final class SourceSurveyor {
     /// How many other nodes are asked for the list of nodes while the one in `spec.source` is unreachable.
     private static final int MAX_FALLBACKS = 4;
 
-    /// Enough to close all masters of the largest cluster at once.
+    /// Enough for all masters of the largest cluster. They are visited first, so no replica delays their closing.
     private static final int MAX_CONNECTIONS = Bounds.MAX_SHARDS;
 
     private final ReplyBudget budget;
@@ -155,11 +156,26 @@ final class SourceSurveyor {
         AtomicInteger slotRanges = new AtomicInteger();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             visits = nodes.stream()
-                    .sorted(Comparator.comparing(SourceNode::id))
-                    .map(node -> threads.submit(() -> visit(kind, node, slotRanges)))
+                    .sorted(Comparator.comparing(node -> node.slots().isEmpty()))
+                    .map(node -> submitWithPermit(threads, () -> visit(kind, node, slotRanges)))
                     .toList();
         }
-        return visits.stream().flatMap(visit -> visit.resultNow().stream()).toList();
+        return visits.stream()
+                .flatMap(visit -> visit.resultNow().stream())
+                .sorted(Comparator.comparing(SourceNode::id))
+                .toList();
+    }
+
+    /// Takes the permit on the caller's thread, so that visits begin in the order of the calls.
+    private <T> Future<T> submitWithPermit(ExecutorService threads, Supplier<T> visit) {
+        connections.acquireUninterruptibly();
+        return threads.submit(() -> {
+            try {
+                return visit.get();
+            } finally {
+                connections.release();
+            }
+        });
     }
 
     /// Returns the node's own description, even if it then refuses to be closed.
@@ -171,7 +187,6 @@ final class SourceSurveyor {
         List<SourceRoute> routes = listed.routes(access::acceptsOwnName).stream()
                 .sorted(Comparator.comparing(route -> !lastRoutes.contains(route)))
                 .toList();
-        connections.acquireUninterruptibly();
         try (SourceConnection connection = SourceConnection.open(routes, access, tls, budget)) {
             SourceNode found = identify(listed, connection.nodes());
             if (slotRanges.addAndGet(found.slots().ranges().size()) > SourceNode.MAX_SLOT_RANGES) {
@@ -184,8 +199,6 @@ final class SourceSurveyor {
                     new SourceFence(connection, access, !own.get().slots().isEmpty()));
         } catch (IOException | IllegalArgumentException failed) {
             fail(listed.id(), listed.address(), PlainReason.of(failed));
-        } finally {
-            connections.release();
         }
         return own;
     }

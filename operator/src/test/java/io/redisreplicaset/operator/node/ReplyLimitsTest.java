@@ -2,12 +2,17 @@ package io.redisreplicaset.operator.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 
@@ -43,37 +48,34 @@ final class ReplyLimitsTest {
         }
     }
 
+    /// The cases run in parallel, because each lasts for the shortest total time, 5 s.
     @Test
-    void a_trickled_reply_push_or_login_ends() throws IOException {
-        try (MockPeer node = MockPeer.endless("+", "x", DRIP);
-                NodeConnection called = open(node);
-                NodeConnection watched = open(node)) {
-            assertThatIOException().isThrownBy(() -> called.call(SHORT, STATUS)).withMessageContaining("reply within");
-            assertThatIOException().isThrownBy(() -> watched.poll(NEVER, SHORT)).withMessageContaining("reply within");
-            assertThatIOException()
-                    .isThrownBy(() -> NodeConnection.open(node.host(), node.port(), List.of("password"), SHORT))
-                    .withMessageContaining("login within");
-        }
-    }
-
-    @Test
-    void a_trickled_tls_handshake_ends() throws IOException, NoSuchAlgorithmException {
+    void a_trickled_reply_push_login_or_tls_handshake_ends_as_does_a_command_that_is_not_read()
+            throws IOException, NoSuchAlgorithmException {
         Optional<SSLContext> tls = Optional.of(SSLContext.getDefault());
         String headerOfLongRecord = new String(new char[] {22, 3, 3, 63, 0});
-        try (MockPeer node = MockPeer.endless(headerOfLongRecord, "x", DRIP)) {
-            assertThatIOException()
-                    .isThrownBy(() -> NodeConnection.open(node.host(), node.port(), tls, List.of(), SHORT))
-                    .withMessageContaining("TLS handshake within");
-        }
-    }
+        try (MockPeer node = MockPeer.endless("+", "x", DRIP);
+                MockPeer tlsNode = MockPeer.endless(headerOfLongRecord, "x", DRIP);
+                MockPeer deaf = new MockPeer(_ -> {});
+                NodeConnection called = open(node);
+                NodeConnection watched = open(node);
+                NodeConnection unread = open(deaf);
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            Map<Future<?>, String> cases = Map.of(
+                    threads.submit(() -> called.call(SHORT, STATUS)),
+                    "reply within",
+                    threads.submit(() -> watched.poll(NEVER, SHORT)),
+                    "reply within",
+                    threads.submit(() -> NodeConnection.open(node.host(), node.port(), List.of("password"), SHORT)),
+                    "login within",
+                    threads.submit(() -> NodeConnection.open(tlsNode.host(), tlsNode.port(), tls, List.of(), SHORT)),
+                    "TLS handshake within",
+                    threads.submit(() -> unread.call(SHORT, List.of("x".repeat(16 << 20)))),
+                    "no complete reply within 5000 ms");
 
-    @Test
-    void a_command_that_the_node_does_not_read_ends() throws IOException {
-        try (MockPeer node = new MockPeer(_ -> {});
-                NodeConnection connection = open(node)) {
-            assertThatIOException()
-                    .isThrownBy(() -> connection.call(SHORT, List.of("x".repeat(16 << 20))))
-                    .withMessageContaining("reply within");
+            cases.forEach((result, message) -> assertThatThrownBy(result::get)
+                    .hasCauseInstanceOf(IOException.class)
+                    .hasMessageContaining(message));
         }
     }
 
