@@ -42,7 +42,7 @@ public enum Confinement {
         }
         if (!store.equals(policy.get().store())) {
             return Optional.of("store: expected that in spec.backup of the set, with the same credentials and options,"
-                    + " got another one");
+                    + " got another one. Leave store out");
         }
         // Webhooks and NetworkPolicies read a pod's metadata, and may give it a cloud role, Secrets or a sidecar.
         return Optional.ofNullable(backup.jobMetadata())

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.plugin;
 
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -76,6 +77,7 @@ final class RevokeCommand extends PluginCommand {
                 && LeakedPasswords.nodeSpec(target).allowsPasswordless()) {
             warn("spec.auth.defaultUser.passwordless is true, so any client can connect again as default");
         }
+        warnOfOtherHolders(target, leaked);
         RevocationCheck check = new RevocationCheck(leaked.users(), Revocations.idOf(request), written, before);
         await(target, check);
         Map<PasswordChange, Set<String>> changes = check.changes(target);
@@ -96,6 +98,17 @@ final class RevokeCommand extends PluginCommand {
             print("To also replace the seed of the hash tables, run: " + restart);
         }
         return 0;
+    }
+
+    private void warnOfOtherHolders(TargetSet target, LeakedPasswords leaked) {
+        try {
+            for (TargetSet other : leaked.otherHolders(target)) {
+                warn(other.kind() + "/" + other.name() + " uses the same Secret, and accepts the leaked password until"
+                        + " you revoke it there too, with --keep-secrets");
+            }
+        } catch (KubernetesClientException failed) {
+            warn("cannot check whether other sets use the same Secrets: " + PluginException.messageOf(failed));
+        }
     }
 
     private static void requireNewPasswords(Map<PasswordChange, Set<String>> changes) throws PluginException {
@@ -191,7 +204,7 @@ final class RevokeCommand extends PluginCommand {
             String why = pending.get().replaceAll("\\p{Cc}", " ");
             if (System.nanoTime() - began > Duration.ofSeconds(timeoutSeconds).toNanos()) {
                 throw new PluginException("the revocation is not confirmed after " + timeoutSeconds + " s: " + why
-                        + ". It needs a running operator newer than 0.4.0. Repeat the command when the cause is fixed");
+                        + ". The request stays pending. Check the set's status, and that an operator newer than 0.4.0 is running. Then repeat the command");
             }
             if (!why.equals(printed)) {
                 print("Waiting: " + why);

@@ -72,9 +72,10 @@ final class RevokeIT {
                 assertThat(logIn(here, "default", password(here, "cache-connection")))
                         .allMatch(RevokeIT::isOpen);
 
+                new OperatedSet(client, "revoke", "copy").create("{paused: true, auth: {secretRef: {name: shop}}}");
                 Kubectl.Result unsynced = kubectl.run("revoke", "cache", "--user", "shop", "--keep-secrets");
                 assertThat(unsynced.code()).isNotZero();
-                assertThat(unsynced.printed()).contains("password of shop is the same as before");
+                assertThat(unsynced.printed()).contains("password of shop is the same as before", "rrs/copy uses the same Secret");
                 ofShop = logIn(here, "shop", "of-shop");
 
                 assertSucceeds(kubectl.run("revoke", "cache", "--all", "--overwrite-secrets"));
