@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +82,28 @@ record ArchivePoints(
                 "the archive just before the "
                         + listed.map(flush -> flush.command() + " at " + flush.time() + undone(flush.time()))
                                 .orElse("flush " + id));
+    }
+
+    /// Describes the flush that a point precedes, unless it is known to have deleted all keys of the set. The archive
+    /// records neither the database of a `FLUSHDB` nor the slots of a flushed shard.
+    ///
+    /// @param shards the number of shards; 0 for a replica set
+    Optional<String> partialFlush(RestorePoint point, int shards) {
+        Optional<String> id =
+                Optional.ofNullable(point.bootstrap().fromArchive()).flatMap(ArchiveChoice::flush);
+        if (id.isEmpty()) {
+            return Optional.empty();
+        }
+        FlushStatus flush = flush(id.get()).orElse(null);
+        if (flush == null) {
+            return Optional.of("The flush may have emptied only one database or shard");
+        }
+        if (flush.command().equals("FLUSHDB")) {
+            return Optional.of("The FLUSHDB emptied only one database");
+        }
+        return IntStream.range(0, shards).allMatch(flush.shards()::contains)
+                ? Optional.empty()
+                : Optional.of("The FLUSHALL emptied only the shards " + flush.shards());
     }
 
     RestorePoint beforeLastLoss() throws PluginException {

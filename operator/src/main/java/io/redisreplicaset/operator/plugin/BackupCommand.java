@@ -76,22 +76,13 @@ final class BackupCommand extends PluginCommand {
         };
     }
 
-    static void await(Resource<RedisReplicaSetBackup> backup, Consumer<String> print)
+    private static void await(Resource<RedisReplicaSetBackup> backup, Consumer<String> print)
             throws PluginException, InterruptedException {
         long began = System.nanoTime();
         String lastMessage = "";
         while (true) {
-            BackupStatus status = Optional.ofNullable(backup.get())
-                    .orElseThrow(() -> new PluginException("the backup was deleted before it completed"))
-                    .getStatus();
+            BackupStatus status = poll(backup, began);
             BackupPhase phase = status.phase();
-            if (phase == BackupPhase.FAILED) {
-                throw new PluginException(status.message());
-            }
-            if (phase == null && System.nanoTime() - began > TIMEOUT.toNanos()) {
-                throw new PluginException("the operator did not respond within " + TIMEOUT.toSeconds()
-                        + " s; the request is still pending");
-            }
             if (phase != null && !status.message().equals(lastMessage)) {
                 lastMessage = status.message();
                 print.accept(phase.word() + ": " + lastMessage);
@@ -101,5 +92,22 @@ final class BackupCommand extends PluginCommand {
             }
             Thread.sleep(POLL_INTERVAL);
         }
+    }
+
+    /// Reads the status of a backup, and fails if it will not complete.
+    ///
+    /// @param began the [System#nanoTime] of its creation
+    static BackupStatus poll(Resource<RedisReplicaSetBackup> backup, long began) throws PluginException {
+        BackupStatus status = Optional.ofNullable(backup.get())
+                .orElseThrow(() -> new PluginException("the backup was deleted before it completed"))
+                .getStatus();
+        if (status.phase() == BackupPhase.FAILED) {
+            throw new PluginException(status.message());
+        }
+        if (status.phase() == null && System.nanoTime() - began > TIMEOUT.toNanos()) {
+            throw new PluginException(
+                    "the operator did not respond within " + TIMEOUT.toSeconds() + " s; the request is still pending");
+        }
+        return status;
     }
 }

@@ -15,6 +15,7 @@ import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.source.CutoverMode;
 import io.redisreplicaset.operator.source.DesiredSource;
 import io.redisreplicaset.operator.source.SourceOrigin;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
@@ -24,10 +25,14 @@ final class InPlaceImport {
     /// A cut-over gives up if it takes more than a second, as on a busy Kubernetes node.
     private static final int MAX_CUTOVERS = 3;
 
+    /// How long the set may refuse writes while it cannot reach the temporary set.
+    private static final Duration UNLINKED_LIMIT = Duration.ofSeconds(90);
+
     private final TargetSet.Single live;
     private final RestoredSet restored;
     private final String address;
     private int cutovers;
+    private long lastLinkedNanos = System.nanoTime();
 
     InPlaceImport(TargetSet.Single live, RestoredSet restored) {
         this.live = live;
@@ -54,35 +59,101 @@ final class InPlaceImport {
                 .isPresent();
     }
 
-    /// Returns once the set accepts writes on top of the restored data.
-    void run(InPlaceRecord record, RestoreProgress progress) throws PluginException, InterruptedException {
+    @FunctionalInterface
+    interface Precondition {
+        void check(TargetSet now) throws PluginException;
+    }
+
+    /// Sets `spec.source`. The API server rejects the patch if the set has changed since the precondition held.
+    void start(InPlaceRecord record, Precondition precondition, RestoreProgress progress)
+            throws PluginException, InterruptedException {
+        progress.await(() -> {
+            TargetSet.Single now = live.reread();
+            // A patch whose response was lost may have been applied.
+            if (InPlaceRecord.of(now).equals(Optional.of(record)) && hasOwnSource(now)) {
+                return Optional.empty();
+            }
+            precondition.check(now);
+            ObjectNode patch = patchOf(now);
+            patch.withObject("/metadata/annotations").put(InPlaceRecord.ANNOTATION, record.json());
+            patch.withObject("/spec")
+                    .putPOJO(
+                            "source",
+                            source(
+                                    restored.set().named(),
+                                    restored.set().subject().nodeSpec().tls() != null));
+            now.merge(patch);
+            return Optional.empty();
+        });
+    }
+
+    /// A patch of exactly this version of the set, which drops the requests that concern its present source.
+    private static ObjectNode patchOf(TargetSet.Single now) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        patch.withObject("/metadata/annotations")
-                .put(InPlaceRecord.ANNOTATION, record.json())
-                .putNull(DesiredSource.CUTOVER)
-                .putNull(DesiredSource.REPLACE_DATA);
-        patch.withObject("/spec")
-                .putPOJO(
-                        "source",
-                        source(
-                                restored.set().named(),
-                                restored.set().subject().nodeSpec().tls() != null));
-        live.merge(patch);
+        patch.withObject("/metadata")
+                .put("resourceVersion", now.resource().getMetadata().getResourceVersion());
+        patch.withObject("/metadata/annotations").putNull(DesiredSource.CUTOVER).putNull(DesiredSource.REPLACE_DATA);
+        return patch;
+    }
+
+    private boolean hasOwnSource(TargetSet set) {
+        return ImportingSet.of(set).wantedSource().equals(Optional.of(address));
+    }
+
+    private static boolean isObserved(TargetSet.Single set) {
+        return set.resource().getStatus().observedGeneration()
+                >= set.resource().getMetadata().getGeneration();
+    }
+
+    /// Returns once the set accepts writes on top of the restored data.
+    void finish(RestoreProgress progress) throws PluginException, InterruptedException {
+        lastLinkedNanos = System.nanoTime();
         progress.await(this::step);
-        restored.verify();
+    }
+
+    /// Undoes [#start] if nothing was imported, and returns whether the set accepts writes on its own data again.
+    boolean withdraw(InPlaceRecord record, RestoreProgress progress) throws PluginException, InterruptedException {
+        progress.await(() -> {
+            TargetSet.Single now = live.reread();
+            if (!record.isUntouched(now) || !InPlaceRecord.of(now).equals(Optional.of(record))) {
+                return Optional.empty();
+            }
+            ImportingSet set = ImportingSet.of(now);
+            if (hasOwnSource(now)) {
+                ObjectNode patch = patchOf(now);
+                patch.withObject("/spec").putNull("source");
+                now.merge(patch);
+            } else if (set.wantedSource().isPresent() || set.isIn(SourceState.DETACHED, SourceState.YIELDED)) {
+                return Optional.empty();
+            } else if (isObserved(now) && !InPlaceRecord.isReadOnly(now)) {
+                ObjectNode patch = patchOf(now);
+                patch.withObject("/metadata/annotations").putNull(InPlaceRecord.ANNOTATION);
+                now.merge(patch);
+                return Optional.empty();
+            }
+            return Optional.of(live.name() + ": Removing spec.source, because nothing was imported");
+        });
+        TargetSet.Single now = live.reread();
+        return InPlaceRecord.of(now).isEmpty()
+                && record.isUntouched(now)
+                && ImportingSet.of(now).source() == null;
     }
 
     private Optional<String> step() throws PluginException {
         TargetSet.Single now = live.reread();
         ImportingSet set = ImportingSet.of(now);
-        if (!set.wantedSource().equals(Optional.of(address))) {
+        if (!hasOwnSource(now)) {
             throw new PluginException("spec.source of " + live.name() + " was changed during the restore. If a GitOps"
                     + " tool manages the set, suspend it");
         }
         SourceStatus source = set.source();
-        if (source == null
-                || now.resource().getStatus().observedGeneration()
-                        < now.resource().getMetadata().getGeneration()) {
+        if (!set.isIn(SourceState.CONNECTING, SourceState.FAILING, SourceState.YIELDED)) {
+            lastLinkedNanos = System.nanoTime();
+        } else if (System.nanoTime() - lastLinkedNanos > UNLINKED_LIMIT.toNanos()) {
+            throw new PluginException(live.name() + " has had no link to the temporary set for "
+                    + UNLINKED_LIMIT.toSeconds() + " s. " + set.sourceMessage());
+        }
+        if (source == null || !isObserved(now)) {
             return Optional.of(live.name() + ": Waiting for the operator");
         }
         if (set.isIn(SourceState.CUT_OVER) && hasOrigin(now, OriginKind.CUT_OVER, address)) {
@@ -90,6 +161,7 @@ final class InPlaceImport {
             if (!warning.isEmpty()) {
                 throw new PluginException("another request has cut " + live.name() + " over. " + warning);
             }
+            restored.verify();
             return Optional.empty();
         }
         restored.verify();
@@ -114,11 +186,12 @@ final class InPlaceImport {
     }
 
     private void requestCutover(TargetSet.Single now) throws PluginException {
-        if (++cutovers > MAX_CUTOVERS) {
+        if (cutovers >= MAX_CUTOVERS) {
             throw new PluginException(live.name() + " was not cut over: "
                     + live.named().lastFailure(now.resource(), Reason.CUTOVER_FAILED));
         }
         live.annotate(
                 Map.of(DesiredSource.CUTOVER, new CutoverRequest(ImportingSet.of(now), CutoverMode.SAFE).annotation()));
+        cutovers++;
     }
 }

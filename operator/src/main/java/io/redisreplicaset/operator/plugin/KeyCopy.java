@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,7 +33,7 @@ final class KeyCopy {
 
     private final ShardMasters from;
     private final ShardMasters to;
-    private final boolean acceptsEvictions;
+    private final boolean allowsEvictions;
     private final RestoreProgress progress;
     private final long evictedBefore;
     private long written;
@@ -40,10 +41,10 @@ final class KeyCopy {
     private long expired;
     private long deleted;
 
-    KeyCopy(ShardMasters from, ShardMasters to, boolean acceptsEvictions, RestoreProgress progress) throws IOException {
+    KeyCopy(ShardMasters from, ShardMasters to, boolean allowsEvictions, RestoreProgress progress) throws IOException {
         this.from = from;
         this.to = to;
-        this.acceptsEvictions = acceptsEvictions;
+        this.allowsEvictions = allowsEvictions;
         this.progress = progress;
         evictedBefore = to.evictedKeys();
     }
@@ -81,6 +82,21 @@ final class KeyCopy {
         for (PodReply reply : replies) {
             if (reply instanceof PodReply.Failure(String error) && error.startsWith("NOPERM")) {
                 throw new PluginException(master.pod() + " replied " + error + ". Name another user with --user");
+            }
+        }
+    }
+
+    /// Fails if the source's data exceeds the destination's `maxmemory`, which [#mirror] finds only after it deletes.
+    void checkFits() throws PluginException, IOException {
+        if (allowsEvictions) {
+            return;
+        }
+        List<ShardMemory> sources = from.memory();
+        for (ShardMemory shard : to.memory()) {
+            Optional<String> shortage = shard.shortage(sources);
+            if (shortage.isPresent()) {
+                throw new PluginException(shortage.get() + ". Give " + to.name()
+                        + " more memory or, if its maxmemory-policy evicts keys, add --allow-evictions");
             }
         }
     }
@@ -210,9 +226,9 @@ final class KeyCopy {
     /// An eviction may take a restored key, or one that should stay.
     private long checkEvictions() throws PluginException, IOException {
         long evicted = to.evictedKeys() - evictedBefore;
-        if (evicted > 0 && !acceptsEvictions) {
+        if (evicted > 0 && !allowsEvictions) {
             throw new PluginException(to.name() + " has reached maxmemory, and evicted " + keys(evicted)
-                    + ". Give it more memory, or add --accept-warning");
+                    + ". Give it more memory, or add --allow-evictions");
         }
         return evicted;
     }

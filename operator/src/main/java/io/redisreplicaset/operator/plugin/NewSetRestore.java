@@ -24,6 +24,7 @@ record NewSetRestore(TargetSet original, String name, RestorePoint point, Restor
 
     ObjectNode manifest() {
         ObjectNode manifest = RestoreManifest.ofCopy(original.subject(), name, point.bootstrap());
+        RestoreManifest.growVolumes(manifest, original);
         manifest.withObject("/metadata/labels").put(COPY_OF, original.name());
         return manifest;
     }
@@ -67,7 +68,8 @@ record NewSetRestore(TargetSet original, String name, RestorePoint point, Restor
         Optional<TargetSet> existing = original.sibling(name);
         progress.leave(
                 name,
-                "The set " + name + ", whose restore is not confirmed. To continue, run the command again."
+                "The set " + name + ", whose restore is not confirmed. To continue, run the command again with "
+                        + point.option() + " as its data."
                         + " To give up, delete the set and its PVCs");
         if (existing.isEmpty()) {
             RestoredSet.create(original.named(), manifest(), /* isDryRun= */ false);

@@ -7,8 +7,10 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -63,6 +65,14 @@ abstract class PluginCommand implements Callable<Integer> {
             throw new PluginException("no answer from the cluster at " + config.getMasterUrl() + " ("
                     + PluginException.messageOf(failed) + "): does `kubectl get pods` work?");
         }
+    }
+
+    /// The options with which another command reaches the same cluster.
+    final List<String> clusterOptions() {
+        return Stream.concat(
+                        Stream.ofNullable(kubeconfig).map(file -> "--kubeconfig=" + file.toAbsolutePath()),
+                        Stream.ofNullable(context).map("--context="::concat))
+                .toList();
     }
 
     final ParameterException usageError(String message) {

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The port-forwards of one `cli` run, and the first failure of a connection through them. Thread-safe.
+/// The port-forwards of one command, and the first failure of a connection through them. Thread-safe.
 final class PortForwards implements Closeable {
     static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 

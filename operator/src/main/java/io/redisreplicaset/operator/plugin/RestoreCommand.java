@@ -41,7 +41,7 @@ final class RestoreCommand extends PluginCommand {
     @Option(names = "--in-place", description = "Replaces all data of SET, after a confirmation and a backup.")
     private boolean isInPlace;
 
-    @Option(names = "--yes", description = "With --in-place, asks for no confirmation.")
+    @Option(names = "--yes", description = "Asks for no confirmation.")
     private boolean isConfirmed;
 
     @Option(names = "--no-backup", description = "With --in-place, takes no backup of the data that is replaced.")
@@ -55,8 +55,14 @@ final class RestoreCommand extends PluginCommand {
 
     @Option(
             names = "--accept-warning",
-            description = "Continues although the data follows a loss or is empty, or keys are evicted.")
+            description = "Continues although the restore has a warning, as for a point after a loss.")
     private boolean acceptsWarning;
+
+    @Option(names = "--allow-empty", description = "With --in-place, continues although the data has no keys.")
+    private boolean allowsEmpty;
+
+    @Option(names = "--allow-evictions", description = "Continues although SET evicts keys while keys are copied.")
+    private boolean allowsEvictions;
 
     @Option(names = "--dry-run", description = "Checks the request and prints the plan, but changes nothing.")
     private boolean isDryRun;
@@ -80,6 +86,8 @@ final class RestoreCommand extends PluginCommand {
         require(!"".equals(pattern), "--keys: expected a pattern such as 'cart:*', got none");
         require(!replaces || pattern != null, "--replace needs --keys");
         require(!skipsBackup || isInPlace, "--no-backup needs --in-place");
+        require(!allowsEmpty || isInPlace, "--allow-empty needs --in-place");
+        require(!allowsEvictions || pattern != null || isInPlace, "--allow-evictions needs --keys or --in-place");
         require(user == null || pattern != null || isInPlace, "--user needs --keys or --in-place");
         require(timeoutSeconds >= 1, "--timeout: expected 1 or more, got " + timeoutSeconds);
     }
@@ -96,7 +104,8 @@ final class RestoreCommand extends PluginCommand {
         if (shard != null) {
             throw new PluginException(target.name() + " is a shard. Name the sharded set " + shard.of());
         }
-        RestoreProgress progress = new RestoreProgress(this::print, Duration.ofSeconds(timeoutSeconds));
+        RestoreProgress progress =
+                new RestoreProgress(this::print, Duration.ofSeconds(timeoutSeconds), System::nanoTime);
         Runnable listLeftovers = () -> progress.leftovers().forEach(line -> warn("Left behind: " + line));
         Thread onSignal = new Thread(listLeftovers);
         Runtime.getRuntime().addShutdownHook(onSignal);
@@ -117,20 +126,46 @@ final class RestoreCommand extends PluginCommand {
             restoreNewSet(target, point, progress);
             return;
         }
-        LiveRestore restore =
-                new LiveRestore(target, point, isInPlace, Optional.ofNullable(user), acceptsWarning, progress);
+        LiveRestore restore = new LiveRestore(
+                target,
+                point,
+                isInPlace,
+                Optional.ofNullable(user),
+                new LiveRestore.Consent(acceptsWarning, allowsEmpty, allowsEvictions),
+                Stream.concat(clusterOptions().stream(), Stream.ofNullable(user).map("--user="::concat))
+                        .toList(),
+                progress);
         restore.check();
         Optional<BackupStore> store =
                 isInPlace && !skipsBackup ? Optional.of(wayBackStore(target, point)) : Optional.empty();
-        plan(target, store.isPresent()).forEach(this::print);
+        plan(target, restore.wayBackPlan(store.isPresent())).forEach(this::print);
+        Optional<String> partialFlush = pattern == null ? Optional.empty() : partialFlush(target, point);
+        partialFlush.ifPresent(flush -> warn("Warning: " + flush + ", but the keys of all databases and shards are"
+                + " copied. Outside the flush, matching keys that were deleted since then come back"
+                + (replaces ? ", and all other matching keys lose their later writes" : "")));
         if (isDryRun) {
             printDryRun(target, restore.temporaries().manifest(point));
         } else if (pattern != null) {
+            if (replaces && partialFlush.isPresent()) {
+                confirm(target);
+            }
             restore.restoreKeys(pattern, replaces);
         } else {
             confirm(target);
             restore.restoreInPlace(store);
         }
+    }
+
+    private static Optional<String> partialFlush(TargetSet target, RestorePoint point) throws PluginException {
+        if (point.bootstrap().fromArchive() == null) {
+            return Optional.empty();
+        }
+        return ArchivePoints.of(target)
+                .partialFlush(
+                        point,
+                        target instanceof TargetSet.Sharded
+                                ? target.replicaSetNames().size()
+                                : 0);
     }
 
     private void restoreNewSet(TargetSet target, RestorePoint point, RestoreProgress progress)
@@ -146,7 +181,7 @@ final class RestoreCommand extends PluginCommand {
         }
     }
 
-    private List<String> plan(TargetSet target, boolean takesBackup) {
+    private List<String> plan(TargetSet target, String wayBack) {
         String place = "Into: " + target.named().namespace() + "/" + target.name();
         if (pattern != null) {
             return List.of(place + ", the keys that match " + pattern + ". Existing keys "
@@ -157,9 +192,7 @@ final class RestoreCommand extends PluginCommand {
                 target instanceof TargetSet.Single
                         ? "The set is read-only while it loads the restored data"
                         : "Stop the writers first: the keys are replaced one by one, while the set serves",
-                takesBackup
-                        ? "A backup is taken first, as the way back"
-                        : "No backup is taken, so there is no way back");
+                wayBack);
     }
 
     /// The set's own store, or else that of the backup that is restored.

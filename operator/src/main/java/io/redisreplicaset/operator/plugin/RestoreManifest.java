@@ -5,18 +5,25 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.redisreplicaset.operator.api.AutoGrowSpec;
 import io.redisreplicaset.operator.api.BackupStore;
 import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.BootstrapSpec;
 import io.redisreplicaset.operator.api.Bounds;
 import io.redisreplicaset.operator.api.IngressSpec;
+import io.redisreplicaset.operator.api.PersistenceSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.desired.Labels;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Writes the manifest of a new set that restores a backup or an archive, and is sized and configured like the
 /// original.
@@ -79,6 +86,33 @@ final class RestoreManifest {
                             true, List.of(), clients, spec.networkPolicy().clientCidrs())));
         }
         return manifest(original, name, fields, bootstrap);
+    }
+
+    /// Gives a new set the volume size that `autoGrow` has given the original, whose spec keeps the first size.
+    static void growVolumes(ObjectNode manifest, TargetSet original) {
+        PersistenceSpec persistence = original.subject().nodeSpec().persistence();
+        if (persistence.autoGrow() != null) {
+            grownSize(persistence, original.children(PersistentVolumeClaim.class))
+                    .ifPresent(size -> manifest.withObject(
+                                    original instanceof TargetSet.Sharded
+                                            ? "/spec/template/persistence"
+                                            : "/spec/persistence")
+                            .put("size", size.toString()));
+        }
+    }
+
+    /// The largest request between `size` and `autoGrow.maxSize`. A larger PVC is left from an earlier spec.
+    static Optional<Quantity> grownSize(PersistenceSpec spec, List<PersistentVolumeClaim> pvcs) {
+        Quantity size = spec.size();
+        AutoGrowSpec growth = spec.autoGrow();
+        if (size == null || growth == null) {
+            return Optional.empty();
+        }
+        return pvcs.stream()
+                .flatMap(pvc -> Stream.ofNullable(
+                        pvc.getSpec().getResources().getRequests().get("storage")))
+                .filter(request -> request.compareTo(size) > 0 && request.compareTo(growth.maxSize()) <= 0)
+                .max(Comparator.naturalOrder());
     }
 
     private static ObjectNode manifest(

@@ -1,11 +1,13 @@
 package io.redisreplicaset.operator.plugin;
 
+import io.redisreplicaset.operator.api.ArchiveChoice;
 import io.redisreplicaset.operator.api.BackupChoice;
 import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupStatus;
 import io.redisreplicaset.operator.api.BootstrapSpec;
 import io.redisreplicaset.operator.api.OriginStatus;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import java.util.Objects;
 
 /// The data that `restore` was asked for, resolved so that it means the same data at any later time. Pure.
 ///
@@ -31,6 +33,22 @@ record RestorePoint(BootstrapSpec bootstrap, String path, String description) {
                 new BootstrapSpec(new BackupChoice(name, null, null, null)),
                 path,
                 "the backup " + name + " of " + backup.getSpec().setName() + ", taken at " + status.startedAt());
+    }
+
+    /// Tells this data from any other, including that of a later backup with the same name.
+    String identity() {
+        return bootstrap.request() + " in " + path;
+    }
+
+    /// The option that selects this data at any later time, which `--latest` does not.
+    String option() {
+        ArchiveChoice archive = bootstrap.fromArchive();
+        if (archive == null) {
+            return "--backup=" + Objects.requireNonNull(bootstrap.fromBackup()).name();
+        }
+        return archive.flush()
+                .map("--before-flush="::concat)
+                .orElseGet(() -> "--time=" + archive.time().orElseThrow());
     }
 
     /// Whether a set was created for this point, and has not restored another file of the same backup name.

@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.utils.URLUtils;
-import io.redisreplicaset.operator.api.ArchiveChoice;
 import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.TimeSyntax;
@@ -87,13 +86,10 @@ final class RestoreSource {
         RestorePoint point =
                 isLatest ? points.latest() : isBeforeLoss ? points.beforeLastLoss() : points.beforeLastFlush();
         if (!isFrozen && !points.reaches(now)) {
-            ArchiveChoice known = Objects.requireNonNull(point.bootstrap().fromArchive());
             throw new PluginException("the archive ends at "
                     + points.archive().end().map(Instant::toString).orElse("no time")
                     + ", and lacks what has happened since. To restore " + point.description() + ", give "
-                    + known.flush()
-                            .map("--before-flush="::concat)
-                            .orElseGet(() -> "--time=" + known.time().orElseThrow()));
+                    + point.option());
         }
         return point;
     }

@@ -213,6 +213,14 @@ final class ShardMasters implements Closeable {
         }
     }
 
+    List<ShardMemory> memory() throws IOException {
+        List<ShardMemory> all = new ArrayList<>();
+        for (Master master : masters) {
+            all.add(ShardMemory.of(master.set.name(), master.slots, info(master.connection, "memory")));
+        }
+        return all;
+    }
+
     long evictedKeys() throws IOException {
         long sum = 0;
         for (PodConnection connection : connections) {

@@ -12,9 +12,9 @@ import java.util.concurrent.ThreadLocalRandom;
 /// The sets that hold restored data until it is in the live set. They are found by a label, so a run continues with
 /// that of an interrupted one, and deletes those of other requests.
 ///
-/// @param isImported whether the live set will import all data. The temporary set then evicts as the live one would, so
-///     that the operator warns of it in time
-record TemporarySets(TargetSet live, boolean isImported, RestoreProgress progress) {
+/// @param willBeImported whether the live set will import all data. The temporary set then evicts as the live one
+///     would, so that the operator warns of it in time
+record TemporarySets(TargetSet live, boolean willBeImported, RestoreProgress progress) {
     private static final String LABEL = RestoredSet.PREFIX + "temporary-for";
 
     /// The digest of the spec as it was created. It changes with the request and with the live set's spec.
@@ -25,12 +25,17 @@ record TemporarySets(TargetSet live, boolean isImported, RestoreProgress progres
     /// A name is never used again, because a new set would adopt the pods and PVCs that its namesake has left.
     private static final int RANDOM_CHARS = 6;
 
-    ObjectNode manifest(RestorePoint point) {
+    /// The start of the names of a set's temporary sets.
+    static String prefix(String live) {
         int maxChars = Bounds.SHARDED_SET_NAME_CHARS - INFIX.length() - RANDOM_CHARS;
-        String name = live.name().substring(0, Math.min(live.name().length(), maxChars))
-                + INFIX
+        return live.substring(0, Math.min(live.length(), maxChars)) + INFIX;
+    }
+
+    ObjectNode manifest(RestorePoint point) {
+        String name = prefix(live.name())
                 + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong(), RANDOM_CHARS);
-        ObjectNode manifest = RestoreManifest.ofTemporary(live.subject(), name, point.bootstrap(), isImported);
+        ObjectNode manifest = RestoreManifest.ofTemporary(live.subject(), name, point.bootstrap(), willBeImported);
+        RestoreManifest.growVolumes(manifest, live);
         manifest.withObject("/metadata/annotations").put(DIGEST, digest(manifest));
         manifest.withObject("/metadata/labels").put(LABEL, live.name());
         manifest.withArray("/metadata/ownerReferences")

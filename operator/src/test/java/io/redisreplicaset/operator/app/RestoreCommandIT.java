@@ -3,6 +3,8 @@ package io.redisreplicaset.operator.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.redisreplicaset.operator.ApiServer;
 import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.api.ArchiveStatus;
@@ -14,6 +16,7 @@ import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.SetStatus;
 import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.app.Kubectl.Result;
+import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.tls.Credentials;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -28,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -154,6 +158,10 @@ final class RestoreCommandIT {
                 .contains("Choose another name with --into");
         assertThat(fail(first, "--into=cache")).contains("the set cache exists");
         assertThat(succeed("--latest", "--keys=cart:2", "--replace")).contains("Restored 1 key");
+
+        call("FLUSHDB");
+        assertThat(fail("--before-flush", "--keys=*", "--replace")).contains("only one database", "Add --yes");
+        assertThat(succeed("--before-flush", "--keys=*", "--replace", "--yes")).contains("Restored 2 keys");
     }
 
     @Test
@@ -210,7 +218,8 @@ final class RestoreCommandIT {
         call("FLUSHALL");
         assertThat(kubectl.run("backup", "cache", "--name=empty").code()).isZero();
         call("SET", "present", "1");
-        assertThat(fail("--backup=empty", "--in-place", "--yes")).contains("has no keys");
+        assertThat(fail("--backup=empty", "--in-place", "--yes", "--accept-warning"))
+                .contains("has no keys", "--allow-empty");
         cache.patch("{config: {maxmemory: 4mb, repl-backlog-size: 1mb}}");
 
         assertThat(fail("--backup=good", "--in-place", "--yes")).contains("keys were evicted", "--accept-warning");
@@ -244,6 +253,73 @@ final class RestoreCommandIT {
         assertCleanedUp();
     }
 
+    @Test
+    @Tag("long")
+    void a_set_that_cannot_reach_the_temporary_set_gets_its_writes_back() throws IOException {
+        startWithBackup("replicas: 1");
+        call("SET", "present", "1");
+        String present = call("DEBUG", "DIGEST");
+        services.resolveNames(false);
+
+        assertThat(fail("--backup=good", "--in-place", "--yes", "--timeout=150"))
+                .contains("no link to the temporary set for 90 s", "has its own data, and accepts writes")
+                .doesNotContain("may be read-only");
+
+        assertThat(call("DEBUG", "DIGEST")).isEqualTo(present);
+        assertThat(call("SET", "later", "write")).isEqualTo("OK");
+        services.resolveNames(true);
+        succeed("--backup=good", "--in-place", "--yes");
+        assertCleanedUp();
+    }
+
+    @Test
+    @Tag("long")
+    void a_source_that_is_added_during_the_backup_is_not_overwritten() throws IOException {
+        startWithBackup("replicas: 1");
+        services.resolveNames(false);
+
+        String printed = runUntil(
+                "Backing up cache",
+                _ -> cache.patch("{source: {host: localhost, port: 1}}"),
+                "--backup=good",
+                "--in-place",
+                "--yes");
+
+        assertThat(printed).contains("cache has a spec.source").doesNotContain("may be read-only");
+        assertThat(Objects.requireNonNull(cache.set().require().getSpec().source())
+                        .address())
+                .isEqualTo("localhost:1");
+    }
+
+    @Test
+    @Tag("long")
+    void a_confined_set_with_a_changed_password_and_grown_volumes_is_restored() throws IOException {
+        startWithBackup("replicas: 1, persistence: {enabled: true, size: 1Gi, autoGrow: {maxSize: 4Gi},"
+                + " replacedVolumePolicy: Delete}");
+        here.createSecret("next", Map.of("password", "the-next-password"));
+        cache.patch("{backup: {confined: true}, auth: {secretRef: {name: next}}}");
+        cache.client()
+                .resource(new PersistentVolumeClaimBuilder()
+                        .withNewMetadata()
+                        .withNamespace(cache.namespace())
+                        .withName("grown")
+                        .addToLabels(Labels.SET, "cache")
+                        .endMetadata()
+                        .withNewSpec()
+                        .withAccessModes("ReadWriteOnce")
+                        .withNewResources()
+                        .addToRequests("storage", new Quantity("3Gi"))
+                        .endResources()
+                        .endSpec()
+                        .build())
+                .create();
+
+        assertThat(succeed("--backup=good", "--dry-run")).contains("size: \"3Gi\"");
+        assertThat(succeed("--backup=good", "--keys=*", "--dry-run")).contains("size: \"3Gi\"");
+        assertThat(succeed("--backup=good", "--keys={a}1", "--replace")).contains("Restored 1 key");
+        assertThat(succeed("--backup=good", "--in-place", "--yes")).contains("To go back", "--kubeconfig=");
+    }
+
     private void awaitSource(SourceState state) {
         await().atMost(OperatedSet.TIMEOUT)
                 .until(() -> Objects.requireNonNull(cache.status().source()).state() == state);
@@ -251,13 +327,18 @@ final class RestoreCommandIT {
 
     /// Sends SIGTERM to the plugin once it has printed a text, and returns all its output.
     private String interruptAt(String text, String... options) throws IOException {
+        return runUntil(text, plugin -> plugin.toHandle().destroy(), options);
+    }
+
+    /// Runs an action once the plugin has printed a text, and returns all its output.
+    private String runUntil(String text, Consumer<Process> action, String... options) throws IOException {
         Process plugin = launch(Stream.concat(Stream.of(PLUGIN, "restore", "cache", "--timeout=90"), Stream.of(options))
                 .toList());
         try (BufferedReader output = plugin.inputReader(StandardCharsets.UTF_8)) {
             return output.lines()
                     .peek(line -> {
                         if (line.contains(text)) {
-                            plugin.toHandle().destroy();
+                            action.accept(plugin);
                         }
                     })
                     .collect(Collectors.joining("\n"));
@@ -297,7 +378,8 @@ final class RestoreCommandIT {
         call("CONFIG", "SET", "maxmemory", "0");
         call("DEBUG", "POPULATE", "1000");
         call("CONFIG", "SET", "maxmemory", "4mb", "maxmemory-policy", "allkeys-lru");
-        assertThat(fail("--backup=good", "--keys=*")).contains("Continuing with", "evicted");
+        assertThat(fail("--backup=good", "--keys=*", "--accept-warning"))
+                .contains("Continuing with", "evicted", "--allow-evictions");
         call("CONFIG", "SET", "maxmemory", "0");
         call("FLUSHALL");
 
@@ -392,7 +474,11 @@ final class RestoreCommandIT {
         awaitRestoreReply(sharded, "-MOVED|-ERR");
 
         sharded.callShard("cache-s1", "CONFIG", "SET", "maxmemory", "1");
-        String halfway = fail("--backup=good", "--in-place", "--yes");
+        assertThat(fail("--backup=good", "--in-place", "--yes", "--no-backup"))
+                .contains("in cache-s1, whose maxmemory is 1")
+                .doesNotContain("a mix of");
+        assertThat(digests(sharded)).as("nothing is deleted first").isEqualTo(before);
+        String halfway = fail("--backup=good", "--in-place", "--yes", "--allow-evictions");
         assertThat(halfway).contains("OOM", "may have a mix of old and restored keys");
         sharded.callShard("cache-s1", "CONFIG", "SET", "maxmemory", "0");
         String printed = succeed("--backup=good", "--in-place", "--yes");
