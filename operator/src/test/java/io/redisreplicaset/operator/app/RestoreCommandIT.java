@@ -320,6 +320,30 @@ final class RestoreCommandIT {
         assertThat(succeed("--backup=good", "--in-place", "--yes")).contains("To go back", "--kubeconfig=");
     }
 
+    @Test
+    @Tag("long")
+    void a_backup_that_replaces_its_namesake_is_restored_after_an_interrupted_run() throws IOException {
+        startWithBackup("replicas: 1");
+        services.resolveNames(false);
+        interruptAt("Approving the replacement", "--backup=good", "--in-place", "--yes");
+        services.resolveNames(true);
+        awaitSource(SourceState.FOLLOWING);
+        assertThat(kubectl.run("cutover", "cache").code()).isZero();
+        cache.client()
+                .resources(RedisReplicaSetBackup.class)
+                .inNamespace(cache.namespace())
+                .withName("good")
+                .withTimeoutInMillis(OperatedSet.TIMEOUT.toMillis())
+                .delete();
+        call("SET", "key", "backed up");
+        assertThat(kubectl.run("backup", "cache", "--name=good").code()).isZero();
+        call("SET", "key", "later");
+
+        succeed("--backup=good", "--in-place", "--yes");
+
+        assertThat(call("GET", "key")).isEqualTo("backed up");
+    }
+
     private void awaitSource(SourceState state) {
         await().atMost(OperatedSet.TIMEOUT)
                 .until(() -> Objects.requireNonNull(cache.status().source()).state() == state);
