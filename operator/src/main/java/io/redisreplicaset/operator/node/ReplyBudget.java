@@ -20,7 +20,7 @@ public final class ReplyBudget {
     /// Parsing can multiply a reply's size by five.
     private static final long NAMESPACE_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
-    /// The charged bytes of each namespace that has any. Guarded by the class's lock.
+    /// The charged bytes of each namespace that has any. Guarded by its own lock.
     private static final Map<String, Long> CHARGED = new HashMap<>();
 
     private final String namespace;
@@ -49,7 +49,7 @@ public final class ReplyBudget {
         ///
         /// @throws IOException if the budget is used up, or the account is closed
         void cover(long replyBytes) throws IOException {
-            synchronized (ReplyBudget.class) {
+            synchronized (CHARGED) {
                 if (isClosed) {
                     throw new ClosedChannelException();
                 }
@@ -66,7 +66,7 @@ public final class ReplyBudget {
         }
 
         void close() {
-            synchronized (ReplyBudget.class) {
+            synchronized (CHARGED) {
                 isClosed = true;
                 charge(FREE_BYTES - coveredBytes);
             }

@@ -1,11 +1,11 @@
 package io.redisreplicaset.operator.plugin;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.redisreplicaset.operator.api.RedisShardedSet;
-import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.AuthSpec.SecretRef;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.desired.ShardSets;
@@ -85,11 +85,26 @@ record LeakedPasswords(Map<String, SecretRef> users, List<SecretRef> internal) {
     /// @throws KubernetesClientException if the user may not list sets
     List<TargetSet> otherHolders(TargetSet target) {
         NamedSet named = target.named();
-        Stream<TargetSet> single = named.client().resources(RedisReplicaSet.class).inNamespace(named.namespace()).list().getItems().stream()
-                .filter(set -> set.getSpec().shard() == null)
-                .map(target::single);
-        Stream<TargetSet> sharded = named.client().resources(RedisShardedSet.class).inNamespace(named.namespace()).list().getItems().stream()
-                .map(set -> new TargetSet.Sharded(named.sibling(set.getMetadata().getName()), set));
+        Stream<TargetSet> single =
+                named
+                        .client()
+                        .resources(RedisReplicaSet.class)
+                        .inNamespace(named.namespace())
+                        .list()
+                        .getItems()
+                        .stream()
+                        .filter(set -> set.getSpec().shard() == null)
+                        .map(target::single);
+        Stream<TargetSet> sharded =
+                named
+                        .client()
+                        .resources(RedisShardedSet.class)
+                        .inNamespace(named.namespace())
+                        .list()
+                        .getItems()
+                        .stream()
+                        .map(set -> new TargetSet.Sharded(
+                                named.sibling(set.getMetadata().getName()), set));
         String uid = target.resource().getMetadata().getUid();
         return Stream.concat(single, sharded)
                 .filter(other -> !other.resource().getMetadata().getUid().equals(uid))

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /// Asks each data node whether a revocation is in force there. A set's status may still describe the time before it.
 final class RevocationCheck {
@@ -78,7 +77,7 @@ final class RevocationCheck {
     }
 
     private static List<String> hashes(RuntimeConfig profile, String user) {
-        return Stream.ofNullable(profile.users().get(user))
+        return Optional.ofNullable(profile.users().get(user)).stream()
                 .flatMap(account -> account.passwords().stream())
                 .map(AclUser.Password::hash)
                 .toList();

@@ -1,8 +1,8 @@
 package io.redisreplicaset.operator.plugin;
 
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redisreplicaset.operator.api.AuthSpec.SecretRef;
@@ -203,8 +203,9 @@ final class RevokeCommand extends PluginCommand {
                 pending = check.pending(target.reread())) {
             String why = pending.get().replaceAll("\\p{Cc}", " ");
             if (System.nanoTime() - began > Duration.ofSeconds(timeoutSeconds).toNanos()) {
-                throw new PluginException("the revocation is not confirmed after " + timeoutSeconds + " s: " + why
-                        + ". The request stays pending. Check the set's status, and that an operator newer than 0.4.0 is running. Then repeat the command");
+                throw new PluginException(
+                        "the revocation is not confirmed after " + timeoutSeconds + " s: " + why
+                                + ". The request stays pending. Check the set's status, and that an operator newer than 0.4.0 is running. Then repeat the command");
             }
             if (!why.equals(printed)) {
                 print("Waiting: " + why);

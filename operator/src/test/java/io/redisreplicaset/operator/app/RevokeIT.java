@@ -75,7 +75,8 @@ final class RevokeIT {
                 new OperatedSet(client, "revoke", "copy").create("{paused: true, auth: {secretRef: {name: shop}}}");
                 Kubectl.Result unsynced = kubectl.run("revoke", "cache", "--user", "shop", "--keep-secrets");
                 assertThat(unsynced.code()).isNotZero();
-                assertThat(unsynced.printed()).contains("password of shop is the same as before", "rrs/copy uses the same Secret");
+                assertThat(unsynced.printed())
+                        .contains("password of shop is the same as before", "rrs/copy uses the same Secret");
                 ofShop = logIn(here, "shop", "of-shop");
 
                 assertSucceeds(kubectl.run("revoke", "cache", "--all", "--overwrite-secrets"));
