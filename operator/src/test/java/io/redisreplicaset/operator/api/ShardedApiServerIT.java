@@ -94,8 +94,9 @@ final class ShardedApiServerIT {
             bootstrap: {fromBackup: {name: b}}  | template: {}                             |
             template: {}                        | bootstrap: {fromBackup: {name: b}}       | spec.bootstrap
             adopt: cache                        | template: {}                             | spec.adopt
-            template: {}                        | template: {auth: {secretRef: {name: a}}} | spec.template.auth
-            template: {} | template: {persistence: {enabled: true, size: 1Gi}} | spec.template.persistence.enabled
+            template: {}                        | template: {auth: {secretRef: {name: a}}} |
+            template: {} | template: {persistence: {enabled: true, size: 1Gi}} |
+            template: {persistence: {enabled: true, size: 1Gi}} | template: {} | spec.template.persistence.enabled
             """)
     void the_api_server_and_the_operator_agree_on_which_updates_are_valid(
             String from, String to, @Nullable String field) {

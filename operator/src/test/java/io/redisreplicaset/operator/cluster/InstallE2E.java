@@ -127,8 +127,8 @@ final class InstallE2E {
                 .hasMessageContaining("Quorum needs 3 replicas or more");
         assertThatThrownBy(() -> CLUSTER.set("wrong").apply("config: {requirepass: secret}"))
                 .hasMessageContaining("spec.config");
-        assertThatThrownBy(() -> set.patch("{\"persistence\": {\"enabled\": true, \"size\": \"1Gi\"}}"))
-                .hasMessageContaining("persistence.enabled");
+        assertThatThrownBy(() -> set.patch("{\"bootstrap\": {\"fromBackup\": {\"name\": \"old\"}}}"))
+                .hasMessageContaining("spec.bootstrap");
     }
 
     @Test
