@@ -38,7 +38,7 @@ final class ViewBuilder {
     /// Remembers which process was master in an epoch. If the node later runs a different process, the master has
     /// restarted.
     ///
-    /// @param incarnation the id of the first process that reported being master in that epoch
+    /// @param incarnation the id of the process that reported being master in that epoch
     private record Mastership(long epoch, String incarnation) {}
 
     private final Answers answers;
@@ -118,16 +118,22 @@ final class ViewBuilder {
                 node.incarnation(),
                 seenSince,
                 ready,
-                latest(before.flatMap(Memory::mastership), node.incarnation(), status));
+                latest(before.flatMap(Memory::mastership), node.incarnation(), seenSince, status));
     }
 
-    /// Returns which process of the node was last seen as master. This changes only with a higher epoch. Otherwise a
-    /// status cached before a restart could make the new process look like the master.
+    /// Returns which process of the node was last seen as master. Within an epoch, only a status from after the
+    /// process was first seen changes that, since an earlier one could make a restarted process look like the
+    /// master.
+    ///
+    /// A restarted process is never master of its old epoch. So such a status shows that the runtime was late in
+    /// reporting the process, as the kubelet can be after an init container.
     private static Optional<Mastership> latest(
-            Optional<Mastership> before, String incarnation, Observation<NodeStatus> status) {
+            Optional<Mastership> before, String incarnation, Instant seenSince, Observation<NodeStatus> status) {
         long known = before.map(Mastership::epoch).orElse(0L);
         return status.known()
-                .filter(reported -> reported.isMasterOf(reported.epoch()) && reported.epoch() > known)
+                .filter(reported -> reported.isMasterOf(reported.epoch()))
+                .filter(reported -> reported.epoch() > known
+                        || (reported.epoch() == known && status.at().isAfter(seenSince)))
                 .map(reported -> new Mastership(reported.epoch(), incarnation))
                 .or(() -> before);
     }

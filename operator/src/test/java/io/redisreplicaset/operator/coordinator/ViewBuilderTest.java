@@ -123,6 +123,23 @@ final class ViewBuilderTest {
     }
 
     @Test
+    void a_master_whose_container_id_is_reported_late_has_not_restarted() {
+        answers.reports(ObservedNodeBuilder.master(0));
+        observe(NOW, process("cache-0", "pod/", false));
+        observe(NOW.plusSeconds(1), process("cache-0", "pod/a", true));
+
+        answers.facts.put(
+                "cache-0",
+                ObservedNodeBuilder.master(0).observed(NOW.plusSeconds(2)).status());
+
+        assertThat(only(NOW.plusSeconds(2), process("cache-0", "pod/a", true)).restarted())
+                .isFalse();
+        assertThat(only(NOW.plusSeconds(3), process("cache-0", "pod/b", false)).restarted())
+                .as("a real restart still counts")
+                .isTrue();
+    }
+
+    @Test
     void repeated_observations_of_a_restarted_master_keep_its_seen_and_ready_times() {
         answers.reports(ObservedNodeBuilder.master(0));
         observe(NOW, process("cache-0", "a", true));
