@@ -160,11 +160,7 @@ final class BundleCommand extends PluginCommand {
 
     private static List<RedisReplicaSetBackup> backups(TargetSet target) {
         NamedSet named = target.named();
-        BootstrapSpec bootstrap = switch (target) {
-            case TargetSet.Single single -> single.resource().getSpec().bootstrap();
-            case TargetSet.Sharded sharded -> sharded.resource().getSpec().bootstrap();
-        };
-        String restored = Optional.ofNullable(bootstrap)
+        String restored = Optional.ofNullable(target.bootstrap())
                 .map(BootstrapSpec::fromBackup)
                 .map(BackupChoice::name)
                 .orElse(null);

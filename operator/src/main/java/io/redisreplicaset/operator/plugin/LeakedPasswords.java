@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.AuthSpec.SecretRef;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
-import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodeSecret;
@@ -42,17 +41,10 @@ record LeakedPasswords(Map<String, SecretRef> users, List<SecretRef> internal) {
                     case TargetSet.Single single -> NodeSecret.reference(single.resource());
                     case TargetSet.Sharded sharded -> ShardSets.passwordSecret(sharded.resource());
                 });
-        Objects.requireNonNullElse(nodeSpec(target).auth(), AuthSpec.UNSAID)
+        Objects.requireNonNullElse(target.subject().nodeSpec().auth(), AuthSpec.UNSAID)
                 .users()
                 .forEach(user -> users.put(user.name(), user.secretRef()));
         return users;
-    }
-
-    static RedisReplicaSetSpec nodeSpec(TargetSet target) {
-        return switch (target) {
-            case TargetSet.Single single -> single.resource().getSpec();
-            case TargetSet.Sharded sharded -> sharded.resource().nodeSpec();
-        };
     }
 
     /// A sharded set's own Secret has the password of the links between its shards.
@@ -72,7 +64,7 @@ record LeakedPasswords(Map<String, SecretRef> users, List<SecretRef> internal) {
 
     /// The Secret keys that the spec names. Another tool may manage them, or another set share them.
     List<SecretRef> userSupplied(TargetSet target) {
-        boolean isDefaultGenerated = nodeSpec(target).passwordSecret() == null;
+        boolean isDefaultGenerated = target.subject().nodeSpec().passwordSecret() == null;
         SecretRef generated = isDefaultGenerated ? users.get(AclUser.DEFAULT) : null;
         return users.values().stream()
                 .filter(reference -> !reference.equals(generated))

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/// What a revocation has done to one user's password. The plugin cannot know which password has leaked.
+/// The effect of a revocation on one user's password. The plugin cannot know which password has leaked.
 enum PasswordChange {
     /// Every password from before the command is refused.
     REPLACED,

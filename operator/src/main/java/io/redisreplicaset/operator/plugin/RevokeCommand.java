@@ -74,7 +74,7 @@ final class RevokeCommand extends PluginCommand {
         request(target, leaked.users().keySet(), request);
         print("Requested the revocation of " + String.join(", ", leaked.users().keySet()));
         if (leaked.users().containsKey(AclUser.DEFAULT)
-                && LeakedPasswords.nodeSpec(target).allowsPasswordless()) {
+                && target.subject().nodeSpec().allowsPasswordless()) {
             warn("spec.auth.defaultUser.passwordless is true, so any client can connect again as default");
         }
         warnOfOtherHolders(target, leaked);
@@ -127,7 +127,7 @@ final class RevokeCommand extends PluginCommand {
     }
 
     private void checkTarget(TargetSet target) throws PluginException {
-        ShardSpec shard = LeakedPasswords.nodeSpec(target).shard();
+        ShardSpec shard = target.subject().nodeSpec().shard();
         if (shard != null) {
             throw new PluginException(target.name() + " is a shard, and shares its passwords. Name the sharded set: "
                     + "rrsharded/" + shard.of());

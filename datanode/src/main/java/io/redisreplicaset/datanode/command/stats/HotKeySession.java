@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/// What one HOTKEYS START has collected. It stays readable after tracking has stopped.
+/// The results of one HOTKEYS START. They stay readable after tracking has stopped.
 public final class HotKeySession {
     /// The arguments of HOTKEYS START.
     ///

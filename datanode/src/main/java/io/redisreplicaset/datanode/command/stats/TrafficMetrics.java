@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.command.stats;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.List;
 
-/// What is counted for each key or slot.
+/// The metrics that are counted for each key or slot.
 ///
 /// @param cpu the time that commands take on the main thread
 /// @param net the bytes of requests and replies
