@@ -84,6 +84,12 @@
       <artifactId>apache5-client</artifactId>
       <version>${aws-sdk.version}</version>
     </dependency>
+    <!-- Encrypts backups and archives in the age format. -->
+    <dependency>
+      <groupId>com.exceptionfactory.jagged</groupId>
+      <artifactId>jagged-x25519</artifactId>
+      <version>1.0.0</version>
+    </dependency>
     <dependency>
       <groupId>com.cronutils</groupId>
       <artifactId>cron-utils</artifactId>
