@@ -1,4 +1,5 @@
 /// Text formats that several packages share. [Table] aligns rows in columns, and [Digests] computes hashes in hex.
+/// [Pasted] and [StoreRoot] clean values and paths as people paste them.
 @NullMarked
 package io.redisreplicaset.operator.text;
 

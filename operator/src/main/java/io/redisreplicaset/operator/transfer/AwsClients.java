@@ -42,6 +42,10 @@ record AwsClients(S3Settings settings, Limits limits) {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration READ_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(20);
+
+    /// Leaves as many connections for other requests as open downloads may hold.
+    private static final int MAX_CONNECTIONS = 2 * Store.MAX_OPEN_READS;
+
     private static final int MAX_PORT = 65_535;
     static final int MAX_ATTEMPTS = 7;
 
@@ -128,6 +132,8 @@ record AwsClients(S3Settings settings, Limits limits) {
     private SdkHttpClient http(String scheme, List<X509Certificate> authorities) throws IOException {
         TrustManager[] trust = {trustManager(authorities)};
         return Apache5HttpClient.builder()
+                .maxConnections(MAX_CONNECTIONS)
+                .connectionAcquisitionTimeout(READ_TIMEOUT)
                 .connectionTimeout(CONNECT_TIMEOUT)
                 .socketTimeout(READ_TIMEOUT)
                 .expectContinueEnabled(false)

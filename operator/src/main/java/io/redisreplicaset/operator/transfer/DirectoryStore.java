@@ -13,7 +13,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// A backup store in a directory on a mounted volume.
@@ -78,27 +80,40 @@ public record DirectoryStore(Path root) implements Store {
     }
 
     @Override
-    public void list(String directory, Visitor visitor) throws IOException {
-        boolean _ = visit(file(directory), "", visitor);
+    public void list(String prefix, Visitor visitor) throws IOException {
+        String directory = Store.directoryOf(prefix);
+        boolean _ = visit(file(directory), prefix.substring(directory.length()), "", visitor);
     }
 
-    private static boolean visit(Path directory, String prefix, Visitor visitor) throws IOException {
-        for (String name : names(directory)) {
-            Path entry = directory.resolve(name);
-            BasicFileAttributes attributes;
-            try {
-                attributes = Files.readAttributes(entry, BasicFileAttributes.class);
-            } catch (NoSuchFileException renamedOrDeleted) {
-                continue;
-            }
-            boolean continues = attributes.isDirectory()
-                    ? visit(entry, prefix + name + "/", visitor)
-                    : visitor.visit(prefix + name, attributes.size());
+    private static boolean visit(Path directory, String nameStart, String above, Visitor visitor) throws IOException {
+        for (Map.Entry<String, Long> entry : entries(directory, nameStart).entrySet()) {
+            String path = above + entry.getKey();
+            boolean continues = path.endsWith("/")
+                    ? visit(directory.resolve(entry.getKey()), "", path, visitor)
+                    : visitor.visit(path, entry.getValue());
             if (!continues) {
                 return false;
             }
         }
         return true;
+    }
+
+    /// The sizes by name. A subdirectory's name ends with a slash, which gives it its place in the order of paths.
+    private static Map<String, Long> entries(Path directory, String nameStart) throws IOException {
+        Map<String, Long> entries = new TreeMap<>();
+        for (String name : names(directory)) {
+            if (!name.startsWith(nameStart)) {
+                continue;
+            }
+            try {
+                BasicFileAttributes attributes =
+                        Files.readAttributes(directory.resolve(name), BasicFileAttributes.class);
+                entries.put(attributes.isDirectory() ? name + "/" : name, attributes.size());
+            } catch (NoSuchFileException _) {
+                // The file was renamed or deleted since its directory was read.
+            }
+        }
+        return entries;
     }
 
     @Override

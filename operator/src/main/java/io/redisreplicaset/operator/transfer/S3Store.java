@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -163,12 +164,14 @@ record S3Store(S3Client client, String bucket, S3Settings.Encryption encryption)
     }
 
     @Override
-    public void list(String directory, Visitor visitor) throws IOException {
+    public void list(String prefix, Visitor visitor) throws IOException {
+        String directory = Store.directoryOf(prefix);
         ListObjectsV2Response page = null;
         do {
-            page = nextPage(directory, null, page);
+            page = nextPage(listable(prefix), null, page);
             for (S3Object object : page.contents()) {
-                if (!visitor.visit(object.key().substring(directory.length()), object.size())) {
+                if (object.key().startsWith(prefix)
+                        && !visitor.visit(object.key().substring(directory.length()), object.size())) {
                     return;
                 }
             }
@@ -188,6 +191,11 @@ record S3Store(S3Client client, String bucket, S3Settings.Encryption encryption)
         return names;
     }
 
+    /// Amazon's directory buckets accept only prefixes that end with a slash.
+    private String listable(String prefix) {
+        return bucket.endsWith("--x-s3") ? Store.directoryOf(prefix) : prefix;
+    }
+
     private ListObjectsV2Response nextPage(
             String directory, @Nullable String delimiter, @Nullable ListObjectsV2Response previous) throws IOException {
         return call(
@@ -201,8 +209,12 @@ record S3Store(S3Client client, String bucket, S3Settings.Encryption encryption)
     @Override
     public void remove(String path) throws IOException {
         delete(path, () -> client.deleteObject(delete -> delete.bucket(bucket).key(path)));
+    }
+
+    @Override
+    public void abortUploads(String prefix, Predicate<String> isAbandoned) throws IOException {
         try {
-            abortUploads(path);
+            abortListedUploads(prefix, isAbandoned);
         } catch (IOException failed) {
             boolean isRefused = hasStatus(failed.getCause(), HttpURLConnection.HTTP_FORBIDDEN)
                     || hasStatus(failed.getCause(), HttpURLConnection.HTTP_NOT_IMPLEMENTED);
@@ -210,15 +222,16 @@ record S3Store(S3Client client, String bucket, S3Settings.Encryption encryption)
         }
     }
 
-    private void abortUploads(String path) throws IOException {
+    /// Reads one page of up to 1,000 uploads, and leaves any others to the next call.
+    private void abortListedUploads(String prefix, Predicate<String> isAbandoned) throws IOException {
         List<MultipartUpload> uploads = call(
-                        path,
+                        prefix,
                         () -> client.listMultipartUploads(
-                                list -> list.bucket(bucket).prefix(path)))
+                                list -> list.bucket(bucket).prefix(listable(prefix))))
                 .uploads();
         for (MultipartUpload upload : uploads) {
-            if (path.equals(upload.key())) {
-                abort(path, upload.uploadId());
+            if (upload.key().startsWith(prefix) && isAbandoned.test(upload.key())) {
+                abort(upload.key(), upload.uploadId());
             }
         }
     }

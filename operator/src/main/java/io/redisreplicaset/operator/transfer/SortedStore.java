@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /// Puts a bucket's listings in order. Amazon's directory buckets and Storj, for example, list keys in any order.
 ///
@@ -24,30 +25,30 @@ public final class SortedStore implements Store {
     }
 
     @Override
-    public void list(String directory, Visitor visitor) throws IOException {
+    public void list(String prefix, Visitor visitor) throws IOException {
         if (!isUnsorted) {
-            CheckedListing listing = new CheckedListing(directory, visitor);
-            bucket.list(directory, listing);
+            CheckedListing listing = new CheckedListing(prefix, visitor);
+            bucket.list(prefix, listing);
             if (listing.finish()) {
                 return;
             }
         }
         // One listing at a time bounds the memory.
         synchronized (this) {
-            boolean _ = visitSorted(directory, "", visitor);
+            boolean _ = visitSorted(prefix, "", visitor);
         }
     }
 
     private final class CheckedListing implements Visitor {
-        private final String directory;
+        private final String prefix;
         private final Visitor visitor;
         private final List<Map.Entry<String, Long>> sample = new ArrayList<>();
         private String lastPath = "";
         private boolean isInOrder = true;
         private boolean isPassingThrough;
 
-        CheckedListing(String directory, Visitor visitor) {
-            this.directory = directory;
+        CheckedListing(String prefix, Visitor visitor) {
+            this.prefix = prefix;
             this.visitor = visitor;
         }
 
@@ -57,7 +58,7 @@ public final class SortedStore implements Store {
                 isInOrder = false;
                 isUnsorted = true;
                 if (isPassingThrough) {
-                    throw new IOException("the store has listed " + directory + " out of order; a retry sorts it");
+                    throw new IOException("the store has listed " + prefix + " out of order; a retry sorts it");
                 }
                 return false;
             }
@@ -89,17 +90,17 @@ public final class SortedStore implements Store {
         }
     }
 
-    private boolean visitSorted(String root, String prefix, Visitor visitor) throws IOException {
+    private boolean visitSorted(String prefix, String above, Visitor visitor) throws IOException {
         // The sizes of the files, and the subdirectories with their slash.
         Map<String, Long> entries = new TreeMap<>();
-        bucket.list(root + prefix, (path, bytes) -> {
+        bucket.list(prefix, (path, bytes) -> {
             entries.put(path.contains("/") ? path.substring(0, path.indexOf('/') + 1) : path, bytes);
             return true;
         });
         for (Map.Entry<String, Long> entry : entries.entrySet()) {
-            String path = prefix + entry.getKey();
+            String path = above + entry.getKey();
             boolean continues = entry.getKey().endsWith("/")
-                    ? visitSorted(root, path, visitor)
+                    ? visitSorted(Store.directoryOf(prefix) + entry.getKey(), path, visitor)
                     : visitor.visit(path, entry.getValue());
             if (!continues) {
                 return false;
@@ -126,5 +127,10 @@ public final class SortedStore implements Store {
     @Override
     public void remove(String path) throws IOException {
         bucket.remove(path);
+    }
+
+    @Override
+    public void abortUploads(String prefix, Predicate<String> isAbandoned) throws IOException {
+        bucket.abortUploads(prefix, isAbandoned);
     }
 }

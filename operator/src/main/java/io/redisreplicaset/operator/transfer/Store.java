@@ -4,10 +4,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Backup storage. Paths are relative and slash-separated. Error messages include the path but never a secret.
 public interface Store {
-    /// A file is deleted, but the store refuses to list or abort its partial uploads.
+    /// The number of files that may be open for reading at once. Further requests may wait for one to be closed.
+    int MAX_OPEN_READS = 64;
+
+    /// The store refuses to list or abort unfinished uploads.
     final class CleanupRefused extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -30,19 +34,32 @@ public interface Store {
 
     /// Receives the files of a listing.
     interface Visitor {
-        /// @param path relative to the listed directory
+        /// @param path relative to the last slash of the listed prefix
         /// @return whether to continue
         boolean visit(String path, long bytes) throws IOException;
     }
 
-    /// Visits all files below a directory in the order of their paths, without holding them in memory.
+    /// Visits all files whose paths begin with a prefix, in the order of their paths, without holding them in memory.
     ///
-    /// @param directory ends with a slash. A missing one counts as empty
-    void list(String directory, Visitor visitor) throws IOException;
+    /// @param prefix a directory with its slash, and optionally the start of a name. The directory need not exist
+    void list(String prefix, Visitor visitor) throws IOException;
+
+    /// The part of a prefix up to and including its last slash.
+    static String directoryOf(String prefix) {
+        return prefix.substring(0, prefix.lastIndexOf('/') + 1);
+    }
 
     /// The names of a directory's own subdirectories, in order.
     List<String> subdirectories(String directory) throws IOException;
 
-    /// Deletes the file and any partial upload left by a killed writer. A missing file is not an error.
+    /// Deletes the file, with one request. A missing file is not an error.
     void remove(String path) throws IOException;
+
+    /// Frees the parts that killed writers have left, which no listing shows. This is a billed listing, so call it
+    /// once per backup or round, not per file. Only S3 keeps such parts for ever.
+    ///
+    /// @param prefix as for [#list]. MinIO finds only a file's whole path, and expires other uploads by itself
+    /// @param isAbandoned receives each upload's whole path, and must reject one that is still running
+    /// @throws CleanupRefused if the credentials or the server do not allow it
+    default void abortUploads(String prefix, Predicate<String> isAbandoned) throws IOException {}
 }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.transfer;
 
+import io.redisreplicaset.operator.text.StoreRoot;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -54,6 +55,28 @@ final class StoreOptions {
 
     @Option(names = "--sse-kms-key-id", paramLabel = "KEY", description = "The key for aws:kms.")
     private @Nullable String kmsKeyId;
+
+    /// Turns a pasted `--path` into a path in the store.
+    ///
+    /// @throws IOException if it names another store, or nothing inside this one
+    String path(String pasted) throws IOException {
+        return switch (root().resolve(pasted)) {
+            case StoreRoot.Resolution.Inside inside -> inside.path();
+            case StoreRoot.Resolution.Refused refused ->
+                throw new IOException("--path: expected " + refused.expected() + ", got " + refused.actual());
+        };
+    }
+
+    private StoreRoot root() throws IOException {
+        if (directory != null) {
+            return new StoreRoot.Directory(
+                    directory.toAbsolutePath().normalize().toString());
+        }
+        if (bucket == null) {
+            throw new IOException("a store is either --folder, or --bucket with --keys or --pod-identity");
+        }
+        return new StoreRoot.Bucket(bucket);
+    }
 
     Store open() throws IOException {
         if (directory != null && bucket == null) {
