@@ -260,6 +260,14 @@ spec:
                 - Pending
                 - Running
                 type: string
+              recipients:
+                description: The age public keys for which the backup is encrypted. A restore needs the private key of one of them. Absent if it is not encrypted.
+                items:
+                  maxLength: 128
+                  type: string
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               setUid:
                 description: UID of the set that is backed up.
                 maxLength: 64

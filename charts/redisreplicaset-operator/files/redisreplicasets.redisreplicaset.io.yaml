@@ -774,6 +774,22 @@ spec:
                   confined:
                     description: "If true, a backup of this set fails if it names another store or has jobMetadata, so its creator cannot choose where the data goes or as which ServiceAccount its Jobs run. Default: false. The Helm value backups.confined turns it on for all sets."
                     type: boolean
+                  encryption:
+                    description: "Encrypts this set's backups and its archive in the age format, before they leave their pod. A change restarts the archiver. Default: no encryption."
+                    properties:
+                      recipients:
+                        description: "age public keys, such as age1…. The private key of any one of them decrypts a file. A change applies to new files only."
+                        items:
+                          maxLength: 128
+                          pattern: "^\\s*(#\\s*)?([Pp]ublic key:\\s*)?([Aa][Gg][Ee]1[0-9A-Za-z]{58})\\s*$"
+                          type: string
+                        maxItems: 16
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    required:
+                    - recipients
+                    type: object
                   jobMetadata:
                     description: "Labels and annotations of new backup Jobs and their pods, and of the archiver. They override inheritedMetadata."
                     properties:
@@ -929,6 +945,17 @@ spec:
               bootstrap:
                 description: "Initial data of a new set. Once the set has started, it is not restored again and may be removed."
                 properties:
+                  decryption:
+                    description: "The private keys, if the backup or archive is encrypted."
+                    properties:
+                      secretName:
+                        description: "A Secret in the same namespace. Each of its entries is a file of age-keygen, with one or more private keys. Only the container that downloads the files mounts it."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                        type: string
+                    required:
+                    - secretName
+                    type: object
                   fromArchive:
                     description: "The archive to restore into a new set, up to a point in time."
                     properties:

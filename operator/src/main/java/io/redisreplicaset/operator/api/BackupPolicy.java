@@ -37,7 +37,8 @@ public record BackupPolicy(
         Integer timeoutSeconds,
 
         @JsonPropertyDescription(
-                "Labels and annotations of new backup Jobs and their pods, and of the archiver. They override inheritedMetadata.")
+                "Labels and annotations of new backup Jobs and their pods, and of the archiver. They override"
+                        + " inheritedMetadata.")
         @Nullable
         MetadataSpec jobMetadata,
 
@@ -55,7 +56,12 @@ public record BackupPolicy(
                 + " so its creator cannot choose where the data goes or as which ServiceAccount its Jobs run."
                 + " Default: false. The Helm value backups.confined turns it on for all sets.")
         @Nullable
-        Boolean confined) {
+        Boolean confined,
+
+        @JsonPropertyDescription("Encrypts this set's backups and its archive in the age format, before they leave"
+                + " their pod. A change restarts the archiver. Default: no encryption.")
+        @Nullable
+        EncryptionSpec encryption) {
 
     private static final int DEFAULT_KEEP = 7;
     private static final Duration DEFAULT_TIMEOUT = Duration.ofHours(1);
@@ -97,6 +103,19 @@ public record BackupPolicy(
             @Nullable ArchivePolicy archive,
             @Nullable TransferResources resources) {
         this(store, schedule, keep, timeoutSeconds, jobMetadata, archive, resources, null);
+    }
+
+    /// A policy without `encryption`.
+    public BackupPolicy(
+            BackupStore store,
+            @Nullable String schedule,
+            @Nullable Integer keep,
+            @Nullable Integer timeoutSeconds,
+            @Nullable MetadataSpec jobMetadata,
+            @Nullable ArchivePolicy archive,
+            @Nullable TransferResources resources,
+            @Nullable Boolean confined) {
+        this(store, schedule, keep, timeoutSeconds, jobMetadata, archive, resources, confined, null);
     }
 
     public int kept() {

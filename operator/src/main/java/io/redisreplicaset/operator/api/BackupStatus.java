@@ -65,7 +65,13 @@ public record BackupStatus(
         @JsonPropertyDescription("For a RedisShardedSet, the data node of each shard that the backup is taken from."
                 + " path and sha256 are then those of the manifest, and bytes is the total of all RDB files.")
         @Size(max = Bounds.MAX_SHARDS)
-        List<String> shardNodes) {
+        List<String> shardNodes,
+
+        @JsonPropertyDescription(
+                "The age public keys for which the backup is encrypted. A restore needs the private key"
+                        + " of one of them. Absent if it is not encrypted.")
+        @Size(max = EncryptionSpec.MAX_RECIPIENTS)
+        List<@Size(max = RecipientSyntax.MAX_CHARS) String> recipients) {
 
     /// The status of a backup that has not been reconciled yet.
     public static final BackupStatus NEW =
@@ -75,6 +81,37 @@ public record BackupStatus(
         message = MessageText.abbreviate(message, SetCondition.MAX_MESSAGE_CHARS);
         conditions = Absent.orEmpty(conditions);
         shardNodes = Absent.orEmpty(shardNodes);
+        recipients = Absent.orEmpty(recipients);
+    }
+
+    /// The status of a backup that is not encrypted.
+    public BackupStatus(
+            @Nullable BackupPhase phase,
+            String message,
+            int attempts,
+            @Nullable Instant startedAt,
+            @Nullable String setUid,
+            @Nullable String node,
+            @Nullable BackupStore store,
+            @Nullable String path,
+            @Nullable Long bytes,
+            @Nullable String sha256,
+            List<BackupCondition> conditions,
+            List<String> shardNodes) {
+        this(
+                phase,
+                message,
+                attempts,
+                startedAt,
+                setUid,
+                node,
+                store,
+                path,
+                bytes,
+                sha256,
+                conditions,
+                shardNodes,
+                List.of());
     }
 
     /// The status of a replica set's backup.
@@ -118,7 +155,8 @@ public record BackupStatus(
                 bytes,
                 sha256,
                 List.of(completed),
-                shardNodes);
+                shardNodes,
+                recipients);
     }
 
     public BackupStatus withNextAttempt(String ofSetUid, String fromNode, BackupStore to, Instant now) {
@@ -131,6 +169,23 @@ public record BackupStatus(
         Instant begin = now.truncatedTo(ChronoUnit.SECONDS);
         return new BackupStatus(
                 phase, message, attempts + 1, begin, ofSetUid, null, to, null, null, null, conditions, fromNodes);
+    }
+
+    public BackupStatus encryptedFor(List<String> publicKeys) {
+        return new BackupStatus(
+                phase,
+                message,
+                attempts,
+                startedAt,
+                setUid,
+                node,
+                store,
+                path,
+                bytes,
+                sha256,
+                conditions,
+                shardNodes,
+                publicKeys);
     }
 
     public BackupStatus withFile(String filePath, long fileBytes, String fileSha256) {
@@ -146,6 +201,7 @@ public record BackupStatus(
                 fileBytes,
                 fileSha256,
                 conditions,
-                shardNodes);
+                shardNodes,
+                recipients);
     }
 }

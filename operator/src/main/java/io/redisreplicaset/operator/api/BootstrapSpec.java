@@ -19,7 +19,15 @@ public record BootstrapSpec(
         BackupChoice fromBackup,
 
         @JsonPropertyDescription("The archive to restore into a new set, up to a point in time.") @Nullable
-        ArchiveChoice fromArchive) {
+        ArchiveChoice fromArchive,
+
+        @JsonPropertyDescription("The private keys, if the backup or archive is encrypted.") @Nullable
+        DecryptionSpec decryption) {
+    /// Restores files that are not encrypted.
+    public BootstrapSpec(@Nullable BackupChoice fromBackup, @Nullable ArchiveChoice fromArchive) {
+        this(fromBackup, fromArchive, null);
+    }
+
     /// Restores a backup.
     public BootstrapSpec(BackupChoice fromBackup) {
         this(fromBackup, null);

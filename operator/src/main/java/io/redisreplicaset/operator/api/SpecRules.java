@@ -59,6 +59,7 @@ public final class SpecRules {
         rules.scheduling(spec);
         rules.shard(spec.shard());
         new BackupRules(rules).check(spec, old);
+        new EncryptionRules(rules).check(spec.backup(), spec.bootstrap());
         if (spec.verification() != null) {
             new BackupRules(rules)
                     .schedule("spec.verification.schedule", spec.verification().schedule());
@@ -94,6 +95,7 @@ public final class SpecRules {
     static List<Problem> backupProblems(RedisShardedSetSpec spec) {
         SpecRules rules = new SpecRules();
         new BackupRules(rules).check(spec);
+        new EncryptionRules(rules).check(spec.backup(), spec.bootstrap());
         return List.copyOf(rules.problems);
     }
 

@@ -7,7 +7,10 @@ import io.redisreplicaset.operator.archive.ArchiveText;
 import io.redisreplicaset.operator.archive.Window;
 import io.redisreplicaset.operator.backup.RestoreRecord;
 import io.redisreplicaset.operator.topology.model.Address;
+import io.redisreplicaset.operator.transfer.AgeKeys;
 import io.redisreplicaset.operator.transfer.BackupLogin;
+import io.redisreplicaset.operator.transfer.IdentityOptions;
+import io.redisreplicaset.operator.transfer.RecipientOptions;
 import io.redisreplicaset.operator.transfer.RestoreRequestOptions;
 import io.redisreplicaset.operator.transfer.RestoreToDisk;
 import io.redisreplicaset.operator.transfer.StoreCommand;
@@ -50,8 +53,8 @@ public final class ArchiveCommand {
                 description = "The archive's directory in the store. To list or restore, that of its set will do.")
         private String path = "";
 
-        ArchiveDirectory openArchive() throws IOException {
-            return new ArchiveDirectory(openStore(), path.replaceAll("^/+|/+$", ""));
+        ArchiveDirectory openArchive(AgeKeys keys) throws IOException {
+            return new ArchiveDirectory(openStore(), path.replaceAll("^/+|/+$", ""), keys);
         }
     }
 
@@ -106,9 +109,12 @@ public final class ArchiveCommand {
                 names = "--restored-from",
                 paramLabel = "PATH",
                 description =
-                        "The archive that the set was restored from. If it is beside --path, a new archive"
-                                + " succeeds it: a restore of the latest point prefers the new one, and retention deletes the old.")
+                        "The archive that the set was restored from. If it is beside --path, a new archive succeeds"
+                            + " it: a restore of the latest point prefers the new one, and retention deletes the old.")
         private @Nullable String restoredFrom;
+
+        @Mixin
+        private RecipientOptions recipients = new RecipientOptions();
 
         @Override
         protected String run() throws IOException, InterruptedException {
@@ -120,7 +126,7 @@ public final class ArchiveCommand {
                 LoggerFactory.getLogger(Archiver.class).error("the thread '{}' has failed", thread.getName(), bug);
                 Runtime.getRuntime().halt(1);
             });
-            Archiver archiver = new Archiver(openArchive(), settings());
+            Archiver archiver = new Archiver(openArchive(recipients.keys()), settings());
             Runtime.getRuntime().addShutdownHook(new Thread(() -> drain(archiver)));
             try (ReportServer _ = listen == null
                     ? null
@@ -182,7 +188,7 @@ public final class ArchiveCommand {
     static final class ListContents extends OnArchive {
         @Override
         protected String run() throws IOException {
-            ArchiveDirectory path = openArchive();
+            ArchiveDirectory path = openArchive(AgeKeys.NONE);
             List<String> blocks = new ArrayList<>();
             for (ArchiveContents archive : ArchiveContents.listAll(path, Set.of())) {
                 List<String> lines = ArchiveText.lines(
@@ -232,6 +238,9 @@ public final class ArchiveCommand {
         @Mixin
         private RestoreRequestOptions options = new RestoreRequestOptions();
 
+        @Mixin
+        private IdentityOptions identities = new IdentityOptions();
+
         @Override
         protected String run() throws IOException {
             // Check before opening the store, whose Secret may have been deleted since the restore.
@@ -246,8 +255,8 @@ public final class ArchiveCommand {
                 throw new IOException("--into: expected a directory, got the file " + into);
             }
             RestoreTarget target = new RestoreTarget(point(), Optional.ofNullable(shard));
-            ArchiveRestore restore =
-                    new ArchiveRestore(openArchive(), target, options.request(), Files.createDirectories(into));
+            ArchiveRestore restore = new ArchiveRestore(
+                    openArchive(identities.keys()), target, options.request(), Files.createDirectories(into));
             try (ReportServer _ = listen == null
                     ? null
                     : new ReportServer(listen, ArchiveReport.PROGRESS_PATH, _ -> Integer.toString(restore.percent()))) {

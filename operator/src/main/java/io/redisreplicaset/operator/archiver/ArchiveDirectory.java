@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.archive.Cut;
 import io.redisreplicaset.operator.archive.Segment;
 import io.redisreplicaset.operator.archive.StreamPosition;
 import io.redisreplicaset.operator.desired.BackupNames;
+import io.redisreplicaset.operator.transfer.AgeKeys;
 import io.redisreplicaset.operator.transfer.DamagedFileException;
 import io.redisreplicaset.operator.transfer.Store;
 import java.io.IOException;
@@ -15,16 +16,21 @@ import java.util.function.Consumer;
 /// The files of one set's archive in a store: one stream, or a stream for each shard and their cuts.
 ///
 /// @param path without a slash at its end
-record ArchiveDirectory(Store store, String path) {
+/// @param keys encrypt and decrypt the bases and segments
+record ArchiveDirectory(Store store, String path, AgeKeys keys) {
     private static final String SHARD = "shard-";
+
+    ArchiveDirectory(Store store, String path) {
+        this(store, path, AgeKeys.NONE);
+    }
 
     /// The stream of a replica set. For a sharded set, this directory has the cuts instead.
     StreamDirectory root() {
-        return new StreamDirectory(store, path + "/");
+        return new StreamDirectory(store, path + "/", keys);
     }
 
     StreamDirectory shard(int index) {
-        return new StreamDirectory(store, path + "/" + SHARD + index + "/");
+        return new StreamDirectory(store, path + "/" + SHARD + index + "/", keys);
     }
 
     /// The indexes of the shards that have files; empty for a replica set.
@@ -43,7 +49,7 @@ record ArchiveDirectory(Store store, String path) {
         }
         return names.stream()
                 .filter(name -> name.startsWith(BackupNames.ARCHIVE_PREFIX))
-                .map(name -> new ArchiveDirectory(store, path + "/" + name))
+                .map(name -> new ArchiveDirectory(store, path + "/" + name, keys))
                 .toList();
     }
 

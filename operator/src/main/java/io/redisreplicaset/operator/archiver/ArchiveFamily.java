@@ -31,7 +31,7 @@ record ArchiveFamily(ArchiveDirectory own) {
     }
 
     ArchiveDirectory sibling(String name) {
-        return new ArchiveDirectory(own.store(), setPath() + name);
+        return new ArchiveDirectory(own.store(), setPath() + name, own.keys());
     }
 
     /// An archive with a name of the user's choice has no relatives.

@@ -7,7 +7,6 @@ import io.redisreplicaset.operator.archive.Segment;
 import io.redisreplicaset.operator.archive.StreamPosition;
 import io.redisreplicaset.operator.backup.RestoreRecord;
 import io.redisreplicaset.operator.text.Digests;
-import io.redisreplicaset.operator.transfer.BackupFiles;
 import io.redisreplicaset.operator.transfer.DamagedFileException;
 import io.redisreplicaset.operator.transfer.DirectoryStore;
 import io.redisreplicaset.operator.transfer.RdbHeader;
@@ -197,7 +196,7 @@ final class ArchiveRestore {
     private void fetchBase(StreamDirectory stream, Base base, Path to) throws IOException {
         String path = stream.path() + base.path();
         try {
-            new BackupFiles(stream.store()).fetch(path, Optional.empty(), to, doneBytes::addAndGet);
+            stream.backupFiles().fetch(path, Optional.empty(), to, doneBytes::addAndGet);
         } catch (DamagedFileException damage) {
             damaged.add(path);
             throw damage;
@@ -243,7 +242,7 @@ final class ArchiveRestore {
         String path = stream.path() + segment.path();
         MessageDigest digest = Digests.create("SHA-256");
         try (InputStream stored = new DigestInputStream(stream.read(segment.path()), digest);
-                InputStream content = new GZIPInputStream(stored, BUFFER_BYTES)) {
+                InputStream content = new GZIPInputStream(stream.keys().decrypt(path, stored), BUFFER_BYTES)) {
             reader.read(content);
             stored.transferTo(OutputStream.nullOutputStream());
             if (!HexFormat.of().formatHex(digest.digest()).startsWith(segment.checksum())) {

@@ -13,7 +13,7 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.concurrent.Semaphore;
 
-/// Compresses and uploads one stream's segments. It keeps their order, so a kill leaves no gap.
+/// Compresses, encrypts and uploads one stream's segments. It keeps their order, so a kill leaves no gap.
 ///
 /// @param heapKibibytes shared by all shards, because the store holds an upload's current part in memory
 record SegmentUploader(ArchivedStream stream, Semaphore heapKibibytes) {
@@ -30,13 +30,11 @@ record SegmentUploader(ArchivedStream stream, Semaphore heapKibibytes) {
         for (Flush flush : entry.flushes()) {
             stream.directory().writeEmpty(flush.path());
         }
-        Path compressed = entry.file().resolveSibling(entry.file().getFileName() + ".gz");
-        try {
-            Segment segment = entry.segment().withChecksum(compress(entry.file(), compressed));
-            upload(segment, compressed);
-        } finally {
-            Files.deleteIfExists(compressed);
-        }
+        // A retry must send the same file under the same name, and no two encryptions give the same bytes.
+        Path packed = entry.file().resolveSibling(entry.file().getFileName() + ".gz");
+        String sha256 = Files.exists(packed) ? checksum(packed) : pack(entry.file(), packed);
+        upload(entry.segment().withChecksum(sha256), packed);
+        Files.delete(packed);
         entry.flushes().forEach(stream::add);
         stream.spool().remove(entry);
     }
@@ -54,16 +52,32 @@ record SegmentUploader(ArchivedStream stream, Semaphore heapKibibytes) {
         }
     }
 
-    /// Returns the SHA-256 of the compressed file.
-    private static String compress(Path from, Path to) throws IOException {
+    /// Compresses and encrypts a file, and returns the SHA-256 of the result. A failure leaves no result.
+    private String pack(Path from, Path to) throws IOException {
         MessageDigest digest = Digests.create("SHA-256");
         try (InputStream in = Files.newInputStream(from);
-                OutputStream out = new FastGzip(new DigestOutputStream(Files.newOutputStream(to), digest))) {
-            byte[] block = new byte[BUFFER_BYTES];
-            for (int read = in.read(block); read > 0; read = in.read(block)) {
-                out.write(block, 0, read);
-            }
+                OutputStream stored = new DigestOutputStream(Files.newOutputStream(to), digest);
+                OutputStream out = new FastGzip(stream.directory().keys().encrypt(stored))) {
+            copy(in, out);
+        } catch (IOException failed) {
+            Files.deleteIfExists(to);
+            throw failed;
         }
         return HexFormat.of().formatHex(digest.digest());
+    }
+
+    private static String checksum(Path file) throws IOException {
+        MessageDigest digest = Digests.create("SHA-256");
+        try (InputStream in = Files.newInputStream(file)) {
+            copy(in, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+        }
+        return HexFormat.of().formatHex(digest.digest());
+    }
+
+    private static void copy(InputStream in, OutputStream out) throws IOException {
+        byte[] block = new byte[BUFFER_BYTES];
+        for (int read = in.read(block); read > 0; read = in.read(block)) {
+            out.write(block, 0, read);
+        }
     }
 }

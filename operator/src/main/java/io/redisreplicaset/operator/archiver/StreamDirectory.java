@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.archive.Flush;
 import io.redisreplicaset.operator.archive.Segment;
 import io.redisreplicaset.operator.archive.SegmentSizes;
 import io.redisreplicaset.operator.archive.Timeline;
+import io.redisreplicaset.operator.transfer.AgeKeys;
 import io.redisreplicaset.operator.transfer.BackupFiles;
 import io.redisreplicaset.operator.transfer.DamagedFileException;
 import io.redisreplicaset.operator.transfer.DirectoryStore;
@@ -30,7 +31,8 @@ import java.util.regex.Pattern;
 /// The files of one replication stream in a store.
 ///
 /// @param path ends with a slash
-record StreamDirectory(Store store, String path) {
+/// @param keys encrypt and decrypt the bases and segments
+record StreamDirectory(Store store, String path, AgeKeys keys) {
     /// The RDB, its checksum and its size.
     static final int FILES_PER_BASE = 3;
 
@@ -46,6 +48,15 @@ record StreamDirectory(Store store, String path) {
     /// Receives the segments of a listing, with their stored sizes.
     interface SegmentVisitor {
         void visit(Segment segment, long bytes);
+    }
+
+    StreamDirectory(Store store, String path) {
+        this(store, path, AgeKeys.NONE);
+    }
+
+    /// Saves and fetches bases, by their full paths.
+    BackupFiles backupFiles() {
+        return new BackupFiles(store, keys);
     }
 
     /// Lists the bases and segments.

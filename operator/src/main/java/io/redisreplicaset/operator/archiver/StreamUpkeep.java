@@ -7,9 +7,13 @@ import io.redisreplicaset.operator.backup.TransferResult;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.transfer.BackupFiles;
 import io.redisreplicaset.operator.transfer.BackupSource;
+import io.redisreplicaset.operator.transfer.DamagedFileException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
@@ -29,6 +33,9 @@ final class StreamUpkeep {
     private final Semaphore baseUploads;
     private int failures;
 
+    /// Whether the newest base has this archiver's recipients; empty until that is known.
+    private Optional<Boolean> hasOwnKeys = Optional.empty();
+
     /// @param baseUploads lets one shard at a time save a base, which bounds the memory
     StreamUpkeep(ArchivedStream stream, Semaphore baseUploads) {
         this.stream = stream;
@@ -37,7 +44,7 @@ final class StreamUpkeep {
 
     /// Takes a base if one is due.
     void takeBaseIfDue() throws IOException, InterruptedException {
-        if (!stream.read(BasePolicy::isDue)) {
+        if (!stream.read(BasePolicy::isDue) && !needsOtherKeys()) {
             Thread.sleep(POLL_INTERVAL);
             return;
         }
@@ -55,6 +62,26 @@ final class StreamUpkeep {
         awaitSegment(base.position());
     }
 
+    /// After a change of recipients, a base lets the new keys alone restore every later time.
+    private boolean needsOtherKeys() throws IOException {
+        if (hasOwnKeys.isEmpty()) {
+            Optional<Base> newest =
+                    stream.read(timeline -> timeline.bases().stream().max(Comparator.comparingLong(Base::millis)));
+            if (newest.isPresent()) {
+                hasOwnKeys = Optional.of(hasOwnKeys(newest.get()));
+            }
+        }
+        return !hasOwnKeys.orElse(true);
+    }
+
+    private boolean hasOwnKeys(Base base) throws IOException {
+        try (InputStream stored = stream.directory().read(base.path())) {
+            return stream.directory().keys().wouldWrite(stored);
+        } catch (DamagedFileException _) {
+            return false;
+        }
+    }
+
     private BackupSource source() throws IOException, InterruptedException {
         SetNodes.Roles roles = stream.nodes().find();
         return new BackupSource(
@@ -69,7 +96,7 @@ final class StreamUpkeep {
     /// Saves a base, and adds it to the timeline.
     Base save(Snapshot source) throws IOException, InterruptedException {
         AtomicReference<Base> named = new AtomicReference<>();
-        TransferResult saved = source.saveTo(new BackupFiles(stream.directory().store()), (id, offset) -> {
+        TransferResult saved = source.saveTo(stream.directory().backupFiles(), (id, offset) -> {
             StreamPosition position = new StreamPosition(id, offset);
             Base base = new Base(stream.awaitMark(position, MAX_LAG), position, 0);
             stream.uploadThrough(offset);
@@ -80,6 +107,7 @@ final class StreamUpkeep {
         Base complete = new Base(base.millis(), base.position(), saved.bytes());
         stream.directory().recordSize(complete);
         stream.add(complete);
+        hasOwnKeys = Optional.of(true);
         return complete;
     }
 

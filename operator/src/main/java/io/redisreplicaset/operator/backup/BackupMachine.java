@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.api.BackupStatus;
 import io.redisreplicaset.operator.api.BackupStore;
 import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.DataNodeStatus;
+import io.redisreplicaset.operator.api.EncryptionSpec;
 import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Reason;
@@ -69,11 +70,10 @@ public record BackupMachine(
         return BackupResult.finalStatus(backup)
                 .<BackupStep>map(recorded -> new BackupStep.Write(recorded, Optional.empty()))
                 .or(() -> isRestoredWithoutResult() && status().attempts() == 0
-                        ? Optional.of(
-                                fail(
-                                        "This backup was restored without a readable annotation "
-                                                + BackupResult.ANNOTATION
-                                                + ", and does not run again. Restore its file by store and path, or create a new backup"))
+                        ? Optional.of(fail("This backup was restored without a readable annotation "
+                                + BackupResult.ANNOTATION
+                                + ", and does not run again. Restore its file by store and path, or"
+                                + " create a new backup"))
                         : Optional.empty());
     }
 
@@ -132,7 +132,7 @@ public record BackupMachine(
         if (awaitsFullSync(ofSet.source())) {
             return await("The set has not finished its first full sync from spec.source");
         }
-        return running(status().withNextAttempt(own.getMetadata().getUid(), node.get(), store, now));
+        return running(own, status().withNextAttempt(own.getMetadata().getUid(), node.get(), store, now));
     }
 
     private BackupStep beginSharded(RedisShardedSet own, BackupStore store) {
@@ -150,10 +150,11 @@ public record BackupMachine(
             }
             nodes.add(node.get());
         }
-        return running(status().withNextShardedAttempt(own.getMetadata().getUid(), nodes, store, now));
+        return running(own, status().withNextShardedAttempt(own.getMetadata().getUid(), nodes, store, now));
     }
 
-    private BackupStep running(BackupStatus begun) {
+    private BackupStep running(BackupSubject own, BackupStatus attempt) {
+        BackupStatus begun = attempt.encryptedFor(EncryptionSpec.keys(own.backupPolicy()));
         return new BackupStep.Write(
                 begun.in(BackupPhase.RUNNING, runningMessage(begun), now), Optional.of(Reason.BACKUP_STARTED));
     }

@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.backup;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.redisreplicaset.operator.api.ArchiveChoice;
 import io.redisreplicaset.operator.api.BackupChoice;
 import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupStatus;
@@ -92,13 +93,22 @@ public sealed interface RestorePlan {
             RedisReplicaSet set,
             RedisReplicaSetStatus status,
             Function<String, Optional<RedisReplicaSetBackup>> backups) {
-        Optional<BootstrapSpec> bootstrap = choice(set, status);
-        BackupChoice choice = bootstrap.map(BootstrapSpec::fromBackup).orElse(null);
+        BootstrapSpec bootstrap = choice(set, status).orElse(null);
+        if (bootstrap == null) {
+            return new Nothing();
+        }
+        RestorePlan plan = locate(set, bootstrap, backups);
+        return plan instanceof From(RestoreContainer.Source source)
+                ? new From(source.with(bootstrap.decryption()))
+                : plan;
+    }
+
+    private static RestorePlan locate(
+            RedisReplicaSet set, BootstrapSpec bootstrap, Function<String, Optional<RedisReplicaSetBackup>> backups) {
+        BackupChoice choice = bootstrap.fromBackup();
         if (choice == null) {
-            return bootstrap
-                    .map(BootstrapSpec::fromArchive)
-                    .<RestorePlan>map(archive -> new From(RestoreContainer.Source.of(archive, shard(set))))
-                    .orElseGet(Nothing::new);
+            ArchiveChoice archive = bootstrap.fromArchive();
+            return archive == null ? new Nothing() : new From(RestoreContainer.Source.of(archive, shard(set)));
         }
         String name = choice.name();
         if (name == null) {
@@ -111,9 +121,14 @@ public sealed interface RestorePlan {
                     "spec.bootstrap.fromBackup.name: expected a RedisReplicaSetBackup, got none called " + name);
         }
         BackupPhase phase = Objects.requireNonNullElse(backup.phase(), BackupPhase.PENDING);
-        return phase == BackupPhase.COMPLETED
-                ? from(set, backup.store(), backup.path(), backup.sha256())
-                : new Waiting("The backup " + name + " is " + phase.word() + ", and not Completed");
+        if (phase != BackupPhase.COMPLETED) {
+            return new Waiting("The backup " + name + " is " + phase.word() + ", and not Completed");
+        }
+        if (!backup.recipients().isEmpty() && bootstrap.decryption() == null) {
+            return new Waiting("The backup " + name + " is encrypted for " + String.join(" or ", backup.recipients())
+                    + ". Name a Secret with the private key in spec.bootstrap.decryption.secretName");
+        }
+        return from(set, backup.store(), backup.path(), backup.sha256());
     }
 
     private static Optional<BootstrapSpec> choice(RedisReplicaSet set, RedisReplicaSetStatus status) {

@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.redisreplicaset.operator.api.ArchivePolicy;
 import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.BackupSubject;
+import io.redisreplicaset.operator.api.EncryptionSpec;
 import io.redisreplicaset.operator.api.MetadataSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.ShardSpec;
@@ -71,6 +72,7 @@ public final class ArchiverPod {
                         "--listen=:" + NodePorts.ADMIN)
                 .addToVolumeMounts(NodeContainer.mount(SPOOL_VOLUME, SPOOL_DIRECTORY, false))
                 .withLivenessProbe(probe());
+        TransferKeys.encrypt(container, EncryptionSpec.keys(policy));
         List<Volume> volumes = new ArrayList<>(List.of(spool(archive.spoolVolume())));
         sets.forEach(set -> volumes.add(addSource(container, set)));
         TransferPod.addTls(container, sets).ifPresent(volumes::add);

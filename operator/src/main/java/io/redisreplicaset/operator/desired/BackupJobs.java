@@ -66,9 +66,11 @@ public final class BackupJobs {
 
     private static ContainerBuilder saveContainer(RedisReplicaSetBackup backup, String image) {
         int attempts = backup.getStatus().attempts();
-        return TransferContainer.of(List.of("transfer", "save"), store(backup), false, image)
+        ContainerBuilder container = TransferContainer.of(List.of("transfer", "save"), store(backup), false, image)
                 .addToArgs("--path=" + BackupNames.path(backup, attempts))
                 .addAllToArgs(paths("--discard=", backup, attempts - 1));
+        TransferKeys.encrypt(container, backup.getStatus().recipients());
+        return container;
     }
 
     /// Points the container at a data node, and returns the volume with the password of that set's backup user.

@@ -10,11 +10,13 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.redisreplicaset.operator.api.ArchiveChoice;
 import io.redisreplicaset.operator.api.BackupStore;
+import io.redisreplicaset.operator.api.DecryptionSpec;
 import io.redisreplicaset.operator.text.Digests;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The init container that puts a backup on the disk of a new set's first node. Until it succeeds that node does not
 /// start.
@@ -38,7 +40,12 @@ public final class RestoreContainer {
     /// @param options those that only this subcommand has
     /// @param shard the shard to restore, if it is that of a sharded set
     public record Source(
-            String command, BackupStore store, String path, List<String> options, Optional<Integer> shard) {
+            String command,
+            BackupStore store,
+            String path,
+            List<String> options,
+            Optional<Integer> shard,
+            Optional<DecryptionSpec> decryption) {
         /// A backup.
         ///
         /// @param sha256 the expected checksum; empty to use the one stored with the backup
@@ -48,7 +55,8 @@ public final class RestoreContainer {
                     store,
                     path,
                     sha256.map(sum -> "--sha256=" + sum).stream().toList(),
-                    shard);
+                    shard,
+                    Optional.empty());
         }
 
         /// An archive. Its progress is served on the port of the data node's probes, which NetworkPolicies leave open.
@@ -60,7 +68,11 @@ public final class RestoreContainer {
                             Optional.of("--listen=:" + NodePorts.ADMIN))
                     .flatMap(Optional::stream)
                     .toList();
-            return new Source("archive", choice.store(), choice.path(), options, shard);
+            return new Source("archive", choice.store(), choice.path(), options, shard, Optional.empty());
+        }
+
+        public Source with(@Nullable DecryptionSpec keys) {
+            return new Source(command, store, path, options, shard, Optional.ofNullable(keys));
         }
     }
 
@@ -83,11 +95,13 @@ public final class RestoreContainer {
                 // the pod's total requests and QoS class do not change.
                 .withResources(pod.getSpec().getContainers().getFirst().getResources())
                 .addToVolumeMounts(NodeContainer.mount(NodeContainer.DATA_VOLUME, NodeArguments.DATA_DIRECTORY, false));
+        Optional<Volume> keys = TransferKeys.decrypt(container, source.decryption());
         PodBuilder restoring = pod.edit()
                 .editSpec()
                 .addToInitContainers(TransferContainer.build(container))
                 .addAllToVolumes(
                         TransferContainer.volume(source.store()).stream().toList())
+                .addAllToVolumes(keys.stream().toList())
                 .endSpec();
         TransferContainer.serviceAccount(source.store())
                 .ifPresent(account -> restoring

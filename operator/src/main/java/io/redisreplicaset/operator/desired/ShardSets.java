@@ -133,7 +133,7 @@ public final class ShardSets {
         ArchiveChoice archive = wanted.fromArchive();
         Instant found = parent.getStatus().restoredTo();
         return archive != null && archive.wantsLatest() && found != null && index > 0
-                ? new BootstrapSpec(null, archive.at(found))
+                ? new BootstrapSpec(null, archive.at(found), wanted.decryption())
                 : wanted;
     }
 

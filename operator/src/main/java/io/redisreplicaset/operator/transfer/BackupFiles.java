@@ -16,13 +16,20 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 
 /// RDB backups in a store, each with a checksum file in `sha256sum --check` format. The checksum file is written last
 /// and deleted first, so a backup that has one is complete.
-public record BackupFiles(Store store) {
+///
+/// @param keys encrypt and decrypt the RDB files. Checksums and sizes are those of the stored files
+public record BackupFiles(Store store, AgeKeys keys) {
     public static final String CHECKSUM_SUFFIX = ".sha256";
     public static final int CHECKSUM_CHARS = 64;
+
+    public BackupFiles(Store store) {
+        this(store, AgeKeys.NONE);
+    }
 
     /// Fails if the backup already exists. Called first, so bad credentials fail before a data node starts a snapshot.
     void requireFree(String path) throws IOException {
@@ -33,7 +40,18 @@ public record BackupFiles(Store store) {
 
     /// Writes a backup and its checksum file.
     public TransferResult save(String path, InputStream snapshot, long bytes) throws IOException {
-        String sha256 = new StoredFile(store, path).write(snapshot, bytes);
+        AgeKeys.Content file = keys.encrypt(snapshot, bytes);
+        return saveAsItIs(path, file.stream(), file.bytes());
+    }
+
+    /// Writes a manifest and its checksum file. It has no keys or values, and is not encrypted.
+    TransferResult save(String path, BackupManifest manifest) throws IOException {
+        byte[] text = manifest.text().getBytes(StandardCharsets.UTF_8);
+        return saveAsItIs(path, new ByteArrayInputStream(text), text.length);
+    }
+
+    private TransferResult saveAsItIs(String path, InputStream content, long bytes) throws IOException {
+        String sha256 = new StoredFile(store, path).write(content, bytes);
         byte[] line = (sha256 + "  " + fileName(path) + "\n").getBytes(StandardCharsets.UTF_8);
         String _ = new StoredFile(store, path + CHECKSUM_SUFFIX).write(new ByteArrayInputStream(line), line.length);
         return new TransferResult(bytes, sha256);
@@ -53,8 +71,10 @@ public record BackupFiles(Store store) {
             throws IOException {
         String wanted = wantedChecksum(path, sha256);
         MessageDigest digest = Digests.create("SHA-256");
-        try (InputStream in = new CountingStream(open(path, digest), progress)) {
-            return verified(path, wanted, digest, copy(path, in, to));
+        AtomicLong bytes = new AtomicLong();
+        try (InputStream in = new CountingStream(open(path, digest), progress.andThen(bytes::addAndGet))) {
+            copy(path, keys.decrypt(path, in), to);
+            return verified(path, wanted, digest, bytes.get());
         }
     }
 
@@ -93,9 +113,11 @@ public record BackupFiles(Store store) {
     }
 
     /// Adds both paths to errors, because Java reports only "Premature EOF" or "No space left on device".
-    private static long copy(String path, InputStream content, Path to) throws IOException {
+    private static void copy(String path, InputStream content, Path to) throws IOException {
         try {
-            return DirectoryStore.writeDurably(to, content, Long.MAX_VALUE);
+            long _ = DirectoryStore.writeDurably(to, content, Long.MAX_VALUE);
+        } catch (DamagedFileException damage) {
+            throw damage;
         } catch (IOException failed) {
             throw new IOException(path + " could not be copied to " + to + ": " + PlainReason.of(failed), failed);
         }

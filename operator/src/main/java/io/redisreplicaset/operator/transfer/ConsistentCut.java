@@ -4,9 +4,7 @@ import io.redisreplicaset.operator.backup.TransferResult;
 import io.redisreplicaset.operator.sharding.ShardRecord;
 import io.redisreplicaset.operator.sharding.SlotRanges;
 import io.redisreplicaset.operator.topology.model.NetworkDeadlines;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,8 +128,7 @@ public record ConsistentCut(
             ShardRecord record = records.get(i);
             entries.add(new BackupManifest.Entry(record.shard(), BackupFiles.fileName(file), saved, ownSlots(record)));
         }
-        byte[] manifest = new BackupManifest(entries).text().getBytes(StandardCharsets.UTF_8);
-        TransferResult saved = backups.save(path, new ByteArrayInputStream(manifest), manifest.length);
+        TransferResult saved = backups.save(path, new BackupManifest(entries));
         long bytes =
                 entries.stream().mapToLong(entry -> entry.content().bytes()).sum();
         return new TransferResult(bytes, saved.sha256());

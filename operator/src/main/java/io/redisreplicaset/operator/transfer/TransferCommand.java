@@ -63,10 +63,13 @@ public final class TransferCommand {
                 description = "A file from an earlier attempt, to remove first.")
         private List<String> discarded = new ArrayList<>();
 
+        @Mixin
+        private RecipientOptions recipients = new RecipientOptions();
+
         @Override
         protected String run() throws IOException, InterruptedException {
             List<BackupSource> sources = sources();
-            BackupFiles backups = new BackupFiles(openStore());
+            BackupFiles backups = new BackupFiles(openStore(), recipients.keys());
             backups.requireFree(path);
             for (String earlier : discarded) {
                 try {
@@ -124,6 +127,9 @@ public final class TransferCommand {
         @Mixin
         private RestoreRequestOptions options = new RestoreRequestOptions();
 
+        @Mixin
+        private IdentityOptions identities = new IdentityOptions();
+
         @Override
         protected String run() throws IOException {
             if (BackupNames.isManifest(path) == (shard == null)) {
@@ -134,7 +140,7 @@ public final class TransferCommand {
             // Check before opening the store, whose Secret may have been deleted since the restore.
             RestoreRecord kept = RestoreToDisk.kept(into, request).orElse(null);
             if (kept == null) {
-                BackupFiles backups = new BackupFiles(openStore());
+                BackupFiles backups = new BackupFiles(openStore(), identities.keys());
                 Optional<String> checksum = Optional.ofNullable(sha256);
                 RestoreRecord restored = shard == null
                         ? RestoreToDisk.seed(backups, path, checksum, request, into)

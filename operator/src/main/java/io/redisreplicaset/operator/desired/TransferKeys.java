@@ -1,0 +1,35 @@
+package io.redisreplicaset.operator.desired;
+
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.redisreplicaset.operator.api.DecryptionSpec;
+import java.util.List;
+import java.util.Optional;
+
+/// Gives a [TransferContainer] its age keys.
+final class TransferKeys {
+    private static final String VOLUME = "decryption-keys";
+    private static final String DIRECTORY = "/decryption/";
+
+    private TransferKeys() {}
+
+    /// Makes the container encrypt what it writes. Public keys are no secret, so they are arguments.
+    static void encrypt(ContainerBuilder container, List<String> recipients) {
+        recipients.forEach(key -> container.addToArgs("--recipient=" + key));
+    }
+
+    /// Mounts the private keys, and returns the volume that the pod needs for that. The path has the Secret's name, so
+    /// that errors name it, and so that the arguments differ for another Secret.
+    static Optional<Volume> decrypt(ContainerBuilder container, Optional<DecryptionSpec> decryption) {
+        decryption.ifPresent(keys -> container
+                .addToArgs("--identity=" + DIRECTORY + keys.secretName())
+                .addToVolumeMounts(NodeContainer.mount(VOLUME, DIRECTORY + keys.secretName(), true)));
+        // Optional, so that the container reports a missing Secret, and so that it can be deleted after a restore.
+        return decryption.map(keys -> NodePods.secretWithAllKeys(VOLUME, keys.secretName())
+                .edit()
+                .editSecret()
+                .withOptional(true)
+                .endSecret()
+                .build());
+    }
+}
