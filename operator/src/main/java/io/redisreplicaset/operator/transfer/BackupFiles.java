@@ -127,20 +127,20 @@ public record BackupFiles(Store store, AgeKeys keys) {
         remove(List.of(path));
     }
 
-    /// Deletes backups. A [Store.CleanupRefused] is thrown last, because it would stop every retry at the same file.
+    /// Deletes backups, and then their unfinished uploads, so that a [Store.CleanupRefused] leaves no file behind.
     void remove(List<String> paths) throws IOException {
-        Store.CleanupRefused refusal = null;
+        List<String> removed = new ArrayList<>();
         for (String path : paths) {
             for (String file : removalOrder(path)) {
-                try {
-                    store.remove(file);
-                } catch (Store.CleanupRefused refused) {
-                    refusal = refused;
-                }
+                store.remove(file);
+                removed.add(file);
             }
         }
-        if (refusal != null) {
-            throw refusal;
+        for (String file : removed) {
+            // Only an RDB is large enough for an upload in parts.
+            if (!file.endsWith(CHECKSUM_SUFFIX) && !BackupNames.isManifest(file)) {
+                store.abortUploads(file, file::equals);
+            }
         }
     }
 

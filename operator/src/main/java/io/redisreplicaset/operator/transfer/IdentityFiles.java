@@ -1,7 +1,6 @@
 package io.redisreplicaset.operator.transfer;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -27,7 +26,7 @@ final class IdentityFiles {
         List<AgeIdentity> identities = new ArrayList<>();
         List<String> others = new ArrayList<>();
         for (Path file : files) {
-            String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).toUpperCase(Locale.ROOT);
+            String text = KeyFile.read(file).toUpperCase(Locale.ROOT);
             for (Matcher key = KEY.matcher(text); key.find(); ) {
                 identities.add(identity(file, key.group()));
             }

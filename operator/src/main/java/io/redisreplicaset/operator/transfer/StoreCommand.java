@@ -4,6 +4,8 @@ import io.redisreplicaset.operator.failure.PlainReason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -28,6 +30,19 @@ public abstract class StoreCommand implements Callable<Integer> {
 
     protected final Store openStore() throws IOException {
         return store.open();
+    }
+
+    /// The store's path for one that a user has given.
+    protected final String storePath(String pasted) throws IOException {
+        return store.path(pasted);
+    }
+
+    protected final List<String> storePaths(List<String> pasted) throws IOException {
+        List<String> paths = new ArrayList<>();
+        for (String path : pasted) {
+            paths.add(storePath(path));
+        }
+        return paths;
     }
 
     protected final void print(String line) {

@@ -32,7 +32,7 @@ public final class TransferCommand {
                     + " --node, --master and --password-file are given once per shard.")
     static final class Save extends StoreCommand {
         @Option(names = "--path", required = true, paramLabel = "PATH", description = "The backup's path in the store.")
-        private String path = "";
+        private String pastedPath = "";
 
         @Option(names = "--node", required = true, paramLabel = "HOST:PORT", description = "The data node to back up.")
         private List<String> nodes = new ArrayList<>();
@@ -68,10 +68,11 @@ public final class TransferCommand {
 
         @Override
         protected String run() throws IOException, InterruptedException {
-            List<BackupSource> sources = sources();
+            String path = storePath(pastedPath);
+            List<BackupSource> sources = sources(BackupNames.isManifest(path));
             BackupFiles backups = new BackupFiles(openStore(), recipients.keys());
             backups.requireFree(path);
-            for (String earlier : discarded) {
+            for (String earlier : storePaths(discarded)) {
                 try {
                     backups.remove(earlier);
                 } catch (IOException refused) {
@@ -91,8 +92,8 @@ public final class TransferCommand {
                     .line();
         }
 
-        private List<BackupSource> sources() throws IOException {
-            int wanted = BackupNames.isManifest(path) ? nodes.size() : 1;
+        private List<BackupSource> sources(boolean isSharded) throws IOException {
+            int wanted = isSharded ? nodes.size() : 1;
             if (nodes.size() != wanted || masters.size() != wanted || passwordFiles.size() != wanted) {
                 throw new IOException("--node, --master and --password-file: expected " + wanted + " of each, got "
                         + nodes.size() + ", " + masters.size() + " and " + passwordFiles.size());
@@ -110,7 +111,7 @@ public final class TransferCommand {
     @Command(name = "restore", description = "Restores a backup to the data directory of a node that has never run.")
     static final class Restore extends StoreCommand {
         @Option(names = "--path", required = true, paramLabel = "PATH", description = "The backup's path in the store.")
-        private String path = "";
+        private String pastedPath = "";
 
         @Option(
                 names = "--sha256",
@@ -132,6 +133,7 @@ public final class TransferCommand {
 
         @Override
         protected String run() throws IOException {
+            String path = storePath(pastedPath);
             if (BackupNames.isManifest(path) == (shard == null)) {
                 throw new IOException(
                         "--shard is required for a manifest and not allowed otherwise, got the path " + path);
@@ -159,10 +161,11 @@ public final class TransferCommand {
     @Command(name = "remove", description = "Removes backups from a store.")
     static final class Remove extends StoreCommand {
         @Option(names = "--path", required = true, paramLabel = "PATH", description = "The backup's path in the store.")
-        private List<String> paths = new ArrayList<>();
+        private List<String> pastedPaths = new ArrayList<>();
 
         @Override
         protected String run() throws IOException {
+            List<String> paths = storePaths(pastedPaths);
             new BackupFiles(openStore()).remove(paths);
             return "Removed " + String.join(", ", paths);
         }
