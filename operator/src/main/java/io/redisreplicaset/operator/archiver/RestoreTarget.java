@@ -8,6 +8,8 @@ import io.redisreplicaset.operator.archive.Loss;
 import io.redisreplicaset.operator.archive.LossAdvice;
 import io.redisreplicaset.operator.archive.LossFinder;
 import io.redisreplicaset.operator.archive.Replay;
+import io.redisreplicaset.operator.archive.Segment;
+import io.redisreplicaset.operator.archive.StoredSegment;
 import io.redisreplicaset.operator.archive.StreamPosition;
 import io.redisreplicaset.operator.archive.Timeline;
 import io.redisreplicaset.operator.archive.Window;
@@ -17,6 +19,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -45,8 +48,14 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
 
     /// @param millis the time of the restored data
     /// @param replay empty for a shard that had no slots then
+    /// @param segments those that the replay reads, in the order of their offsets
     /// @param warnings sentences for the user, if another point has more or newer data
-    record Plan(StreamDirectory stream, long millis, Optional<Replay> replay, List<String> warnings) {}
+    record Plan(
+            StreamDirectory stream,
+            long millis,
+            Optional<Replay> replay,
+            List<StoredSegment> segments,
+            List<String> warnings) {}
 
     /// The target cannot be restored from the files that are there.
     static final class Blocked extends IOException {
@@ -72,7 +81,26 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
         Plan plan = shard.isPresent() ? ofShard(archive, shard.get()) : ofSet(archive);
         List<String> warnings = Stream.concat(plan.warnings.stream(), selection.warnings().stream())
                 .toList();
-        return new Plan(plan.stream, plan.millis, plan.replay, warnings);
+        Optional<Replay> replay = plan.replay;
+        List<StoredSegment> segments = new ArrayList<>();
+        if (replay.isPresent()) {
+            Set<String> marked = plan.stream.marked();
+            plan.stream.forEachSegment(Segment.DIRECTORY, (segment, bytes) -> {
+                String file = plan.stream.path() + segment.path();
+                if (plan.replay.get().needs(segment) && !damaged.contains(file) && !marked.contains(file)) {
+                    segments.add(new StoredSegment(segment, bytes));
+                }
+            });
+            Replay shortened = replay.get();
+            for (StoredSegment stored : segments) {
+                shortened = shortened.before(stored.segment());
+            }
+            Replay needed = shortened;
+            segments.removeIf(stored -> !needed.needs(stored.segment()));
+            segments.sort(Comparator.comparingLong(stored -> stored.segment().firstOffset()));
+            replay = Optional.of(needed);
+        }
+        return new Plan(plan.stream, plan.millis, replay, segments, warnings);
     }
 
     private Plan ofSet(ArchiveContents archive) throws IOException {
@@ -97,7 +125,7 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
         if (replay.isEmpty()) {
             throw outside(archive, millis, timeline.hasSegmentAt(millis));
         }
-        return new Plan(archive.stream(0), millis, replay, lossWarnings(archive, Map.of(0, replay.get())));
+        return new Plan(archive.stream(0), millis, replay, List.of(), lossWarnings(archive, Map.of(0, replay.get())));
     }
 
     /// Every shard comes to the same cut, and refuses it unless all can be restored.
@@ -120,6 +148,7 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
                 archive.stream(index),
                 cut.millis(),
                 Optional.ofNullable(replays.get(index)),
+                List.of(),
                 lossWarnings(archive, replays));
     }
 

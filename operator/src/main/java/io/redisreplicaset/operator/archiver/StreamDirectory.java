@@ -91,7 +91,7 @@ record StreamDirectory(Store store, String path, AgeKeys keys) {
     }
 
     /// The full paths of the files that an archiver has found damaged.
-    private Set<String> marked() throws IOException {
+    Set<String> marked() throws IOException {
         Set<String> paths = new HashSet<>();
         store.list(path + DAMAGED, (name, _) -> {
             paths.add(path + name);
@@ -299,15 +299,11 @@ record StreamDirectory(Store store, String path, AgeKeys keys) {
     }
 
     /// The name of the file that an interrupted write was to become. Removing that removes both.
-    private static String intended(String name) {
+    static String intended(String name) {
         return name.replaceFirst(Pattern.quote(DirectoryStore.PARTIAL_SUFFIX) + "$", "");
     }
 
-    private void remove(String name) throws IOException {
-        try {
-            store.remove(path + name);
-        } catch (Store.CleanupRefused _) {
-            // The file is deleted. The bucket's own rule must abort any upload that a kill has left.
-        }
+    void remove(String name) throws IOException {
+        store.remove(path + name);
     }
 }
