@@ -2888,8 +2888,12 @@ spec:
                     maxItems: 20
                     type: array
                     x-kubernetes-list-type: atomic
+                  idleUntil:
+                    description: "Set while the set is idle: it had no write between the end of the last window and this time."
+                    format: date-time
+                    type: string
                   lagSeconds:
-                    description: "The age of the latest restorable point, when the archiver was last polled."
+                    description: "The age of the latest time whose data can be restored, when the archiver was last polled."
                     format: int64
                     type: integer
                   location:

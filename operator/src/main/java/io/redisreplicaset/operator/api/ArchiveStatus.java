@@ -22,7 +22,9 @@ public record ArchiveStatus(
         @JsonPropertyDescription("The bucket or PVC, with that directory.") @Size(max = MAX_LOCATION_CHARS)
         String location,
 
-        @JsonPropertyDescription("The age of the latest restorable point, when the archiver was last polled.") @Nullable
+        @JsonPropertyDescription(
+                "The age of the latest time whose data can be restored, when the archiver was last polled.")
+        @Nullable
         Long lagSeconds,
 
         @JsonPropertyDescription("The latest spans of time to which a set can be restored, the oldest first.")
@@ -34,7 +36,13 @@ public record ArchiveStatus(
 
         @JsonPropertyDescription("The latest points at which the set lost archived writes, the oldest first.")
         @Size(max = MAX_LOSSES)
-        List<LossStatus> losses) {
+        List<LossStatus> losses,
+
+        @JsonPropertyDescription(
+                "Set while the set is idle: it had no write between the end of the last window and" + " this time.")
+        @JsonFormat(shape = JsonFormat.Shape.STRING)
+        @Nullable
+        Instant idleUntil) {
     public static final int MAX_WINDOWS = 32;
     public static final int MAX_FLUSHES = 20;
     public static final int MAX_LOSSES = 20;
@@ -47,6 +55,17 @@ public record ArchiveStatus(
         windows = Absent.orEmpty(windows);
         flushes = Absent.orEmpty(flushes);
         losses = Absent.orEmpty(losses);
+    }
+
+    /// Creates a status without `idleUntil`.
+    public ArchiveStatus(
+            String path,
+            String location,
+            @Nullable Long lagSeconds,
+            List<WindowStatus> windows,
+            List<FlushStatus> flushes,
+            List<LossStatus> losses) {
+        this(path, location, lagSeconds, windows, flushes, losses, null);
     }
 
     /// Creates a status without losses.
@@ -137,5 +156,10 @@ public record ArchiveStatus(
     /// The latest restorable time.
     public Optional<Instant> end() {
         return windows.isEmpty() ? Optional.empty() : Optional.of(windows.getLast().to);
+    }
+
+    /// The latest time whose data the archive has: its end, or later if the set has been idle since.
+    public Optional<Instant> currentUntil() {
+        return end().map(end -> idleUntil != null && idleUntil.isAfter(end) ? idleUntil : end);
     }
 }

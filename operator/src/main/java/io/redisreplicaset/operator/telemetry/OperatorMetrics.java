@@ -232,7 +232,7 @@ public final class OperatorMetrics {
         // Exported to Prometheus as rrs_operator_set_archive_end_timestamp_seconds{namespace,set}.
         archives.define(
                 "end.timestamp.seconds",
-                "The latest time that can be restored; 0 for none.",
+                "The latest time whose data can be restored; 0 for none.",
                 ArchiveFigures::endSeconds);
     }
 

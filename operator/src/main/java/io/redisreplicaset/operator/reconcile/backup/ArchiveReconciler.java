@@ -138,7 +138,7 @@ public final class ArchiveReconciler<S extends HasMetadata & BackupSubject> {
                                 .updateArchive(
                                         reference,
                                         latest.isCurrent(),
-                                        latest.status().end()),
+                                        latest.status().currentUntil()),
                         () -> env.metrics().forgetArchive(reference));
     }
 
