@@ -65,6 +65,10 @@ public enum Reason {
     SCALED_UP("ScaledUp", Severity.NORMAL, "Nodes are being added."),
     SCALED_DOWN("ScaledDown", Severity.NORMAL, "Nodes are being removed."),
     SPEC_REJECTED("SpecRejected", Severity.WARNING, "The spec is not valid; nothing was touched."),
+    SPEC_FIELD_EMPTY(
+            "SpecFieldEmpty",
+            Severity.WARNING,
+            "The applied manifest has a field with nothing under it, such as archive:, so that feature is off."),
     CONFIG_APPLIED("ConfigApplied", Severity.NORMAL, "A change of the configuration or of a user was applied."),
     CONFIG_REJECTED(
             "ConfigRejected",
@@ -118,8 +122,8 @@ public enum Reason {
     SOURCE_FAILING(
             "SourceFailing",
             Severity.WARNING,
-            "Replication from the source fails and is being retried, or the source is closed. A link that has worked may"
-                    + " fail for 15 s without it."),
+            "Replication from the source fails and is being retried, or the source is closed. A link that has worked"
+                    + " may fail for 15 s without it."),
     SOURCE_REFUSED(
             "SourceRefused",
             Severity.WARNING,
@@ -137,7 +141,8 @@ public enum Reason {
     DISPLACED_DATA_KEPT(
             "DisplacedDataKept",
             Severity.WARNING,
-            "A data node has kept a snapshot or AOF that may hold lost writes, or an AOF whose replication offset is unknown."),
+            "A data node has kept a snapshot or AOF that may hold lost writes, or an AOF whose replication offset is"
+                    + " unknown."),
     STALE_MASTER_DEMOTED(
             "StaleMasterDemoted", Severity.WARNING, "A node that still thought it was master was demoted."),
     MASTER_UPDATE_WAITING(
