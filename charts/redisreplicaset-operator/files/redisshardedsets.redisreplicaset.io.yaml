@@ -373,15 +373,15 @@ spec:
                             type: boolean
                           time:
                             description: "A time with a zone, such as 2026-12-29T10:41:07Z. No later write is restored."
-                            maxLength: 80
+                            maxLength: 128
                             type: string
                         type: object
                         x-kubernetes-validations:
                         - message: "must have exactly one of time, beforeFlush and latest: true"
                           rule: "[has(self.time), has(self.beforeFlush), has(self.latest) && self.latest].exists_one(x, x)"
                         - fieldPath: .time
-                          message: "must be a time with a zone, such as 2026-12-29T10:41:07Z, 2026-12-29 11:41:07 +01:00 or 2026-12-29 11:41 Europe/Berlin"
-                          rule: "!has(self.time) || self.time.matches('(?i)^ *@[0-9]|[t_ ][0-9]{1,2}:?[0-9]{2}(:?[0-9]{2}([.,][0-9]+)?)? *([ap]m )?(z|utc|gmt|[+-][0-9]|[a-z]+/)')"
+                          message: "must be a time with a zone, such as 2026-12-29T10:41:07Z, 2026-12-29 11:41:07 +01:00 or 2026-12-29 11:41 Europe/Berlin. An abbreviation with several meanings, such as CST or IST, is no zone"
+                          rule: "!has(self.time) || self.time.matches('(?i)@[0-9]|(^|[^0-9.,])[0-9]{10}([0-9]{3}){0,3}([^0-9]|$)|([0-9]:[0-9]{2}|[t_ ][0-9]{4}|[ap][.]?m).*[+-][0-9]|[a-z]/[a-z]|[^ -~]|[^a-z](z|utc?|gmt|coordinated universal time|greenwich mean time|[wce]es?t|bst|msk|[wce]at|sast|pkt|hkt|sgt|[jk]st|wib|wita?|awst|(a[ce]|nz|ak|[emn])[sd]t|[aip]dt|hst|brt)([^a-z]|$)')"
                     required:
                     - path
                     - store
@@ -1656,15 +1656,15 @@ spec:
                                 type: boolean
                               time:
                                 description: "A time with a zone, such as 2026-12-29T10:41:07Z. No later write is restored."
-                                maxLength: 80
+                                maxLength: 128
                                 type: string
                             type: object
                             x-kubernetes-validations:
                             - message: "must have exactly one of time, beforeFlush and latest: true"
                               rule: "[has(self.time), has(self.beforeFlush), has(self.latest) && self.latest].exists_one(x, x)"
                             - fieldPath: .time
-                              message: "must be a time with a zone, such as 2026-12-29T10:41:07Z, 2026-12-29 11:41:07 +01:00 or 2026-12-29 11:41 Europe/Berlin"
-                              rule: "!has(self.time) || self.time.matches('(?i)^ *@[0-9]|[t_ ][0-9]{1,2}:?[0-9]{2}(:?[0-9]{2}([.,][0-9]+)?)? *([ap]m )?(z|utc|gmt|[+-][0-9]|[a-z]+/)')"
+                              message: "must be a time with a zone, such as 2026-12-29T10:41:07Z, 2026-12-29 11:41:07 +01:00 or 2026-12-29 11:41 Europe/Berlin. An abbreviation with several meanings, such as CST or IST, is no zone"
+                              rule: "!has(self.time) || self.time.matches('(?i)@[0-9]|(^|[^0-9.,])[0-9]{10}([0-9]{3}){0,3}([^0-9]|$)|([0-9]:[0-9]{2}|[t_ ][0-9]{4}|[ap][.]?m).*[+-][0-9]|[a-z]/[a-z]|[^ -~]|[^a-z](z|utc?|gmt|coordinated universal time|greenwich mean time|[wce]es?t|bst|msk|[wce]at|sast|pkt|hkt|sgt|[jk]st|wib|wita?|awst|(a[ce]|nz|ak|[emn])[sd]t|[aip]dt|hst|brt)([^a-z]|$)')"
                         required:
                         - path
                         - store

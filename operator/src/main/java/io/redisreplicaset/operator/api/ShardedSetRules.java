@@ -46,6 +46,9 @@ public final class ShardedSetRules {
         SpecRules.problems(spec.template(), old == null ? null : old.template())
                 .forEach(problem -> problems.add(inTemplate(problem)));
         problems.addAll(SpecRules.backupProblems(spec));
+        if (set.getStatus().term() == 0) {
+            RestoreTimeRules.weekdayProblem(spec.bootstrap()).ifPresent(problems::add);
+        }
         problems.addAll(SpecRules.externalProblems(spec.external()));
         if (spec.external() != null) {
             problems.addAll(conflicts(spec.external(), spec.template()));

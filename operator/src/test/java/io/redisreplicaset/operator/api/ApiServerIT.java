@@ -111,12 +111,12 @@ final class ApiServerIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {persistence: {enabled: true, size: 1Gi}}                   | {}
-            {}                                                          | {persistence: {enabled: true, size: 1Gi}}
-            {auth: {secretRef: {name: typo}}}                           | {auth: {secretRef: {name: mine}}}
-            {auth: {secretRef: {name: typo}}}                           | {}
-            {hibernated: true, persistence: {enabled: true, size: 1Gi}} | {replicas: 1, persistence: {enabled: true, size: 1Gi}}
-            """)
+        {persistence: {enabled: true, size: 1Gi}}                   | {}
+        {}                                                          | {persistence: {enabled: true, size: 1Gi}}
+        {auth: {secretRef: {name: typo}}}                           | {auth: {secretRef: {name: mine}}}
+        {auth: {secretRef: {name: typo}}}                           | {}
+        {hibernated: true, persistence: {enabled: true, size: 1Gi}} | {replicas: 1, persistence: {enabled: true, size: 1Gi}}
+        """)
     void immutable_fields_can_be_changed_until_the_set_has_started(String from, String to) {
         Resource<GenericKubernetesResource> before = resource("cache", SpecYaml.tree(from));
         before.create();
@@ -125,6 +125,15 @@ final class ApiServerIT {
         } finally {
             before.delete();
         }
+    }
+
+    @Test
+    void every_spelling_of_a_time_is_accepted() {
+        assertThat(TimeSyntaxTest.spellings()).allSatisfy(time -> {
+            JsonNode spec = SpecYaml.tree("bootstrap: {fromArchive: {store: {claimName: c}, path: a/b}}");
+            spec.withObject("/bootstrap/fromArchive/until").put("time", time);
+            assertThat(refusal(resource("cache", spec).dryRun()::create)).isEmpty();
+        });
     }
 
     @Test

@@ -1,39 +1,48 @@
 package io.redisreplicaset.operator.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.redisreplicaset.operator.CommittedFile;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class TimeSyntaxTest {
+    /// Returns the lines of `times.txt`.
+    static List<String> spellings() {
+        return new CommittedFile("operator/src/test/resources/specs/times.txt")
+                .text()
+                .lines()
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .toList();
+    }
+
     @ParameterizedTest
+    @MethodSource("spellings")
     @ValueSource(
             strings = {
-                "2026-12-29T10:41:00Z",
-                "2026-12-29t10:41z",
-                "20261229T104100Z",
                 " 2026-12-29  10:41:00 UTC ",
-                "2026/12/29 10:41:00 GMT",
-                "2026-12-29T11:41:00+01:00",
-                "2026-12-29 11:41:00+01",
                 "2026-12-29 11:41:00.000000 +0100",
-                "2026-12-29 16:11 +5:30",
-                "2026-12-29 5:41:00 UTC-5",
-                "2026-12-29 11:41:00 +0100 CET",
-                "2026-12-29 11:41 Europe/Berlin",
-                "2026-12-29T11:41+01:00[Europe/Berlin]",
-                "Tue, 29 Dec 2026 11:41:00 +0100",
-                "Tue Dec 29 10:41:00 UTC 2026",
-                "Tue Dec 29 10:41:00 AM UTC 2026",
-                "Tue 29 Dec 2026 12:41:00 PM +02:00",
-                "2026-12-29 7:41 pm Asia/Tokyo",
-                "@1798540860"
+                "2026-12-29\t10:41:00 UTC\r\n",
+                "2026-12-29\u00a010:41:00\u00a0UTC",
+                "Dec 29, 2026, 10:41:00\u202fAM UTC",
+                "\ufeff\u200e12/\u200e29/\u200e2026 \u200e10\u200e:\u200e41 UTC\u200b"
             })
     void the_usual_spellings_pass_the_api_server_and_give_the_same_instant(String text) {
         assertThat(text).containsPattern(TimeSyntax.HAS_ZONE_REGEX);
+        assertThat(text.length()).isLessThanOrEqualTo(TimeSyntax.MAX_CHARS);
         assertThat(TimeSyntax.tryParse(text)).contains(Instant.parse("2026-12-29T10:41:00Z"));
+        assertThat(parse(text)).isEqualTo("2026-12-29T10:41:00Z");
     }
 
     @ParameterizedTest
@@ -43,7 +52,8 @@ final class TimeSyntaxTest {
                 "2026-12-29 10:41",
                 "2026-12-29",
                 "2026-12-29 10:41:00 CST",
-                "1798540860",
+                "20261229104100",
+                "Dec 29 10:41:00",
                 "yesterday",
                 ""
             })
@@ -70,5 +80,109 @@ final class TimeSyntaxTest {
     @Test
     void a_fraction_is_kept() {
         assertThat(TimeSyntax.tryParse("2026-12-29 10:41:07,25Z")).contains(Instant.parse("2026-12-29T10:41:07.250Z"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        2026-10-25 02:30 CEST             | 2026-10-25T00:30:00Z
+        2026-10-25 02:30 CET              | 2026-10-25T01:30:00Z
+        Wed  1 Jul 12:00:00 BST 2026      | 2026-07-01T11:00:00Z
+        04/04/2026 12:05 AM UTC           | 2026-04-04T00:05:00Z
+        2026-4-3 3pm -03:30               | 2026-04-03T18:30:00Z
+        29 Dec 2026 1041 +530             | 2026-12-29T05:11:00Z
+        2026-12-29 10:41 -00:30           | 2026-12-29T11:11:00Z
+        2026-12-29 10:41 Etc/GMT+5        | 2026-12-29T15:41:00Z
+        2026-12-29T10:41:07.1234567899Z   | 2026-12-29T10:41:07.123456789Z
+        1798540867322                     | 2026-12-29T10:41:07.322Z
+        @1.5                              | 1970-01-01T00:00:01.500Z
+        @2026122910                       | 2034-03-16T11:55:10Z
+        """)
+    void a_time_at_the_edge_of_ambiguity_has_one_meaning(String text, Instant instant) {
+        assertThat(text).containsPattern(TimeSyntax.HAS_ZONE_REGEX);
+        assertThat(parse(text)).isEqualTo(instant);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        2026-12-29 10:41:07               | has no zone
+        Dec 29, 2026 @ 10:41:07.000       | has no zone
+        Tue Dec 29 10:41:07 2026          | has no zone
+        20261229104107                    | has no zone
+        Dec 29 10:41:07                   | has no year
+        Dec 29 10:41:07 UTC               | has no year
+        10:41:07 UTC                      | has no date
+        2026-12-29                        | has no time of day
+        29 Dec 2026 UTC                   | has no time of day
+        2026-10-25 02:30 Europe/Berlin    | occurs twice in Europe/Berlin: at +02:00 and then at +01:00
+        2026-10-25 01:30 Europe/London    | occurs twice in Europe/London: at +01:00 and then at +00:00
+        2026-03-29 02:30 Europe/Berlin    | never occurs in Europe/Berlin, because the clocks go forward
+        2026-03-29 02:30 CET              | never occurs in Europe/Berlin
+        Tue Dec 29 16:11:07 IST 2026      | is ambiguous: IST may be the time of Asia/Kolkata, Asia/Jerusalem or
+        2026-12-29 04:41 cst              | is ambiguous: CST may be the time of America/Chicago
+        2026-07-01 12:00 CET              | is ambiguous: CET is +01:00, but Europe/Berlin is at +02:00 on that day
+        03/04/2026 10:41 UTC              | may be on 2026-03-04 or on 2026-04-03
+        04.03.2026 10:41 UTC              | may be on 2026-03-04 or on 2026-04-03
+        Mon, 29 Dec 2026 10:41:07 GMT     | names a Monday, but 2026-12-29 is a Tuesday
+        Tuesday, 29-Dec-26 10:41:07 GMT   | has a two-digit year
+        12/29/26, 10:41 AM UTC            | has a two-digit year
+        26-12-29 10:41 UTC                | has a two-digit year
+        2026122910                        | may be a date with an hour, or Unix seconds
+        2026-02-30T10:41:00Z              | does not: Invalid date 'FEBRUARY 30'
+        13/13/2026 10:41 UTC              | does not: Invalid value for MonthOfYear
+        2026-12-29 13:00 AM UTC           | has 13
+        29 Dez 2026 10:41 UTC             | has Dez
+        2026-12-29T10:41+19:00            | has +19:00
+        2026-12-29 10:41 Europe/Nowhere   | has the unknown zone 'Europe/Nowhere'
+        2026-12-29 10:41 +01:00 PM        | has the unknown zone '+01:00 PM'
+        2026-12-29 10:41 +01:00 +02:00    | has the unknown zone
+        2026-12-29 10:41 EST-5            | has the unknown zone
+        2026-12-29T10:41:075Z             | has the unknown zone '5Z'
+        5 minutes ago                     | is in no known format
+        """)
+    void the_error_names_the_field_the_text_and_the_cause(String text, String cause) {
+        Problem problem = TimeSyntax.problem("--time", text).orElseThrow();
+
+        assertThat(problem.sentence()).startsWith("--time: expected ").contains("got '" + text + "', which " + cause);
+        assertThatIllegalArgumentException().isThrownBy(() -> parse(text)).withMessage(problem.sentence());
+    }
+
+    @Test
+    void a_wrong_weekday_that_an_earlier_release_accepted_keeps_its_meaning() {
+        assertThat(TimeSyntax.tryParse("Mon, 29 Dec 2026 10:41:07 GMT"))
+                .contains(Instant.parse("2026-12-29T10:41:07Z"));
+    }
+
+    @Test
+    void every_abbreviation_passes_the_api_server_and_is_its_region_s_time_in_one_season() {
+        ZoneSyntax.ABBREVIATIONS.forEach((name, meaning) -> {
+            assertThat("2026-01-15 12:00 " + name).containsPattern(TimeSyntax.HAS_ZONE_REGEX);
+            assertThat(Stream.of("2026-01-15 12:00 ", "2026-07-15 12:00 "))
+                    .as(name)
+                    .anyMatch(local ->
+                            TimeSyntax.tryParse(local + name).equals(Optional.of(parse(local + meaning.region()))));
+        });
+    }
+
+    @Test
+    void what_java_prints_in_any_region_is_read_exactly_or_refused() {
+        // The JDK calls Troll's summer time, +02:00, GMT.
+        List<String> regions = ZoneId.getAvailableZoneIds().stream()
+                .filter(id -> !id.equals("Antarctica/Troll"))
+                .toList();
+        for (String pattern : List.of("EEE MMM dd HH:mm:ss zzz yyyy", "MMMM d, yyyy 'at' h:mm:ss a O")) {
+            DateTimeFormatter format = DateTimeFormatter.ofPattern(pattern, Locale.US);
+            for (String region : regions) {
+                for (Instant time : List.of(parse("2026-01-15T12:00Z"), parse("2026-07-15T12:00Z"))) {
+                    String text = format.format(time.atZone(ZoneId.of(region)));
+                    assertThat(TimeSyntax.tryParse(text).orElse(time))
+                            .as("%s in %s", text, region)
+                            .isEqualTo(time);
+                }
+            }
+        }
+    }
+
+    private static Instant parse(String text) {
+        return TimeSyntax.parse("--time", text, IllegalArgumentException::new);
     }
 }
