@@ -70,13 +70,21 @@ public interface ValueType<T> {
         }
     }
 
-    /// A byte count, or `auto`, which is the empty value.
+    /// A byte count; `off`, which is 0; or `auto`, which is the empty value.
     record MemoryOrAuto(long max) implements ValueType<OptionalLong> {
         @Override
         public OptionalLong parse(List<String> words) throws ConfigException {
-            return words.getFirst().equalsIgnoreCase("auto")
-                    ? OptionalLong.empty()
-                    : OptionalLong.of(inRange(bytes(words.getFirst()), 0, max));
+            String word = words.getFirst();
+            return switch (Ascii.lowerCase(word)) {
+                case "auto" -> OptionalLong.empty();
+                case "off" -> OptionalLong.of(0);
+                default -> {
+                    if (!word.matches("[0-9].*")) {
+                        throw new ConfigException("argument must be a memory value, 'auto' or 'off'");
+                    }
+                    yield OptionalLong.of(inRange(bytes(word), 0, max));
+                }
+            };
         }
 
         @Override
@@ -211,12 +219,24 @@ public interface ValueType<T> {
             case "ki", "kib", "mi", "mib", "gi", "gib" ->
                 throw new ConfigException("argument must be a memory value: write " + word + " as "
                         + lower.substring(0, digits + 1) + "b");
-            default -> throw new ConfigException("argument must be a memory value");
+            default -> throw new ConfigException("argument must be a memory value" + adviceForHumanSize(word));
         };
         try {
             return Math.multiplyExact(Long.parseLong(lower.substring(0, digits)), unit);
         } catch (NumberFormatException | ArithmeticException notBytes) {
             throw new ConfigException("argument must be a memory value");
         }
+    }
+
+    /// Advises on a size as INFO prints it, such as `1.50G`. It is not accepted, because its unit is 1024-based, unlike
+    /// the `g` of a directive.
+    private static String adviceForHumanSize(String word) {
+        if (!word.matches("[0-9]{1,4}\\.[0-9]{2}[KMGT]")) {
+            return "";
+        }
+        int last = word.length() - 1;
+        double bytes =
+                Double.parseDouble(word.substring(0, last)) * Math.pow(1024, "KMGT".indexOf(word.charAt(last)) + 1);
+        return ": write " + word + " as " + Math.round(bytes);
     }
 }

@@ -87,6 +87,26 @@ final class ValueTypeTest {
         refuses(new ValueType.Memory(0, Long.MAX_VALUE), word, "argument must be a memory value");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1.50K,1536", "512.00M,536870912", "1.00G,1073741824", "1.01T,1110506744054"})
+    void the_error_for_a_size_as_info_prints_it_gives_the_bytes(String word, long bytes) {
+        refuses(
+                new ValueType.Memory(0, Long.MAX_VALUE),
+                word,
+                "argument must be a memory value: write " + word + " as " + bytes);
+    }
+
+    @Test
+    void a_size_that_may_be_auto_may_also_be_off() throws ConfigException {
+        ValueType.MemoryOrAuto type = new ValueType.MemoryOrAuto(2048);
+
+        assertThat(type.parse(List.of("off"))).hasValue(0);
+        assertThat(type.parse(List.of("OFF"))).hasValue(0);
+        assertThat(type.parse(List.of("auto"))).isEmpty();
+        refuses(type, "ok", "argument must be a memory value, 'auto' or 'off'");
+        refuses(type, "1Ki", "argument must be a memory value: write 1Ki as 1kb");
+    }
+
     @Test
     void a_memory_value_is_range_checked_and_rendered_in_bytes() {
         ValueType.Memory type = new ValueType.Memory(1024, 2048);

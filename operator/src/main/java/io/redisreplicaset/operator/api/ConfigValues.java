@@ -5,11 +5,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.RoundingMode;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /// Converts the values of `spec.config` to the text of redis.conf. A string that Redis understands is never changed.
 final class ConfigValues {
+    /// The directive for which `off` means 0. YAML reads an unquoted `off` as false, and older data nodes refuse the
+    /// word.
+    private static final String DISK_BACKLOG = "repl-backlog-disk-size";
+
     /// The directives that take numbers of bytes. A test compares them with the data node's table.
     static final Set<String> SIZES = Set.of(
             "active-defrag-ignore-bytes",
@@ -24,7 +29,7 @@ final class ConfigValues {
             "maxmemory",
             "maxmemory-clients",
             "proto-max-bulk-len",
-            "repl-backlog-disk-size",
+            DISK_BACKLOG,
             "repl-backlog-size",
             "replica-full-sync-buffer-limit",
             "slowlog-entry-max-string-len",
@@ -39,6 +44,10 @@ final class ConfigValues {
     private static final Pattern QUANTITY =
             Pattern.compile("(?<!\\S)([0-9]+(\\.[0-9]+)?)([KMGTPE]i|[kMGTPE]|[eE]\\+?[0-9]{1,2})(?!\\S)");
 
+    /// A size in Redis's binary units that Redis refuses: with a fraction, or in `tb`.
+    private static final Pattern BINARY_SIZE =
+            Pattern.compile("(?<!\\S)([0-9]+\\.[0-9]+|[0-9]+(?=t))([kmgt])b(?!\\S)", Pattern.CASE_INSENSITIVE);
+
     private ConfigValues() {}
 
     /// Converts each scalar value to a string. Maps and lists are left for the deserializer to reject.
@@ -47,6 +56,9 @@ final class ConfigValues {
     }
 
     private static JsonNode converted(String directive, JsonNode value) {
+        if (directive.equals(DISK_BACKLOG) && value.asText().matches("(?i)off|no|false")) {
+            return new TextNode("0");
+        }
         if (value.isBoolean()) {
             return new TextNode(value.booleanValue() ? "yes" : "no");
         }
@@ -54,7 +66,10 @@ final class ConfigValues {
             return new TextNode(value.decimalValue().stripTrailingZeros().toPlainString());
         }
         if (value.isTextual() && SIZES.contains(directive)) {
-            return new TextNode(QUANTITY.matcher(value.textValue()).replaceAll(word -> bytes(word.group())));
+            String quantities = BINARY_SIZE
+                    .matcher(value.textValue())
+                    .replaceAll(size -> size.group(1) + size.group(2).toUpperCase(Locale.ROOT) + "i");
+            return new TextNode(QUANTITY.matcher(quantities).replaceAll(word -> bytes(word.group())));
         }
         return value;
     }
