@@ -15,6 +15,11 @@ public sealed interface AnyManifest permits Manifest, AnyManifest.Sharded {
 
     /// Like [Manifest#read(String, Consumer)], but also accepts a `RedisShardedSet`.
     static AnyManifest read(String yaml, Consumer<String> leftOut) {
-        return new ManifestReader().read(yaml, leftOut);
+        return read(yaml, leftOut, _ -> {});
+    }
+
+    /// Like [#read(String, Consumer)]. Each field that has no effect because it is empty is reported to `warnings`.
+    static AnyManifest read(String yaml, Consumer<String> leftOut, Consumer<String> warnings) {
+        return new ManifestReader().read(yaml, leftOut, warnings);
     }
 }

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.api;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.redisreplicaset.operator.api.SpecReader.UnknownField;
 import java.util.ArrayList;
@@ -21,13 +22,14 @@ final class ManifestReader {
 
     private final List<Problem> problems = new ArrayList<>();
 
-    AnyManifest read(String yaml, Consumer<String> leftOut) {
+    AnyManifest read(String yaml, Consumer<String> leftOut, Consumer<String> warnings) {
         try {
             List<JsonNode> objects = ManifestObjects.read(yaml);
             JsonNode set = onlySet(objects);
             List<JsonNode> others =
                     objects.stream().filter(object -> !object.equals(set)).toList();
             names(others).forEach(leftOut);
+            EmptyFields.warnings(set.path("spec"), MissingNode.getInstance()).forEach(warnings);
             return validate(set, others);
         } catch (ManifestException unreadable) {
             return new Manifest.Refused(List.of(unreadable.problem()));

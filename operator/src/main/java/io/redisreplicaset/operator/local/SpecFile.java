@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class SpecFile {
     private final Path file;
     private final Consumer<String> notices;
-    private List<String> lastLeftOut = List.of();
+    private List<String> lastNotices = List.of();
     private Content validated = new Content("", true);
     private Content lastSeen = validated;
     private @Nullable HasMetadata accepted;
@@ -35,7 +35,7 @@ final class SpecFile {
     /// @param text the file's content, or the error message if it cannot be read
     private record Content(String text, boolean isThere) {}
 
-    /// @param notices receives a line that names the objects that are left out, whenever they change
+    /// @param notices receives each new warning: of objects that are left out, and of empty fields
     SpecFile(Path file, Consumer<String> notices) {
         this.file = file;
         this.notices = notices;
@@ -93,15 +93,24 @@ final class SpecFile {
             return new Reading.Refused(content.text());
         }
         List<String> leftOut = new ArrayList<>();
-        return switch (AnyManifest.read(content.text(), leftOut::add)) {
+        List<String> warnings = new ArrayList<>();
+        Reading reading = switch (AnyManifest.read(content.text(), leftOut::add, warnings::add)) {
             case Manifest.Refused(List<Problem> problems) ->
                 new Reading.Refused(file + ": " + Problem.sentences(problems));
-            case AnyManifest.Sharded(RedisShardedSet set) -> accept(set, LocalRules.problems(set, accepted), leftOut);
-            case Manifest.Accepted(RedisReplicaSet set) -> accept(set, LocalRules.problems(set, accepted), leftOut);
+            case AnyManifest.Sharded(RedisShardedSet set) -> accept(set, LocalRules.problems(set, accepted));
+            case Manifest.Accepted(RedisReplicaSet set) -> accept(set, LocalRules.problems(set, accepted));
         };
+        if (reading instanceof Reading.Applied(HasMetadata set)) {
+            if (!leftOut.isEmpty()) {
+                warnings.add(
+                        "left out " + String.join(", ", leftOut) + " (rrs local runs only the " + set.getKind() + ")");
+            }
+            report(warnings);
+        }
+        return reading;
     }
 
-    private Reading accept(HasMetadata set, List<Problem> ofSpec, List<String> leftOut) {
+    private Reading accept(HasMetadata set, List<Problem> ofSpec) {
         HasMetadata before = accepted;
         List<Problem> problems = new ArrayList<>(ofSpec);
         if (before != null) {
@@ -121,15 +130,13 @@ final class SpecFile {
         }
         set.getMetadata().setGeneration(++generation);
         accepted = set;
-        reportLeftOut(leftOut, set.getKind());
         return new Reading.Applied(set);
     }
 
-    private void reportLeftOut(List<String> leftOut, String kind) {
-        if (!leftOut.isEmpty() && !leftOut.equals(lastLeftOut)) {
-            notices.accept(
-                    file + ": left out " + String.join(", ", leftOut) + " (rrs local runs only the " + kind + ")");
-        }
-        lastLeftOut = leftOut;
+    private void report(List<String> warnings) {
+        warnings.stream()
+                .filter(warning -> !lastNotices.contains(warning))
+                .forEach(warning -> notices.accept(file + ": " + warning));
+        lastNotices = warnings;
     }
 }

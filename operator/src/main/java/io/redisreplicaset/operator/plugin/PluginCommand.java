@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redisreplicaset.operator.api.EmptyFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +58,9 @@ abstract class PluginCommand implements Callable<Integer> {
                 .or(() -> Optional.ofNullable(config.getNamespace()))
                 .orElse("default");
         try (KubernetesClient client = open(config)) {
-            return run(SetLookup.resolve(client, place, name, this::warn));
+            TargetSet target = SetLookup.resolve(client, place, name, this::warn);
+            EmptyFields.warnings(target.resource()).forEach(warning -> warn("Warning: " + warning));
+            return run(target);
         } catch (KubernetesClientException failed) {
             if (failed.getStatus() != null || failed.getCause() == null) {
                 throw failed;

@@ -86,19 +86,19 @@ final class SpecFileTest {
     @Test
     void an_invalid_annotation_is_reported() throws IOException {
         save("""
-                apiVersion: redisreplicaset.io/v1alpha1
-                kind: RedisReplicaSet
-                metadata:
-                  name: cache
-                  annotations: {redisreplicaset.io/switchover-to: cash-1, redisreplicaset.io/allow-data-loss: please}
-                spec: {replicas: 2}
-                """);
+            apiVersion: redisreplicaset.io/v1alpha1
+            kind: RedisReplicaSet
+            metadata:
+              name: cache
+              annotations: {redisreplicaset.io/switchover-to: cash-1, redisreplicaset.io/allow-data-loss: please}
+            spec: {replicas: 2}
+            """);
 
         assertThat(problem())
                 .hasMessage(
                         path() + ": metadata.annotations[redisreplicaset.io/allow-data-loss]: expected an epoch, got"
-                                + " please; metadata.annotations[redisreplicaset.io/switchover-to]: expected one of cache-0,"
-                                + " cache-1, got cash-1");
+                                + " please; metadata.annotations[redisreplicaset.io/switchover-to]: expected one of"
+                                + " cache-0, cache-1, got cash-1");
     }
 
     @Test
@@ -231,6 +231,19 @@ final class SpecFileTest {
                 .containsExactly(path() + ": left out Secret/login (rrs local runs only the RedisReplicaSet)");
     }
 
+    @Test
+    void a_block_with_nothing_under_it_is_reported_once() throws LocalRunException, IOException {
+        save(spec(3, "tls:"));
+        SpecFile file = file();
+        file.first();
+
+        save(spec(4, "tls:"));
+        file.read();
+
+        assertThat(applied(file).getSpec().replicas()).isEqualTo(4);
+        assertThat(notices).singleElement().asString().startsWith(path() + ": spec.tls is empty (null)");
+    }
+
     private Path path() {
         return directory.resolve("cache.yaml");
     }
@@ -263,13 +276,13 @@ final class SpecFileTest {
 
     private static String spec(int replicas, String more) {
         return """
-                apiVersion: redisreplicaset.io/v1alpha1
-                kind: RedisReplicaSet
-                metadata:
-                  name: cache
-                spec:
-                  replicas: %d
-                  %s
-                """.formatted(replicas, more);
+            apiVersion: redisreplicaset.io/v1alpha1
+            kind: RedisReplicaSet
+            metadata:
+              name: cache
+            spec:
+              replicas: %d
+              %s
+            """.formatted(replicas, more);
     }
 }
