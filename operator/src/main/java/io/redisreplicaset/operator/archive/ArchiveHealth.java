@@ -58,25 +58,23 @@ public record ArchiveHealth(ArchiveStatus status, String reason, String message,
             ArchiveStatus archive, ArchivePolicy policy, @Nullable ArchiveStatus before, Poll poll, Instant now) {
         String path = archive.path();
         ArchiveStatus known = before != null && archive.isSameArchive(before) ? before : archive;
-        if (poll instanceof Poll.Reported(ArchiveReport report) && report.loaded()) {
-            known = new ArchiveStatus(
-                    path,
-                    archive.location(),
-                    null,
-                    report.windowStatuses(),
-                    report.flushStatuses(),
-                    report.lossStatuses());
-        }
         Optional<ArchiveReport> answer =
                 poll instanceof Poll.Reported(ArchiveReport report) ? Optional.of(report) : Optional.empty();
-        Optional<Duration> lag = lag(known, answer, now);
+        Optional<ArchiveReport> loaded = answer.filter(ArchiveReport::loaded);
+        if (loaded.isPresent() && knowsLess(loaded.get(), known)) {
+            loaded = Optional.empty();
+        } else if (loaded.isPresent()) {
+            known = reported(archive, loaded.get());
+        }
+        Optional<Duration> lag = lag(known, loaded, now);
         ArchiveStatus status = new ArchiveStatus(
                 path,
                 archive.location(),
                 lag.map(Duration::toSeconds).orElse(null),
                 known.windows(),
                 known.flushes(),
-                known.losses());
+                known.losses(),
+                known.idleUntil());
         String trouble = answer.map(ArchiveReport::trouble).orElse("");
         Duration maxLag = policy.interval().multipliedBy(INTERVALS).plus(SLACK);
         if (lag.filter(time -> time.compareTo(maxLag) <= 0).isPresent() && !(poll instanceof Poll.Hibernated)) {
@@ -105,14 +103,41 @@ public record ArchiveHealth(ArchiveStatus status, String reason, String message,
         };
     }
 
+    /// Whether a new archiver has yet to find out for how long the set has been idle, which the stored status knows.
+    private static boolean knowsLess(ArchiveReport report, ArchiveStatus stored) {
+        ArchiveStatus reported = reported(stored, report);
+        return stored.idleUntil() != null
+                && reported.idleUntil() == null
+                && reported.end().equals(stored.end())
+                && progress(Optional.of(report))
+                        .filter(progress -> progress.upMillis() <= START_PATIENCE.toMillis())
+                        .isPresent();
+    }
+
+    private static ArchiveStatus reported(ArchiveStatus archive, ArchiveReport report) {
+        Optional<Instant> idleUntil = progress(Optional.of(report))
+                .map(ArchiveReport.Progress::idleUntilMillis)
+                .filter(millis -> !report.windows().isEmpty()
+                        && millis > report.windows().getLast().toMillis())
+                .map(Instant::ofEpochMilli);
+        return new ArchiveStatus(
+                archive.path(),
+                archive.location(),
+                null,
+                report.windowStatuses(),
+                report.flushStatuses(),
+                report.lossStatuses(),
+                idleUntil.orElse(null));
+    }
+
     /// The lag as the archiver has measured it, with a monotonic clock. Without that, an end in the future counts as a
     /// lag too, and the lag cannot shrink unless the windows are new.
     ///
     /// @param known has a lag only if it is the stored status
-    private static Optional<Duration> lag(ArchiveStatus known, Optional<ArchiveReport> answer, Instant now) {
+    private static Optional<Duration> lag(ArchiveStatus known, Optional<ArchiveReport> loaded, Instant now) {
         Duration stored = Duration.ofSeconds(Objects.requireNonNullElse(known.lagSeconds(), 0L));
-        return known.end()
-                .map(end -> progress(answer.filter(ArchiveReport::loaded))
+        return known.currentUntil()
+                .map(end -> progress(loaded)
                         .map(ArchiveReport.Progress::lagMillis)
                         .map(Duration::ofMillis)
                         .orElseGet(() -> Collections.max(

@@ -50,11 +50,13 @@ public record ArchiveReport(
 
     /// The archiver's own measurements, which no wall clock affects.
     ///
-    /// @param lagMillis the age of the latest restorable point; null if there is none
+    /// @param lagMillis the age of the latest time whose data can be restored, or of a failing store's last
+    ///     answer; null if nothing can be restored
     /// @param upMillis the time since the archiver started
     /// @param reshardedMillis the time of the latest cut before which slots have moved; 0 if none is known
+    /// @param idleUntilMillis the set has had no write between the end of the windows and this time; 0 if unknown
     @JsonIgnoreProperties(ignoreUnknown = true)
-    public record Progress(@Nullable Long lagMillis, long upMillis, long reshardedMillis) {}
+    public record Progress(@Nullable Long lagMillis, long upMillis, long reshardedMillis, long idleUntilMillis) {}
 
     /// One flush.
     @JsonIgnoreProperties(ignoreUnknown = true)

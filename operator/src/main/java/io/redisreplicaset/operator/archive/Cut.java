@@ -7,6 +7,7 @@ import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -18,7 +19,8 @@ import java.util.stream.Collectors;
 /// @param shards a bit for each shard that it names
 /// @param intervalSeconds the time after which the next cut was due
 /// @param checksum the first 16 hex digits of the file's SHA-256
-public record Cut(long millis, long shards, long intervalSeconds, String checksum) {
+/// @param sinceMillis the time of the previous cut if no shard has had a write since then; otherwise `millis`
+public record Cut(long millis, long shards, long intervalSeconds, String checksum, long sinceMillis) {
     public static final String DIRECTORY = "cuts/";
 
     /// More than the file of 64 shards needs.
@@ -29,15 +31,26 @@ public record Cut(long millis, long shards, long intervalSeconds, String checksu
 
     private static final String HEADER = "rrs-cut 1\n";
 
-    private static final Pattern NAME =
-            Pattern.compile(DIRECTORY + "\\d+/(\\d{1,15})-([0-9a-f]{1,16})-(\\d{1,9})-([0-9a-f]{16})");
+    private static final String IDLE = "_idle-";
+
+    private static final Pattern NAME = Pattern.compile(
+            DIRECTORY + "\\d+/(\\d{1,15})-([0-9a-f]{1,16})-(\\d{1,9})-([0-9a-f]{16})(?:" + IDLE + "(\\d{1,15}))?");
     private static final Pattern LINE =
             Pattern.compile("(?m)^shard (\\d{1,2}) (" + StreamPosition.ID_REGEX + ") (\\d{1,18})");
 
     public static Cut of(long millis, Map<Integer, StreamPosition> positions, Duration interval) {
         long shards =
                 positions.keySet().stream().mapToLong(shard -> 1L << shard).sum();
-        return new Cut(millis, shards, interval.toSeconds(), checksum(content(positions)));
+        return new Cut(millis, shards, interval.toSeconds(), checksum(content(positions)), millis);
+    }
+
+    /// This cut, as one that has the data of the previous cut.
+    public Cut idleSince(long previousMillis) {
+        return new Cut(millis, shards, intervalSeconds, checksum, previousMillis);
+    }
+
+    public boolean isIdle() {
+        return sinceMillis < millis;
     }
 
     /// Parses [#path]; empty for any other file.
@@ -48,13 +61,14 @@ public record Cut(long millis, long shards, long intervalSeconds, String checksu
                         Long.parseLong(name.group(1)),
                         Long.parseUnsignedLong(name.group(2), 16),
                         Long.parseLong(name.group(3)),
-                        name.group(4)));
+                        name.group(4),
+                        Long.parseLong(Objects.requireNonNullElse(name.group(5), name.group(1)))));
     }
 
     /// The path in the archive's directory.
     public String path() {
         return DIRECTORY + millis / MILLIS_PER_DIRECTORY + "/" + millis + "-" + Long.toHexString(shards) + "-"
-                + intervalSeconds + "-" + checksum;
+                + intervalSeconds + "-" + checksum + (isIdle() ? IDLE + sinceMillis : "");
     }
 
     public static byte[] content(Map<Integer, StreamPosition> positions) {

@@ -28,7 +28,7 @@ public final class CutTimeline {
             return;
         }
         int next = indexAfter(cut.millis());
-        boolean isInTime = next > 0 && standsFor(stretches.get(next - 1).last, cut.millis());
+        boolean isInTime = next > 0 && isContinued(stretches.get(next - 1).last, cut);
         if (isInTime && stretches.get(next - 1).last.shards() == cut.shards()) {
             Stretch extended = stretches.get(next - 1);
             stretches.set(next - 1, new Stretch(extended.fromMillis, cut, extended.joinsPrevious));
@@ -72,6 +72,11 @@ public final class CutTimeline {
         long maxMillis =
                 Duration.ofSeconds(cut.intervalSeconds() * MAX_INTERVALS).toMillis() + SLACK_MILLIS;
         return millis >= cut.millis() && millis - cut.millis() <= maxMillis;
+    }
+
+    /// Whether a cut stands for all times until the next one: that came in time, or found no write since.
+    public static boolean isContinued(Cut cut, Cut next) {
+        return standsFor(cut, next.millis()) || (next.isIdle() && next.sinceMillis() == cut.millis());
     }
 
     /// The cuts that may be the newest, given the label of the latest write: the last of the stretch that had begun by

@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.archive.Cut;
 import io.redisreplicaset.operator.archive.CutTimeline;
 import io.redisreplicaset.operator.archive.Flush;
 import io.redisreplicaset.operator.archive.FlushGroup;
+import io.redisreplicaset.operator.archive.LastCut;
 import io.redisreplicaset.operator.archive.Loss;
 import io.redisreplicaset.operator.archive.StreamPosition;
 import io.redisreplicaset.operator.archive.Timeline;
@@ -23,7 +24,8 @@ import java.util.TreeMap;
 ///
 /// @param timelines by shard; a replica set counts as shard 0
 /// @param cuts empty for a replica set
-record ArchiveContents(ArchiveDirectory directory, Map<Integer, Timeline> timelines, Optional<CutTimeline> cuts) {
+record ArchiveContents(
+        ArchiveDirectory directory, Map<Integer, Timeline> timelines, Optional<CutTimeline> cuts, LastCut lastCut) {
     /// Lists the archive at a path, or all that have files if the path is that of a set.
     ///
     /// @param damaged the full paths of files to leave out
@@ -41,7 +43,8 @@ record ArchiveContents(ArchiveDirectory directory, Map<Integer, Timeline> timeli
     static ArchiveContents list(ArchiveDirectory directory, Set<String> damaged) throws IOException {
         List<Integer> shards = directory.shards();
         if (shards.isEmpty()) {
-            return new ArchiveContents(directory, Map.of(0, directory.root().timeline(damaged)), Optional.empty());
+            return new ArchiveContents(
+                    directory, Map.of(0, directory.root().timeline(damaged)), Optional.empty(), LastCut.NONE);
         }
         // Cuts come first, so that each one's segments are listed too.
         CutTimeline cuts = new CutTimeline();
@@ -50,7 +53,22 @@ record ArchiveContents(ArchiveDirectory directory, Map<Integer, Timeline> timeli
         for (int shard : shards) {
             timelines.put(shard, directory.shard(shard).timeline(damaged));
         }
-        return new ArchiveContents(directory, timelines, Optional.of(cuts));
+        return new ArchiveContents(directory, timelines, Optional.of(cuts), LastCut.NONE).withLastCut();
+    }
+
+    private ArchiveContents withLastCut() throws IOException {
+        Optional<Cut> last = latestCut();
+        try {
+            return last.isEmpty()
+                    ? this
+                    : new ArchiveContents(
+                            directory,
+                            timelines,
+                            cuts,
+                            new LastCut(last.get().millis(), directory.positions(last.get())));
+        } catch (DamagedFileException _) {
+            return this;
+        }
     }
 
     StreamDirectory stream(int shard) {
@@ -62,7 +80,8 @@ record ArchiveContents(ArchiveDirectory directory, Map<Integer, Timeline> timeli
     }
 
     Windows windows() {
-        return cuts.map(all -> all.windows(shard -> timeline(shard).windows())).orElseGet(timeline(0)::windows);
+        return cuts.map(all -> all.windows(shard -> lastCut.windows(shard, timeline(shard))))
+                .orElseGet(timeline(0)::windows);
     }
 
     /// The label of the latest write in any stream.

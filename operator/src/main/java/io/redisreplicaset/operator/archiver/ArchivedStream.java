@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +31,7 @@ final class ArchivedStream implements SegmentWriter.Listener {
     private final StreamDirectory directory;
     private final SetNodes nodes;
     private final Spool spool;
-    private final Duration interval;
+    private final StreamTail tail;
     private final Supplier<ArchiveClock.Now> clocks;
     private final ArchiveClock clock = new ArchiveClock();
 
@@ -47,11 +48,9 @@ final class ArchivedStream implements SegmentWriter.Listener {
     private String id = "";
     private long markedOffset = -1;
     private long markedMillis;
-    private long wantedOffset = Long.MAX_VALUE;
-    private long finishedSteadyMillis;
 
     /// @param subject begins its messages
-    /// @param interval the longest time between two segments
+    /// @param interval the longest time for which a write waits in the open segment
     ArchivedStream(
             String subject,
             StreamDirectory directory,
@@ -63,7 +62,7 @@ final class ArchivedStream implements SegmentWriter.Listener {
         this.directory = directory;
         this.nodes = nodes;
         this.spool = spool;
-        this.interval = interval;
+        this.tail = new StreamTail(interval);
         this.clocks = clocks;
     }
 
@@ -138,6 +137,7 @@ final class ArchivedStream implements SegmentWriter.Listener {
     synchronized void beginWriting() {
         isWriting = true;
         clock.continueAfter(timeline.latestMillis().orElse(0L));
+        tail.continueAfter(timeline.lastSegment());
     }
 
     /// @param bytes its stored size
@@ -170,17 +170,41 @@ final class ArchivedStream implements SegmentWriter.Listener {
 
     // ---- How far the stream has been read
 
-    /// A connection's first segment ends at once, so that a gap gets its base without delay.
+    StreamTail tail() {
+        return tail;
+    }
+
+    /// A position that the store can restore, and that has the data of this one.
+    Optional<StreamPosition> storedWithDataOf(StreamPosition position) {
+        return canRestore(position)
+                ? Optional.of(position)
+                : idleSpan().filter(span -> span.contains(position)).map(StreamTail.IdleSpan::from);
+    }
+
+    /// The time up to which the stream has had no write since its latest restorable point; 0 if that is unknown.
+    long idleUntilMillis() {
+        return idleSpan().map(StreamTail.IdleSpan::toMillis).orElse(0L);
+    }
+
+    private Optional<StreamTail.IdleSpan> idleSpan() {
+        return read(Timeline::lastSegment).flatMap(tail::idleAfter).filter(span -> canRestore(span.from()));
+    }
+
     synchronized void began(String replicationId) {
         id = replicationId;
         markedOffset = -1;
-        wantedOffset = 0;
+        tail.connected();
         notifyAll();
     }
 
-    /// Ends the segment as soon as it has this offset.
-    synchronized void uploadThrough(long offset) {
-        wantedOffset = wantedOffset == Long.MAX_VALUE ? offset : Math.max(wantedOffset, offset);
+    @Override
+    public void changed() {
+        tail.changed();
+    }
+
+    @Override
+    public long cutMillisAt(StreamPosition position) {
+        return tail.cutMillisAt(position);
     }
 
     @Override
@@ -200,14 +224,12 @@ final class ArchivedStream implements SegmentWriter.Listener {
         markedOffset = position.offset();
         markedMillis = millis;
         notifyAll();
-        boolean isWanted = markedOffset >= wantedOffset;
-        wantedOffset = isWanted ? Long.MAX_VALUE : wantedOffset;
-        return isWanted || now().steadyMillis() - finishedSteadyMillis >= interval.toMillis();
+        return tail.marked(position, millis, now().steadyMillis());
     }
 
     @Override
     public synchronized void finished(Spool.Entry entry) {
-        finishedSteadyMillis = now().steadyMillis();
+        tail.finished(entry.segment(), now().steadyMillis());
         spool.add(entry);
     }
 

@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.archive.ArchiveReport;
 import io.redisreplicaset.operator.archive.Expiry;
 import io.redisreplicaset.operator.archive.Flush;
 import io.redisreplicaset.operator.archive.FlushGroup;
+import io.redisreplicaset.operator.archive.LastCut;
 import io.redisreplicaset.operator.archive.Loss;
 import io.redisreplicaset.operator.archive.Timeline;
 import io.redisreplicaset.operator.archive.Windows;
@@ -69,6 +70,7 @@ final class Archiver {
     private final Map<Integer, StreamAudit> audits = new TreeMap<>();
     private final Map<Integer, StreamCopier> copiers = new ConcurrentSkipListMap<>();
     private final Optional<CutPublisher> cuts;
+    private final StoreProbe probe;
     private final ArchiveOwner owner;
     private final Supplier<ArchiveClock.Now> clocks;
     private final long startedSteadyMillis;
@@ -111,6 +113,7 @@ final class Archiver {
         }
         cuts = Optional.of(new CutPublisher(directory, streams, settings.interval))
                 .filter(_ -> settings.isSharded);
+        probe = new StoreProbe(streams.values(), clocks);
     }
 
     /// Lists the store, waiting for it if need be, and starts the threads.
@@ -123,6 +126,10 @@ final class Archiver {
         Semaphore baseUploads = new Semaphore(1, true);
         streams.forEach((index, stream) -> start(index, stream, heapKibibytes, baseUploads));
         cuts.ifPresent(this::startCuts);
+        worker(Problems.Part.STORE, "probe: ", STORE_BACKOFF).start(() -> {
+            probe.runIfDue();
+            Thread.sleep(StoreProbe.POLL_INTERVAL);
+        });
     }
 
     private void startFamily(Optional<String> restoredFrom) throws InterruptedException {
@@ -151,8 +158,10 @@ final class Archiver {
         });
         if (cuts.isPresent()) {
             cuts.get().expire(Optional.empty());
+            cuts.get().beginWriting();
         }
         streams.values().forEach(ArchivedStream::beginWriting);
+        probe.runIfDue();
         isLoaded = true;
     }
 
@@ -162,6 +171,14 @@ final class Archiver {
 
     StreamAudit audit(int shard) {
         return Objects.requireNonNull(audits.get(shard));
+    }
+
+    Optional<CutPublisher> cuts() {
+        return cuts;
+    }
+
+    StoreProbe probe() {
+        return probe;
     }
 
     ArchiveOwner owner() {
@@ -289,8 +306,9 @@ final class Archiver {
 
     /// Leaves out the times that were labelled before the clocks were set back, and have not come again.
     private Windows upToLatestWrite(Windows windows) {
-        return windows.until(streams.values().stream()
-                .flatMap(stream -> stream.read(Timeline::latestMillis).stream())
+        LastCut cut = cuts.map(CutPublisher::lastCut).orElse(LastCut.NONE);
+        return windows.until(streams.keySet().stream()
+                .flatMap(shard -> stream(shard).read(known -> cut.latestMillis(shard, known)).stream())
                 .min(Comparator.naturalOrder())
                 .orElse(0L));
     }
@@ -333,14 +351,18 @@ final class Archiver {
     }
 
     private ArchiveReport.Progress progress(Windows windows) {
+        long idleUntilMillis = cuts.map(CutPublisher::idleUntilMillis)
+                .orElseGet(() -> stream(0).idleUntilMillis());
         long presentMillis = presentMillis();
         return new ArchiveReport.Progress(
                 upToLatestWrite(windows)
                         .endMillis()
-                        .map(end -> Math.abs(presentMillis - end))
+                        .map(end -> Math.abs(presentMillis - Math.max(end, idleUntilMillis)))
+                        .map(lag -> Math.max(lag, probe.outageMillis()))
                         .orElse(null),
                 clocks.get().steadyMillis() - startedSteadyMillis,
-                cuts.map(CutPublisher::reshardedMillis).orElse(0L));
+                cuts.map(CutPublisher::reshardedMillis).orElse(0L),
+                idleUntilMillis);
     }
 
     private long presentMillis() {
@@ -379,7 +401,8 @@ final class Archiver {
         while (System.nanoTime() - deadline < 0
                 && (copiers.values().stream().anyMatch(StreamCopier::isCopying)
                         || streams.values().stream()
-                                .anyMatch(stream -> !stream.spool().isEmpty()))) {
+                                .anyMatch(stream -> !stream.spool().isEmpty())
+                        || cuts.filter(publisher -> !publisher.drain()).isPresent())) {
             Thread.sleep(DRAIN_POLL);
         }
     }

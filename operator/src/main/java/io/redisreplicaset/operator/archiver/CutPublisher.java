@@ -2,14 +2,14 @@ package io.redisreplicaset.operator.archiver;
 
 import io.redisreplicaset.operator.archive.Cut;
 import io.redisreplicaset.operator.archive.CutTimeline;
+import io.redisreplicaset.operator.archive.LastCut;
 import io.redisreplicaset.operator.archive.Timeline;
 import io.redisreplicaset.operator.archive.Windows;
+import io.redisreplicaset.operator.transfer.DamagedFileException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,15 +21,11 @@ import org.jspecify.annotations.Nullable;
 /// Writes each cut of a sharded set once the store has all that it needs, and knows those that the store has.
 /// Thread-safe.
 final class CutPublisher {
-    /// The cuts that may wait through an outage of the store. Beyond that the oldest are dropped.
-    private static final int MAX_PENDING = 1_000;
-
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final ArchiveDirectory directory;
     private final Map<Integer, ArchivedStream> streams;
-    private final Duration interval;
-    private final Deque<CutTaker.Positions> pending = new ArrayDeque<>();
+    private final CutQueue queue;
     private CutTimeline timeline = new CutTimeline();
 
     /// The windows of shards that the set no longer has.
@@ -38,13 +34,29 @@ final class CutPublisher {
     /// The cuts that were written during a listing, which may have missed them; null at other times.
     private @Nullable List<Cut> writtenSinceListing;
 
+    private Optional<CutQueue.Ready> unwritten = Optional.empty();
     private Optional<CutTaker.Positions> lastTaken = Optional.empty();
     private long slotsMovedMillis;
 
     CutPublisher(ArchiveDirectory directory, Map<Integer, ArchivedStream> streams, Duration interval) {
         this.directory = directory;
         this.streams = streams;
-        this.interval = interval;
+        this.queue = new CutQueue(streams, interval);
+    }
+
+    /// Continues after the listed cuts. The streams must have been listed too.
+    synchronized void beginWriting() throws IOException {
+        long latestMillis = streams.values().stream()
+                .mapToLong(stream -> stream.read(Timeline::latestMillis).orElse(0L))
+                .max()
+                .orElse(0);
+        for (Cut last : timeline.lastSince(latestMillis).stream().limit(1).toList()) {
+            try {
+                queue.continueAfter(last, directory.positions(last));
+            } catch (DamagedFileException _) {
+                // The next cut then proves nothing about the time before it.
+            }
+        }
     }
 
     synchronized void add(CutTaker.Positions cut) {
@@ -52,45 +64,61 @@ final class CutPublisher {
             slotsMovedMillis = cut.millis();
         }
         lastTaken = Optional.of(cut);
-        cut.byShard().forEach((shard, position) -> stream(shard).uploadThrough(position.offset()));
-        pending.add(cut);
-        if (pending.size() > MAX_PENDING) {
-            pending.removeFirst();
-        }
+        queue.add(cut);
     }
 
     private ArchivedStream stream(int shard) {
         return Objects.requireNonNull(streams.get(shard));
     }
 
-    /// Writes the oldest cut that can be restored. Any older one lies in a gap, before the first base, or at a time
-    /// that the archive has from before the clocks were set back.
+    /// Writes the next cut that is due, or waits a moment.
     void publishNext() throws IOException, InterruptedException {
-        Optional<CutTaker.Positions> next = firstRestorable();
-        if (next.isEmpty()) {
+        if (!tryToPublish()) {
             Thread.sleep(POLL_INTERVAL);
-            return;
-        }
-        Cut cut = Cut.of(next.get().millis(), next.get().byShard(), interval);
-        byte[] content = Cut.content(next.get().byShard());
-        boolean isWritten = directory.root().write(cut.path(), new ByteArrayInputStream(content), content.length);
-        synchronized (this) {
-            if (isWritten) {
-                timeline.add(cut);
-                Optional.ofNullable(writtenSinceListing).ifPresent(late -> late.add(cut));
-            }
-            while (pending.contains(next.get())) {
-                pending.removeFirst();
-            }
         }
     }
 
-    private synchronized Optional<CutTaker.Positions> firstRestorable() {
-        return pending.stream()
-                .filter(cut -> !timeline.cover(cut.millis()))
-                .filter(cut -> cut.byShard().entrySet().stream()
-                        .allMatch(shard -> stream(shard.getKey()).canRestore(shard.getValue())))
-                .findFirst();
+    /// Writes the next cut that is due, and returns whether there was one.
+    boolean tryToPublish() throws IOException {
+        CutQueue.Ready next = next().orElse(null);
+        if (next == null) {
+            return false;
+        }
+        Cut cut = next.cut();
+        byte[] content = Cut.content(next.positions());
+        boolean isWritten = directory.root().write(cut.path(), new ByteArrayInputStream(content), content.length);
+        synchronized (this) {
+            unwritten = Optional.empty();
+            if (isWritten) {
+                timeline.add(cut);
+                Optional.ofNullable(writtenSinceListing).ifPresent(late -> late.add(cut));
+                queue.stored(next);
+            } else {
+                queue.drop(next);
+            }
+        }
+        return true;
+    }
+
+    /// A cut whose write has failed may be in the store, so it is repeated unchanged.
+    private synchronized Optional<CutQueue.Ready> next() {
+        unwritten = unwritten.or(() -> queue.next(timeline::cover));
+        return unwritten;
+    }
+
+    /// Makes the idle cut due, for a graceful shutdown, and returns whether all that are due have been written.
+    synchronized boolean drain() {
+        queue.stop();
+        return next().isEmpty();
+    }
+
+    /// The time up to which the shards are known to have had no write since the last stored cut; 0 if there is none.
+    synchronized long idleUntilMillis() {
+        return queue.idleUntilMillis();
+    }
+
+    synchronized LastCut lastCut() {
+        return queue.lastCut();
     }
 
     /// The time of the latest cut before which shards or slots have changed; 0 if none is known.
@@ -100,7 +128,7 @@ final class CutPublisher {
 
     synchronized Windows windows() {
         return timeline.windows(shard -> streams.containsKey(shard)
-                ? stream(shard).read(Timeline::windows)
+                ? stream(shard).read(known -> queue.lastCut().windows(shard, known))
                 : removedShards.getOrDefault(shard, Windows.NONE));
     }
 

@@ -185,7 +185,7 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
         Optional<Cut> next = firstCutAfter(archive, millis);
         return lastCuts(archive, millis, 1).stream()
                 .filter(cut -> cut.millis() == millis
-                        || next.filter(later -> CutTimeline.standsFor(cut, later.millis()))
+                        || next.filter(later -> CutTimeline.isContinued(cut, later))
                                 .isPresent())
                 .findFirst()
                 .orElseThrow(() -> outside(archive, millis, false));

@@ -51,6 +51,12 @@ final class SegmentWriter {
         /// The label of the present.
         long presentMillis();
 
+        /// Reports that the data may no longer be that of the last finished segment.
+        void changed();
+
+        /// The time of a stored cut that names this position; 0 if none is known.
+        long cutMillisAt(StreamPosition position);
+
         /// Reports a mark, and returns whether the segment should end there.
         boolean marked(StreamPosition position, long millis);
 
@@ -82,6 +88,7 @@ final class SegmentWriter {
     private long markedBytes;
     private long markedOffset;
     private boolean hasNewMark;
+    private boolean hasChanges;
     private final List<Flush> flushes = new ArrayList<>();
 
     /// @param last the segment to continue
@@ -124,6 +131,8 @@ final class SegmentWriter {
     /// @param isGap whether those bytes continue nothing that was archived
     void begin(StreamPosition start, boolean isGap) throws IOException {
         if (isGap || archived.filter(end -> end.offset() == start.offset()).isEmpty()) {
+            storeTimeUntilCut();
+            listener.changed();
             lastMillis = NO_TIME;
         }
         id = start.id();
@@ -134,6 +143,20 @@ final class SegmentWriter {
         hasUnmarkedWrites = false;
         hasMarkedSinceBegin = false;
         open();
+    }
+
+    /// Cuts may have gone on after an idle shard's last segment. An empty segment keeps their times in the windows,
+    /// which only the last cut of an archive can extend.
+    private void storeTimeUntilCut() throws IOException {
+        long cutMillis = archived.map(listener::cutMillisAt).orElse(NO_TIME);
+        if (lastMillis != NO_TIME && cutMillis > lastMillis) {
+            id = archived.orElseThrow().id();
+            parentId = id;
+            offset = archived.orElseThrow().offset();
+            open();
+            writeMark(cutMillis);
+            finish(true);
+        }
     }
 
     /// Archives the command that the scanner has begun to read.
@@ -169,6 +192,10 @@ final class SegmentWriter {
             case MULTI -> isInTransaction = true;
             case EXEC -> isInTransaction = false;
             case STATE, TRANSIENT -> {}
+        }
+        if (!hasChanges && kind != CommandScanner.Kind.TRANSIENT && kind != CommandScanner.Kind.TIME_RECORD) {
+            hasChanges = true;
+            listener.changed();
         }
         long length = scanner.copyTo(Objects.requireNonNull(out));
         offset += length;
@@ -283,6 +310,7 @@ final class SegmentWriter {
         markedBytes = 0;
         markedOffset = offset;
         hasNewMark = false;
+        hasChanges = false;
         flushes.clear();
     }
 

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.archiver;
 
+import io.redisreplicaset.operator.archive.Backoff;
 import io.redisreplicaset.operator.archive.Timeline;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.node.NodeConnection;
@@ -39,6 +40,8 @@ final class StreamCopier {
     private final SegmentWriter writer;
     private final Problems problems;
     private OptionalLong gapSinceNanos = OptionalLong.empty();
+    private Optional<Backoff> refusedClaims = Optional.empty();
+    private List<Address> checkedReplicas = List.of();
     private volatile Optional<Address> master = Optional.empty();
     private volatile @Nullable NodeConnection connection;
     private volatile boolean isCopying;
@@ -62,8 +65,7 @@ final class StreamCopier {
         while (stream.spool().isFull()) {
             Thread.sleep(POLL_INTERVAL);
         }
-        SetNodes.Roles roles = stream.nodes().find();
-        claim.require(roles.setId());
+        SetNodes.Roles roles = findClaimed();
         StreamStart start;
         try (NodeConnection open = connect(roles.master())) {
             start = request(open, roles.master(), StreamStart.Mode.FOLLOW);
@@ -82,6 +84,18 @@ final class StreamCopier {
         }
         gapSinceNanos = OptionalLong.of(gapSinceNanos.orElseGet(System::nanoTime));
         Thread.sleep(POLL_INTERVAL);
+    }
+
+    /// Each refused claim has cost requests to the store, so it has the store's backoff on top of the stream's.
+    private SetNodes.Roles findClaimed() throws IOException, InterruptedException {
+        if (refusedClaims.isPresent()) {
+            Thread.sleep(refusedClaims.get().next());
+        }
+        SetNodes.Roles roles = stream.nodes().find();
+        refusedClaims = refusedClaims.or(() -> Optional.of(Worker.backoff(Problems.Part.STORE, POLL_INTERVAL)));
+        claim.require(roles.setId());
+        refusedClaims = Optional.empty();
+        return roles;
     }
 
     private boolean acceptsGap() {
@@ -173,14 +187,22 @@ final class StreamCopier {
     }
 
     /// Ends the connection if another data node has become master. A cut-off one that keeps writing would not end it.
+    ///
+    /// Ends the segment if there is a new replica. Its backlog may begin after an idle set's last segment, and a
+    /// successor of this archiver could then not continue from it.
     void checkMaster() throws IOException, InterruptedException {
         NodeConnection open = connection;
         Optional<Address> followed = master;
-        if (open != null
-                && followed.isPresent()
-                && !stream.nodes().find().master().equals(followed.get())) {
-            open.close();
+        if (open == null || followed.isEmpty()) {
+            return;
         }
+        SetNodes.Roles roles = stream.nodes().find();
+        if (!roles.master().equals(followed.get())) {
+            open.close();
+        } else if (!checkedReplicas.containsAll(roles.replicas())) {
+            stream.tail().uploadThrough(0);
+        }
+        checkedReplicas = roles.replicas();
     }
 
     boolean isCopying() {

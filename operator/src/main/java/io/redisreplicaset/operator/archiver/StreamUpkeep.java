@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.archiver;
 import io.redisreplicaset.operator.archive.Base;
 import io.redisreplicaset.operator.archive.BasePolicy;
 import io.redisreplicaset.operator.archive.StreamPosition;
+import io.redisreplicaset.operator.archive.Timeline;
 import io.redisreplicaset.operator.backup.TransferResult;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.transfer.BackupFiles;
@@ -31,6 +32,7 @@ final class StreamUpkeep {
 
     private final ArchivedStream stream;
     private final Semaphore baseUploads;
+    private final BasePace pace = new BasePace();
     private int failures;
 
     /// Whether the newest base has this archiver's recipients; empty until that is known.
@@ -44,22 +46,43 @@ final class StreamUpkeep {
 
     /// Takes a base if one is due.
     void takeBaseIfDue() throws IOException, InterruptedException {
-        if (!stream.read(BasePolicy::isDue) && !needsOtherKeys()) {
+        if (!isBaseDue()) {
             Thread.sleep(POLL_INTERVAL);
             return;
         }
         baseUploads.acquire();
         Base base;
         try {
-            base = save(source()::saveTo);
-        } catch (IOException failed) {
-            failures++;
-            throw new IOException("cannot take a base: " + PlainReason.of(failed), failed);
+            base = take((files, naming) -> source().saveTo(files, naming));
         } finally {
             baseUploads.release();
         }
         LOG.info("{}saved {}, {} bytes", stream.subject(), base.path(), base.bytes());
         awaitSegment(base.position());
+    }
+
+    /// @throws IOException also during the backoff after a failed base
+    boolean isBaseDue() throws IOException {
+        return (stream.read(BasePolicy::isDue) || needsOtherKeys())
+                && pace.allowsAttempt(stream.now().steadyMillis());
+    }
+
+    /// Saves a base, and delays the next attempt according to the result.
+    Base take(Snapshot source) throws IOException, InterruptedException {
+        boolean wasRestorable = stream.read(Timeline::lastSegment)
+                .filter(last -> stream.canRestore(last.end()))
+                .isPresent();
+        pace.began(stream.now().steadyMillis());
+        try {
+            Base base = save(source);
+            pace.succeeded(wasRestorable, stream.now().steadyMillis());
+            return base;
+        } catch (IOException cause) {
+            failures++;
+            IOException failed = new IOException("cannot take a base: " + PlainReason.of(cause), cause);
+            pace.failed(failed, stream.now().steadyMillis());
+            throw failed;
+        }
     }
 
     /// After a change of recipients, a base lets the new keys alone restore every later time.
@@ -94,12 +117,12 @@ final class StreamUpkeep {
     }
 
     /// Saves a base, and adds it to the timeline.
-    Base save(Snapshot source) throws IOException, InterruptedException {
+    private Base save(Snapshot source) throws IOException, InterruptedException {
         AtomicReference<Base> named = new AtomicReference<>();
         TransferResult saved = source.saveTo(stream.directory().backupFiles(), (id, offset) -> {
             StreamPosition position = new StreamPosition(id, offset);
             Base base = new Base(stream.awaitMark(position, MAX_LAG), position, 0);
-            stream.uploadThrough(offset);
+            stream.tail().uploadThrough(offset);
             named.set(base);
             return stream.directory().path() + base.path();
         });

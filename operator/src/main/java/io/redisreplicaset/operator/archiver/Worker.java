@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.archiver;
 
+import io.redisreplicaset.operator.archive.Backoff;
 import io.redisreplicaset.operator.failure.PlainReason;
-import io.redisreplicaset.operator.topology.model.Deadlines;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
@@ -10,8 +10,12 @@ import java.util.Locale;
 /// retried with a backoff.
 ///
 /// @param subject begins its messages
+/// @param maxBackoff the limit, except in a long outage of the store
 record Worker(Problems problems, Problems.Part part, String subject, Duration maxBackoff) {
     private static final Duration FIRST_BACKOFF = Duration.ofMillis(100);
+
+    /// A store bills failed requests too.
+    private static final Duration MAX_STORE_BACKOFF = Duration.ofMinutes(1);
 
     interface Step {
         void run() throws IOException, InterruptedException;
@@ -35,7 +39,8 @@ record Worker(Problems problems, Problems.Part part, String subject, Duration ma
 
     /// Runs a step until it succeeds.
     void retry(Step step) throws InterruptedException {
-        for (Duration backoff = FIRST_BACKOFF; ; backoff = Deadlines.doubled(backoff, 1, maxBackoff)) {
+        Backoff backoff = backoff(part, maxBackoff);
+        while (true) {
             try {
                 step.run();
                 problems.succeeded(part, subject);
@@ -46,7 +51,12 @@ record Worker(Problems problems, Problems.Part part, String subject, Duration ma
                 }
                 problems.failed(part, subject, PlainReason.of(failed));
             }
-            Thread.sleep(backoff);
+            Thread.sleep(backoff.next());
         }
+    }
+
+    /// The delays after the failures of one step.
+    static Backoff backoff(Problems.Part part, Duration maxBackoff) {
+        return new Backoff(FIRST_BACKOFF, maxBackoff, part == Problems.Part.STORE ? MAX_STORE_BACKOFF : maxBackoff);
     }
 }

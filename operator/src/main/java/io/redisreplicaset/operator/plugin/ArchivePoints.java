@@ -36,16 +36,24 @@ record ArchivePoints(
         return new ArchivePoints(policy.store(), archive, target.status(), target.lastDataLoss());
     }
 
+    /// Whether the archive has all writes up to a time.
     boolean reaches(Instant time) {
-        return archive.end().filter(end -> !end.isBefore(time)).isPresent();
+        return archive.currentUntil().filter(end -> !end.isBefore(time)).isPresent();
     }
 
     RestorePoint latest() throws PluginException {
         return at(archive.end().orElseThrow(() -> new PluginException("the archive has no restorable time yet")));
     }
 
-    /// A full list of windows may omit earlier ones, which only the restore itself can check.
+    /// A full list of windows may omit earlier ones, which only the restore itself can check. An idle set
+    /// has the same data from the end of its archive on, so a later time need not wait for the next segment.
     RestorePoint at(Instant time) throws PluginException {
+        Optional<Instant> sameData = archive.end().filter(end -> time.isAfter(end) && reaches(time));
+        if (sameData.isPresent()) {
+            return point(
+                    new ArchiveChoice.Until(sameData.get().toString(), null, null),
+                    "the archive as of " + time + ", unchanged since " + sameData.get());
+        }
         List<WindowStatus> windows = archive.windows();
         boolean mayBeUnlisted = windows.size() == ArchiveStatus.MAX_WINDOWS
                 && time.isBefore(windows.getFirst().from());

@@ -109,8 +109,9 @@ final class ArchiveHealthTest {
     void a_window_that_ends_tomorrow_hides_no_outage_of_an_earlier_archiver() throws IOException {
         long end = window(0, 86_400).toMillis();
         poll(100, new ArchiveHealth.Poll.Reported(ArchiveReport.parse("""
-                {"loaded": true, "windows": [{"fromMillis": 1, "toMillis": %d}], "flushes": [], "error": "denied",
-                 "warning": ""}""".formatted(end))));
+            {"loaded": true, "windows": [{"fromMillis": 1, "toMillis": %d}], "flushes": [], "error": "denied",
+             "warning": ""}\
+            """.formatted(end))));
 
         assertThat(condition().reason()).isEqualTo("ArchiveFailing");
     }
@@ -249,7 +250,8 @@ final class ArchiveHealthTest {
         var progress = new ArchiveReport.Progress(
                 lagSeconds == null ? null : lagSeconds * 1_000,
                 upSeconds * 1_000,
-                START.plusSeconds(reshardedSecond).toEpochMilli());
+                START.plusSeconds(reshardedSecond).toEpochMilli(),
+                0);
         return new ArchiveHealth.Poll.Reported(
                 new ArchiveReport(true, List.of(windows), List.of(), error, "", progress, List.of()));
     }

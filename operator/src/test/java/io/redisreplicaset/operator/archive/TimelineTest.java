@@ -186,7 +186,8 @@ final class TimelineTest {
     @Test
     void a_cut_in_the_future_keeps_no_later_cut_out_of_the_windows() {
         CutTimeline cuts = new CutTimeline();
-        LongStream.of(10_000, DAY_MILLIS, 20_000, 30_000).forEach(millis -> cuts.add(new Cut(millis, 1, 10, "")));
+        LongStream.of(10_000, DAY_MILLIS, 20_000, 30_000)
+                .forEach(millis -> cuts.add(new Cut(millis, 1, 10, "", millis)));
 
         assertThat(cuts.windows(_ -> new Windows(List.of(new Window(0, 30_000))))
                         .list())

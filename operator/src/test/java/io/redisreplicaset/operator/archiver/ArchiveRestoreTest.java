@@ -43,14 +43,15 @@ final class ArchiveRestoreTest {
     @Test
     void the_list_has_the_windows_and_the_flushes() {
         assertThat(archive.run("list").output()).isEqualTo("""
-                Archive shop/cache/archive-0f0f0f0f
+            Archive shop/cache/archive-0f0f0f0f
 
-                RESTORABLE FROM            TO
-                2026-12-30T22:50:40.753Z   2026-12-30T22:50:48.893Z
-                2026-12-30T22:50:59.208Z   2026-12-30T22:51:01.827Z
+            RESTORABLE FROM            TO
+            2026-12-30T22:50:40.753Z   2026-12-30T22:50:48.893Z
+            2026-12-30T22:50:59.208Z   2026-12-30T22:51:01.827Z
 
-                FLUSH                   TIME                       COMMAND
-                20261230T225046Z-2026   2026-12-30T22:50:46.322Z   FLUSHALL""");
+            FLUSH                   TIME                       COMMAND
+            20261230T225046Z-2026   2026-12-30T22:50:46.322Z   FLUSHALL\
+            """);
     }
 
     @Test
@@ -64,15 +65,15 @@ final class ArchiveRestoreTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            --time=2026-12-30 23:00 +01:00  | is before the beginning of the archive. The nearest valid time is 2026-12-30T22:50:40.753Z
-            --time=2026-12-30T22:50:40.700Z | has no base before it from which the log is complete. The nearest valid time is 2026-12-30T22:50:40.753Z
-            --time=2026-12-30T22:50:55Z     | is in a gap of the archive. The nearest valid times are 2026-12-30T22:50:48.893Z and 2026-12-30T22:50:59.208Z
-            --time=2026-12-30T22:51:02Z     | is after the end of the archive. The nearest valid time is 2026-12-30T22:51:01.827Z
-            --time=2026-12-30T22:50:45      | expected a time with a zone
-            --before-flush=20261230T225046Z | Its latest is 20261230T225046Z-2026
-            --shard=0                       | is not the archive of a sharded set
-            --shard=-1                      | --shard: expected 0 or more
-            """)
+        --time=2026-12-30 23:00 +01:00  | is before the beginning of the archive. The nearest valid time is 2026-12-30T22:50:40.753Z
+        --time=2026-12-30T22:50:40.700Z | has no base before it from which the log is complete. The nearest valid time is 2026-12-30T22:50:40.753Z
+        --time=2026-12-30T22:50:55Z     | is in a gap of the archive. The nearest valid times are 2026-12-30T22:50:48.893Z and 2026-12-30T22:50:59.208Z
+        --time=2026-12-30T22:51:02Z     | is after the end of the archive. The nearest valid time is 2026-12-30T22:51:01.827Z
+        --time=2026-12-30T22:50:45      | expected a time with a zone
+        --before-flush=20261230T225046Z | Its latest is 20261230T225046Z-2026
+        --shard=0                       | is not the archive of a sharded set
+        --shard=-1                      | --shard: expected 0 or more
+        """)
     void a_target_that_cannot_be_restored_is_refused_with_its_cause(String option, String cause) {
         assertThat(archive.refusal(option)).contains(cause);
     }
@@ -138,7 +139,8 @@ final class ArchiveRestoreTest {
         Files.move(last, last.resolveSibling(last.getFileName().toString().replace("1070932", "1090932")));
 
         assertThat(recorded.at(SHARDED_SET).refusal("--shard=0", TestArchive.time(1_798_671_070_500L)))
-                .endsWith("The nearest valid time is 2026-12-30T22:51:09.937Z");
+                .endsWith("is in a gap of the archive. The nearest valid times are 2026-12-30T22:51:09.937Z and"
+                        + " 2026-12-30T22:51:30.932Z");
     }
 
     @Test

@@ -27,7 +27,14 @@ final class FaultyStore implements Store {
     /// The share of writes and deletions that succeed, but fail for the caller.
     double lostReplies;
 
+    /// Whether it accepts a write, and keeps nothing.
+    boolean forgets;
+
+    boolean refusesWrites;
+
     int listedPages;
+    int writes;
+    int reads;
 
     private final NavigableMap<String, byte[]> files;
     private final Random random;
@@ -62,17 +69,21 @@ final class FaultyStore implements Store {
 
     @Override
     public void write(String path, InputStream content, long bytes) throws IOException {
+        writes++;
         requireUp();
         byte[] body = content.readNBytes((int) bytes);
-        if (isWriteOnce && files.containsKey(path)) {
+        if (refusesWrites || (isWriteOnce && files.containsKey(path))) {
             throw new IOException(path + ": 403 AccessDenied");
         }
-        files.put(path, body);
+        if (!forgets) {
+            files.put(path, body);
+        }
         reply();
     }
 
     @Override
     public Optional<InputStream> read(String path) throws IOException {
+        reads++;
         requireUp();
         return Optional.ofNullable(files.get(path)).map(ByteArrayInputStream::new);
     }
@@ -87,7 +98,8 @@ final class FaultyStore implements Store {
         }
         listedPages += listed.size() / FILES_PER_PAGE + 1;
         for (Map.Entry<String, Integer> file : listed) {
-            if (!visitor.visit(file.getKey().substring(directory.length()), file.getValue())) {
+            if (!visitor.visit(
+                    file.getKey().substring(Store.directoryOf(directory).length()), file.getValue())) {
                 return;
             }
         }

@@ -49,6 +49,14 @@ final class SegmentWriterTest {
                     }
 
                     @Override
+                    public void changed() {}
+
+                    @Override
+                    public long cutMillisAt(StreamPosition position) {
+                        return 0;
+                    }
+
+                    @Override
                     public boolean marked(StreamPosition position, long millis) {
                         return false;
                     }

@@ -2,7 +2,6 @@ package io.redisreplicaset.operator.archiver;
 
 import io.redisreplicaset.operator.archive.ArchiveClock;
 import io.redisreplicaset.operator.archive.ArchiveReport;
-import io.redisreplicaset.operator.archive.BasePolicy;
 import io.redisreplicaset.operator.archive.StreamPosition;
 import io.redisreplicaset.operator.archive.Timeline;
 import io.redisreplicaset.operator.node.RespReply;
@@ -14,17 +13,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /// Runs the steps of a production [Archiver] when it is called, in place of its threads and sockets.
 public final class SimulatedArchiver {
+    static final Duration INTERVAL = Duration.ofSeconds(10);
     static final Duration RETENTION = Duration.ofHours(1);
 
     private static final Duration RETENTION_INTERVAL = Duration.ofHours(1);
 
     private final Archiver archiver;
     private final ArchivedStream stream;
+    private final int shard;
     private final String setId;
     private final SegmentWriter writer;
     private final SegmentUploader uploader;
@@ -33,18 +35,34 @@ public final class SimulatedArchiver {
 
     SimulatedArchiver(ArchiveDirectory directory, String setId, Path spool, Supplier<ArchiveClock.Now> clocks)
             throws IOException, InterruptedException {
+        this(load(directory, 0, spool, clocks), 0, setId);
+    }
+
+    /// Runs the steps of one shard.
+    SimulatedArchiver(Archiver archiver, int shard, String setId) throws IOException {
+        this.archiver = archiver;
+        this.shard = shard;
         this.setId = setId;
-        SetNodes unused = new SetNodes(List.of(), spool, Optional.empty());
-        archiver = new Archiver(
-                directory,
-                new Archiver.Settings(Map.of(0, unused), false, spool, Duration.ofSeconds(10), RETENTION, false),
-                clocks);
-        archiver.load();
-        archiver.owner().claim(0, setId);
-        stream = archiver.stream(0);
+        archiver.owner().claim(shard, setId);
+        stream = archiver.stream(shard);
         writer = new SegmentWriter(stream.spool(), stream.read(Timeline::lastSegment), stream);
         uploader = new SegmentUploader(stream, new Semaphore(SegmentUploader.HEAP_KIBIBYTES));
         upkeep = new StreamUpkeep(stream, new Semaphore(1));
+    }
+
+    /// Creates an archiver that has listed the store.
+    ///
+    /// @param shards 0 for a replica set
+    static Archiver load(ArchiveDirectory directory, int shards, Path spool, Supplier<ArchiveClock.Now> clocks)
+            throws IOException, InterruptedException {
+        Map<Integer, SetNodes> unused = new TreeMap<>();
+        for (int shard = 0; shard < Math.max(1, shards); shard++) {
+            unused.put(shard, new SetNodes(List.of(), spool, Optional.empty()));
+        }
+        Archiver archiver = new Archiver(
+                directory, new Archiver.Settings(unused, shards > 0, spool, INTERVAL, RETENTION, false), clocks);
+        archiver.load();
+        return archiver;
     }
 
     public ArchiveReport report() {
@@ -109,18 +127,19 @@ public final class SimulatedArchiver {
         while (!stream.spool().isEmpty()) {
             uploader.uploadNext();
         }
-        boolean _ = archiver.audit(0).checkIfDue();
+        archiver.probe().runIfDue();
+        boolean _ = archiver.audit(shard).checkIfDue();
         if (stream.now().steadyMillis() >= retentionDueMillis) {
-            archiver.audit(0).expire(archiver.floorMillis());
+            archiver.audit(shard).expire(archiver.floorMillis());
             retentionDueMillis = stream.now().steadyMillis() + RETENTION_INTERVAL.toMillis();
         }
-        return stream.read(BasePolicy::isDue);
+        return upkeep.isBaseDue();
     }
 
     /// @throws IOException if the store has failed, or the stream has no mark at or after the position
     public void saveBase(StreamPosition position, byte[] rdb) throws IOException, InterruptedException {
         long _ = stream.awaitMark(position, Duration.ZERO);
-        var _ = upkeep.save((files, naming) ->
+        var _ = upkeep.take((files, naming) ->
                 files.save(naming.path(position.id(), position.offset()), new ByteArrayInputStream(rdb), rdb.length));
     }
 }

@@ -1,0 +1,185 @@
+package io.redisreplicaset.operator.archiver;
+
+import io.redisreplicaset.operator.archive.Cut;
+import io.redisreplicaset.operator.archive.CutTimeline;
+import io.redisreplicaset.operator.archive.IdlePace;
+import io.redisreplicaset.operator.archive.LastCut;
+import io.redisreplicaset.operator.archive.StreamPosition;
+import io.redisreplicaset.operator.archive.Timeline;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+
+/// Decides which of the cuts that were taken are stored, and when. A cut waits until the store has all that it needs.
+/// For a shard without new writes it names the last stored position, and so needs no upload of that shard.
+///
+/// A cut with the data of the last stored one is *idle*, and only the latest of those is kept. It is stored at the
+/// [IdlePace], after the shards' idle segments, and before the next cut with writes. Not thread-safe.
+final class CutQueue {
+    /// The cuts that may wait through an outage of the store. Beyond that the oldest are dropped.
+    private static final int MAX_PENDING = 1_000;
+
+    /// A cut whose positions the store can restore.
+    ///
+    /// @param changes the [StreamTail.LastChange#count] of each shard
+    record Ready(Cut cut, Map<Integer, StreamPosition> positions, Map<Integer, Long> changes) {}
+
+    private final Map<Integer, ArchivedStream> streams;
+    private final Duration interval;
+    private final Deque<CutTaker.Positions> pending = new ArrayDeque<>();
+    private Optional<Ready> stored = Optional.empty();
+    private Optional<Ready> idle = Optional.empty();
+    private long changedMillis;
+
+    /// The latest label of any shard's segments when the last cut was stored.
+    private long followedMillis;
+
+    private boolean isStopping;
+
+    CutQueue(Map<Integer, ArchivedStream> streams, Duration interval) {
+        this.streams = streams;
+        this.interval = interval;
+    }
+
+    /// Continues an archive. The next cut is idle if the streams show no write since this one.
+    void continueAfter(Cut cut, Map<Integer, StreamPosition> positions) {
+        Map<Integer, Long> changes = new HashMap<>();
+        positions.keySet().forEach(shard -> changes.put(shard, 0L));
+        stored(new Ready(cut, positions, changes));
+        changedMillis = cut.millis();
+    }
+
+    void add(CutTaker.Positions cut) {
+        cut.byShard().forEach((shard, position) -> stream(shard).tail().uploadChangesThrough(position.offset()));
+        pending.add(cut);
+        if (pending.size() > MAX_PENDING) {
+            pending.removeFirst();
+        }
+    }
+
+    /// The cut to store now, which stays the answer until [#stored] or [#drop]. Any older one lies in a gap, before the
+    /// first base, or at a time that the archive has from before the clocks were set back.
+    ///
+    /// @param isCovered whether the stored cuts have a time
+    Optional<Ready> next(LongPredicate isCovered) {
+        for (CutTaker.Positions taken : List.copyOf(pending)) {
+            Ready ready = isCovered.test(taken.millis()) ? null : ready(taken).orElse(null);
+            if (ready != null && !ready.cut.isIdle()) {
+                return idle.or(() -> Optional.of(ready));
+            }
+            if (ready != null) {
+                drop(ready);
+                idle = Optional.of(ready);
+            }
+        }
+        return idle.filter(this::isDue);
+    }
+
+    private Optional<Ready> ready(CutTaker.Positions taken) {
+        Map<Integer, StreamPosition> positions = new HashMap<>();
+        for (var shard : taken.byShard().entrySet()) {
+            Optional<StreamPosition> position = stream(shard.getKey()).storedWithDataOf(shard.getValue());
+            if (position.isEmpty()) {
+                return Optional.empty();
+            }
+            positions.put(shard.getKey(), position.get());
+        }
+        Map<Integer, Long> changes = new HashMap<>();
+        positions.keySet().forEach(shard -> changes.put(shard, lastChange(shard).count()));
+        long sinceMillis = stored.filter(last -> last.cut.millis() < taken.millis() && hasSameData(last, positions))
+                .map(last -> last.cut.millis())
+                .orElse(taken.millis());
+        return Optional.of(
+                new Ready(Cut.of(taken.millis(), positions, interval).idleSince(sinceMillis), positions, changes));
+    }
+
+    private boolean hasSameData(Ready last, Map<Integer, StreamPosition> positions) {
+        return last.positions.keySet().equals(positions.keySet())
+                && last.positions.entrySet().stream().allMatch(then -> {
+                    StreamTail.LastChange change = lastChange(then.getKey());
+                    StreamPosition now = Objects.requireNonNull(positions.get(then.getKey()));
+                    return then.getValue().id().equals(now.id())
+                            && then.getValue().offset() >= change.offset()
+                            && Objects.equals(last.changes.get(then.getKey()), change.count());
+                });
+    }
+
+    private boolean isDue(Ready ready) {
+        Cut last = stored.orElseThrow().cut;
+        long latestMillis = latestSegmentMillis();
+        // The cut is taken after those segments, so that a successor finds the streams where it left them.
+        boolean followsSegments = latestMillis != followedMillis
+                && latestMillis > last.millis()
+                && !CutTimeline.standsFor(last, latestMillis)
+                && namesStoredEnds(ready);
+        return isStopping
+                || followsSegments
+                || new IdlePace(interval).storesCut(ready.cut.millis() - last.millis(), last.millis() - changedMillis);
+    }
+
+    private boolean namesStoredEnds(Ready ready) {
+        return ready.positions.entrySet().stream()
+                .allMatch(shard -> stream(shard.getKey()).spool().isEmpty()
+                        && stream(shard.getKey())
+                                .read(Timeline::lastSegment)
+                                .filter(last ->
+                                        last.lastOffset() <= shard.getValue().offset())
+                                .isPresent());
+    }
+
+    private long latestSegmentMillis() {
+        return streams.values().stream()
+                .mapToLong(stream -> stream.read(Timeline::latestMillis).orElse(0L))
+                .max()
+                .orElse(0);
+    }
+
+    void stored(Ready ready) {
+        drop(ready);
+        stored = Optional.of(ready);
+        changedMillis = ready.cut.isIdle() ? changedMillis : ready.cut.millis();
+        followedMillis = latestSegmentMillis();
+        ready.positions.forEach((shard, position) -> Optional.ofNullable(streams.get(shard))
+                .ifPresent(stream -> stream.tail().wasAt(position, ready.cut.millis())));
+    }
+
+    /// Forgets a cut, and those that were taken before it.
+    void drop(Ready ready) {
+        idle = Optional.empty();
+        while (pending.stream().anyMatch(taken -> taken.millis() == ready.cut.millis())) {
+            pending.removeFirst();
+        }
+    }
+
+    /// From now on, an idle cut is due at once.
+    void stop() {
+        isStopping = true;
+    }
+
+    LastCut lastCut() {
+        return stored.map(last -> new LastCut(last.cut.millis(), last.positions))
+                .orElse(LastCut.NONE);
+    }
+
+    /// The time of the idle cut that waits; 0 if there is none, or a file that it needs has been lost since.
+    long idleUntilMillis() {
+        return idle.filter(ready -> ready.positions.entrySet().stream()
+                        .allMatch(shard -> stream(shard.getKey()).canRestore(shard.getValue())))
+                .map(ready -> ready.cut.millis())
+                .orElse(0L);
+    }
+
+    private StreamTail.LastChange lastChange(int shard) {
+        return stream(shard).tail().lastChange();
+    }
+
+    private ArchivedStream stream(int shard) {
+        return Objects.requireNonNull(streams.get(shard));
+    }
+}
