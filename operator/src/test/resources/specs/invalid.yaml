@@ -190,3 +190,6 @@
 - {case: two targets, field: spec.bootstrap.fromArchive.until, spec: {bootstrap: {fromArchive: {store: {claimName: c}, path: a/b, until: {time: "@1", latest: true}}}}}
 - {case: a time without a zone, field: spec.bootstrap.fromArchive.until.time, spec: {bootstrap: {fromArchive: {store: {claimName: c}, path: a/b, until: {time: "2026-12-29 10:41:07"}}}}}
 - {case: a flush that is no id, field: spec.bootstrap.fromArchive.until.beforeFlush, spec: {bootstrap: {fromArchive: {store: {claimName: c}, path: a/b, until: {beforeFlush: last}}}}}
+- {case: encryption for no recipient, field: spec.backup.encryption.recipients, spec: {backup: {store: {claimName: c}, encryption: {recipients: []}}}}
+- {case: a private key as a recipient, field: "spec.backup.encryption.recipients[0]", spec: {backup: {store: {claimName: c}, encryption: {recipients: [AGE-SECRET-KEY-1QQQQ]}}}}
+- {case: a private key as the name of its Secret, field: spec.bootstrap.decryption.secretName, spec: {bootstrap: {fromBackup: {name: b}, decryption: {secretName: AGE-SECRET-KEY-1QQQQ}}}}

@@ -134,3 +134,6 @@
 - {case: a restore to a local time, spec: {bootstrap: {fromArchive: {store: {claimName: c}, path: a/b, until: {time: "2026-12-29 11:41 Europe/Berlin"}}}}}
 - {case: a restore to before a flush, spec: {bootstrap: {fromArchive: {store: {claimName: c}, path: a/b, until: {beforeFlush: 20261229T104107Z-183}}}}}
 - {case: a restore to the latest point, spec: {bootstrap: {fromArchive: {store: {claimName: c}, path: a/b}}}}
+- {case: encrypted backups, spec: {backup: {store: {claimName: c}, encryption: {recipients: [age1l7pgmlzv3dm2gqqcevl60nhhtkyc6ethuvf42fg9m96v5sgvh3psp8922x]}}}}
+- {case: a recipient as age-keygen prints it, spec: {backup: {store: {claimName: c}, encryption: {recipients: ["# public key: age1l7pgmlzv3dm2gqqcevl60nhhtkyc6ethuvf42fg9m96v5sgvh3psp8922x\n"]}}}}
+- {case: a restore with private keys, spec: {bootstrap: {fromBackup: {name: b}, decryption: {secretName: age}}}}

@@ -33,6 +33,11 @@ public record BootstrapSpec(
         this(fromBackup, null);
     }
 
+    /// The same data, read with these keys.
+    public BootstrapSpec with(@Nullable DecryptionSpec keys) {
+        return new BootstrapSpec(fromBackup, fromArchive, keys);
+    }
+
     /// Names the backup or archive in messages.
     public String origin() {
         if (fromBackup != null) {

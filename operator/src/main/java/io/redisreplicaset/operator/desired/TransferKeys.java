@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.desired;
 
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.redisreplicaset.operator.api.DecryptionSpec;
 import java.util.List;
@@ -11,11 +12,18 @@ final class TransferKeys {
     private static final String VOLUME = "decryption-keys";
     private static final String DIRECTORY = "/decryption/";
 
+    /// The operator's JVM has only its first compiler. With the second, the cipher and SHA-256 are four times as fast,
+    /// for 10 MB. Unlike [NodeContainer#JAVA_OPTIONS_VARIABLE], this variable overrides the image's command line.
+    private static final EnvVar FAST_CIPHER = new EnvVar("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4", null);
+
     private TransferKeys() {}
 
     /// Makes the container encrypt what it writes. Public keys are no secret, so they are arguments.
     static void encrypt(ContainerBuilder container, List<String> recipients) {
         recipients.forEach(key -> container.addToArgs("--recipient=" + key));
+        if (!recipients.isEmpty()) {
+            container.addToEnv(FAST_CIPHER);
+        }
     }
 
     /// Mounts the private keys, and returns the volume that the pod needs for that. The path has the Secret's name, so
@@ -23,6 +31,7 @@ final class TransferKeys {
     static Optional<Volume> decrypt(ContainerBuilder container, Optional<DecryptionSpec> decryption) {
         decryption.ifPresent(keys -> container
                 .addToArgs("--identity=" + DIRECTORY + keys.secretName())
+                .addToEnv(FAST_CIPHER)
                 .addToVolumeMounts(NodeContainer.mount(VOLUME, DIRECTORY + keys.secretName(), true)));
         // Optional, so that the container reports a missing Secret, and so that it can be deleted after a restore.
         return decryption.map(keys -> NodePods.secretWithAllKeys(VOLUME, keys.secretName())

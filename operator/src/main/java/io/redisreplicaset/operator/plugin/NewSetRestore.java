@@ -64,6 +64,11 @@ record NewSetRestore(TargetSet original, String name, RestorePoint point, Restor
                                 && single.resource().getStatus().rootEpoch() == 0));
     }
 
+    private boolean awaitsOtherKeys(TargetSet existing) {
+        return !point.bootstrap().equals(existing.bootstrap())
+                && !existing.status().holds(ConditionType.RESTORED);
+    }
+
     void run(boolean acceptsWarning) throws PluginException, InterruptedException {
         Optional<TargetSet> existing = original.sibling(name);
         progress.leave(
@@ -74,7 +79,7 @@ record NewSetRestore(TargetSet original, String name, RestorePoint point, Restor
         if (existing.isEmpty()) {
             RestoredSet.create(original.named(), manifest(), /* isDryRun= */ false);
             progress.report("Created " + name);
-        } else if (!point.isRequestedBy(existing.get())) {
+        } else if (!point.isRequestedBy(existing.get()) || awaitsOtherKeys(existing.get())) {
             KubernetesClient client = original.named().client();
             var replace = Map.of("op", "replace", "path", "/spec/bootstrap", "value", point.bootstrap());
             client.resource(existing.get().resource())

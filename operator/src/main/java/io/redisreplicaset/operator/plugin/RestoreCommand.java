@@ -132,7 +132,11 @@ final class RestoreCommand extends PluginCommand {
                 isInPlace,
                 Optional.ofNullable(user),
                 new LiveRestore.Consent(acceptsWarning, allowsEmpty, allowsEvictions),
-                Stream.concat(clusterOptions().stream(), Stream.ofNullable(user).map("--user="::concat))
+                Stream.of(
+                                clusterOptions().stream(),
+                                Stream.ofNullable(user).map("--user="::concat),
+                                source.keyOptions())
+                        .flatMap(options -> options)
                         .toList(),
                 progress);
         restore.check();

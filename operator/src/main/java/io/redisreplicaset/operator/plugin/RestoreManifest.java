@@ -12,6 +12,7 @@ import io.redisreplicaset.operator.api.BackupStore;
 import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.BootstrapSpec;
 import io.redisreplicaset.operator.api.Bounds;
+import io.redisreplicaset.operator.api.EncryptionSpec;
 import io.redisreplicaset.operator.api.IngressSpec;
 import io.redisreplicaset.operator.api.PersistenceSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
@@ -149,8 +150,13 @@ final class RestoreManifest {
                 lines.addAll(fields(sharded.getSpec().template(), "    "));
             }
         }
+        lines.add("  bootstrap:");
+        List<String> recipients = EncryptionSpec.keys(set.backupPolicy());
+        if (!recipients.isEmpty()) {
+            lines.add("    # A Secret with the private key of " + String.join(" or ", recipients));
+            lines.add("    decryption: {secretName: " + original.getName() + "-age}");
+        }
         lines.addAll(List.of(
-                "  bootstrap:",
                 "    fromArchive:",
                 "      store: " + JSON.valueToTree(store),
                 "      path: " + path,

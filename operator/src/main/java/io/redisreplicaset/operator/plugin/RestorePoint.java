@@ -5,9 +5,12 @@ import io.redisreplicaset.operator.api.BackupChoice;
 import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupStatus;
 import io.redisreplicaset.operator.api.BootstrapSpec;
+import io.redisreplicaset.operator.api.DecryptionSpec;
 import io.redisreplicaset.operator.api.OriginStatus;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /// The data that `restore` was asked for, resolved so that it means the same data at any later time. Pure.
 ///
@@ -35,6 +38,17 @@ record RestorePoint(BootstrapSpec bootstrap, String path, String description) {
                 "the backup " + name + " of " + backup.getSpec().setName() + ", taken at " + status.startedAt());
     }
 
+    /// Returns the point with the Secret that decrypts it.
+    ///
+    /// @param recipients the public keys that the data is known to be encrypted for
+    RestorePoint decryptedWith(Optional<String> secret, List<String> recipients) throws PluginException {
+        if (secret.isEmpty() && !recipients.isEmpty()) {
+            throw new PluginException(description + " is encrypted for " + String.join(" or ", recipients)
+                    + ". Name a Secret with the private key: --decryption-secret NAME");
+        }
+        return new RestorePoint(bootstrap.with(secret.map(DecryptionSpec::new).orElse(null)), path, description);
+    }
+
     /// Tells this data from any other, including that of a later backup with the same name.
     String identity() {
         return bootstrap.request() + " in " + path;
@@ -51,10 +65,14 @@ record RestorePoint(BootstrapSpec bootstrap, String path, String description) {
                 .orElseGet(() -> "--time=" + archive.time().orElseThrow());
     }
 
-    /// Whether a set was created for this point, and has not restored another file of the same backup name.
+    /// Whether a set was created for this point, with any keys, and has not restored another file of the same backup
+    /// name.
     boolean isRequestedBy(TargetSet set) {
         OriginStatus origin = set.status().origin();
-        return bootstrap.equals(set.bootstrap()) && (origin == null || isRecordedIn(origin));
+        BootstrapSpec requested = set.bootstrap();
+        return requested != null
+                && bootstrap.equals(requested.with(bootstrap.decryption()))
+                && (origin == null || isRecordedIn(origin));
     }
 
     boolean isRecordedIn(OriginStatus origin) {

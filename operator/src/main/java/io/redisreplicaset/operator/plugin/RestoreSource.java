@@ -5,10 +5,12 @@ import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.utils.URLUtils;
 import io.redisreplicaset.operator.api.BackupPolicy;
+import io.redisreplicaset.operator.api.EncryptionSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.TimeSyntax;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -46,6 +48,12 @@ final class RestoreSource {
     @Option(names = "--latest", description = "Restores the latest time of the archive.")
     private boolean isLatest;
 
+    @Option(
+            names = "--decryption-secret",
+            paramLabel = "NAME",
+            description = "The Secret with the age private keys, if the data is encrypted.")
+    private @Nullable String secret;
+
     void check() throws PluginException {
         long given = Stream.of(backup != null, time != null, flush != null, isBeforeLoss, isLatest)
                 .filter(Boolean::booleanValue)
@@ -56,6 +64,9 @@ final class RestoreSource {
         }
         if (backup != null && backup.isBlank()) {
             throw new PluginException("--backup: expected the name of a backup, got none");
+        }
+        if (secret != null && secret.toUpperCase(Locale.ROOT).contains("AGE-SECRET-KEY-1")) {
+            throw new PluginException("--decryption-secret: expected the name of a Secret, got a private key");
         }
         if (time != null) {
             parse(time);
@@ -69,8 +80,24 @@ final class RestoreSource {
 
     RestorePoint resolve(TargetSet target, RestoreProgress progress) throws PluginException, InterruptedException {
         if (backup != null) {
-            return RestorePoint.of(target.named().sibling(backup).require(RedisReplicaSetBackup.class), target);
+            RedisReplicaSetBackup found = target.named().sibling(backup).require(RedisReplicaSetBackup.class);
+            return RestorePoint.of(found, target)
+                    .decryptedWith(
+                            Optional.ofNullable(secret), found.getStatus().recipients());
         }
+        return inArchive(target, progress)
+                .decryptedWith(
+                        Optional.ofNullable(secret),
+                        EncryptionSpec.keys(target.subject().backupPolicy()));
+    }
+
+    /// The options that a later restore of this set needs too.
+    Stream<String> keyOptions() {
+        return Stream.ofNullable(secret).map("--decryption-secret="::concat);
+    }
+
+    private RestorePoint inArchive(TargetSet target, RestoreProgress progress)
+            throws PluginException, InterruptedException {
         ArchivePoints listed = ArchivePoints.of(target);
         Instant now = clusterTime(target.named().client());
         if (time != null) {

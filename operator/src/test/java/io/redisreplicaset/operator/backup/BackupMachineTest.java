@@ -16,6 +16,7 @@ import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.desired.BackupJobs;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.SetNetworkPolicy;
+import io.redisreplicaset.operator.transfer.TestKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +68,20 @@ final class BackupMachineTest {
         assertThat(done.path()).isEqualTo("shop/cache/20260502T030000Z-day-1-0123abcd-1.rdb");
         assertThat(done.bytes()).isEqualTo(7);
         assertThat(step(NO_JOB)).isInstanceOf(BackupStep.Rest.class);
+    }
+
+    @Test
+    void a_backup_keeps_the_recipients_that_the_set_had_when_its_attempt_began() {
+        String key = TestKey.generate().publicKey();
+        backup.setStatus(BackupStatus.NEW);
+        set = Optional.of(set("{backup: {store: {claimName: c}, encryption: {recipients: [" + key + "]}}}", 1));
+        step(NO_JOB);
+        set = Optional.of(set(POLICY, 1));
+
+        BackupStatus done = after(new JobOutcome.Succeeded(new TransferResult(7, "b".repeat(64)).line()));
+
+        assertThat(done.phase()).isEqualTo(BackupPhase.COMPLETED);
+        assertThat(done.recipients()).containsExactly(key);
     }
 
     @Test

@@ -3,10 +3,12 @@ package io.redisreplicaset.operator.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.BackupPhase;
+import io.redisreplicaset.operator.api.DecryptionSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.desired.RestoreContainer;
 import io.redisreplicaset.operator.desired.SetIdentity;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -28,6 +30,24 @@ final class RestorePlanTest {
                 .isInstanceOf(RestorePlan.Waiting.class);
         assertThat(plan(Optional.empty())).isInstanceOf(RestorePlan.Waiting.class);
         assertThat(RestorePlan.needs(set, good)).isTrue();
+    }
+
+    @Test
+    void an_encrypted_backup_waits_for_a_secret_and_names_its_keys() {
+        good.setStatus(good.getStatus().encryptedFor(List.of("age1old", "age1new")));
+        assertThat(plan(Optional.of(good)))
+                .isInstanceOfSatisfying(
+                        RestorePlan.Waiting.class,
+                        waiting -> assertThat(waiting.why())
+                                .contains("encrypted for age1old or age1new", "spec.bootstrap.decryption.secretName"));
+
+        set.setSpec(BackupFixtures.set("{bootstrap: {fromBackup: {name: day-1}, decryption: {secretName: age}}}", 0)
+                .getSpec());
+
+        assertThat(plan(Optional.of(good)))
+                .isInstanceOfSatisfying(
+                        RestorePlan.From.class,
+                        from -> assertThat(from.source().decryption()).contains(new DecryptionSpec("age")));
     }
 
     @Test

@@ -6,18 +6,21 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.BackupSpec;
 import io.redisreplicaset.operator.api.BackupStatus;
 import io.redisreplicaset.operator.api.BackupStore;
+import io.redisreplicaset.operator.api.DecryptionSpec;
 import io.redisreplicaset.operator.api.MetadataSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.api.TransferResources;
+import io.redisreplicaset.operator.transfer.TestKey;
 import io.redisreplicaset.operator.transfer.TransferCommand;
 import java.time.Instant;
 import java.util.List;
@@ -81,6 +84,10 @@ final class TransferPodsTest {
     }
 
     private static Pod restoring(String store) {
+        return restoring(source(store));
+    }
+
+    private static Pod restoring(RestoreContainer.Source source) {
         Pod pod = new PodBuilder()
                 .withNewMetadata()
                 .endMetadata()
@@ -94,7 +101,7 @@ final class TransferPodsTest {
                 .endContainer()
                 .endSpec()
                 .build();
-        return RestoreContainer.addTo(pod, source(store), "a.rdb", "image");
+        return RestoreContainer.addTo(pod, source, "a.rdb", "image");
     }
 
     @Test
@@ -103,11 +110,11 @@ final class TransferPodsTest {
         backup.setSpec(new BackupSpec(
                 "cache", null, new MetadataSpec(Map.of("c", "backup", BackupJobs.SET_LABEL, "other"), Map.of())));
         String spec = """
-                inheritedMetadata: {labels: {a: set, b: set, c: set}, annotations: {team: shop}}
-                backup:
-                  store: {claimName: c}
-                  jobMetadata: {labels: {b: policy, c: policy}, annotations: {linkerd.io/inject: disabled}}
-                """;
+            inheritedMetadata: {labels: {a: set, b: set, c: set}, annotations: {team: shop}}
+            backup:
+              store: {claimName: c}
+              jobMetadata: {labels: {b: policy, c: policy}, annotations: {linkerd.io/inject: disabled}}
+            """;
 
         assertThat(jobs(backup, spec))
                 .flatMap(job ->
@@ -132,12 +139,12 @@ final class TransferPodsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {}                         | {cpu=100m, memory=256Mi} {cpu=1, memory=256Mi} -Xmx96m
-            {limits: {cpu: 500m}}      | {memory=256Mi} {cpu=500m, memory=256Mi} -Xmx96m
-            {limits: {memory: 1Gi}}    | {cpu=100m} {cpu=1, memory=1Gi} -Xmx384m
-            {limits: {memory: 100Mi}}  | {cpu=100m} {cpu=1, memory=100Mi} -Xmx48m
-            {requests: {memory: 1Gi}}  | {cpu=100m, memory=1Gi} {cpu=1} -Xmx96m
-            """)
+        {}                         | {cpu=100m, memory=256Mi} {cpu=1, memory=256Mi} -Xmx96m
+        {limits: {cpu: 500m}}      | {memory=256Mi} {cpu=500m, memory=256Mi} -Xmx96m
+        {limits: {memory: 1Gi}}    | {cpu=100m} {cpu=1, memory=1Gi} -Xmx384m
+        {limits: {memory: 100Mi}}  | {cpu=100m} {cpu=1, memory=100Mi} -Xmx48m
+        {requests: {memory: 1Gi}}  | {cpu=100m, memory=1Gi} {cpu=1} -Xmx96m
+        """)
     void the_backup_resources_size_the_jobs_and_the_archiver(String resources, String expected) {
         String spec = "{backup: {store: {claimName: c}, archive: {}, resources: " + resources + "}}";
 
@@ -214,9 +221,10 @@ final class TransferPodsTest {
     @Test
     void every_s3_field_is_passed_to_the_transfer_command() {
         Pod pod = restoring("""
-                {s3: {bucket: b, region: r, endpoint: 'https://s3', secretName: ca, serviceAccountName: backups,
-                  stsEndpoint: 'https://sts', virtualHosted: true, proxy: 'http://proxy:3128',
-                  serverSideEncryption: 'aws:kms', kmsKeyId: alias/k}}""");
+            {s3: {bucket: b, region: r, endpoint: 'https://s3', secretName: ca, serviceAccountName: backups,
+              stsEndpoint: 'https://sts', virtualHosted: true, proxy: 'http://proxy:3128',
+              serverSideEncryption: 'aws:kms', kmsKeyId: alias/k}}\
+            """);
         List<String> arguments = pod.getSpec().getInitContainers().getLast().getArgs();
 
         CommandLine.ParseResult parsed = new CommandLine(TransferCommand.class)
@@ -276,5 +284,39 @@ final class TransferPodsTest {
                     .filteredOn(wanted -> !RestoreContainer.isOutdated(restoring(actual), Optional.of(source(wanted))))
                     .containsExactly(actual);
         }
+    }
+
+    @Test
+    void writers_get_only_public_keys_and_a_change_of_them_replaces_the_archiver() {
+        String key = TestKey.generate().publicKey();
+        String spec = "{backup: {store: {claimName: c}, archive: {}, encryption: {recipients: [%s]}}}";
+        Pod archiver = archiver(spec.formatted(key));
+        RedisReplicaSetBackup backup = backup("{claimName: c}");
+        backup.setStatus(backup.getStatus().encryptedFor(List.of(key)));
+        PodSpec job = jobs(backup, "{}").getFirst().getSpec().getTemplate().getSpec();
+
+        assertThat(List.of(archiver.getSpec(), job))
+                .allSatisfy(pod ->
+                        assertThat(pod.getContainers().getFirst().getArgs()).containsOnlyOnce("--recipient=" + key));
+        assertThat(archiver(spec.formatted("'Public key: " + key + "', " + key)))
+                .isEqualTo(archiver);
+        assertThat(ArchiverPod.isOutdated(
+                        archiver, archiver(spec.formatted(TestKey.generate().publicKey()))))
+                .isTrue();
+    }
+
+    @Test
+    void only_the_restore_container_gets_the_private_keys_and_another_secret_replaces_its_pod() {
+        RestoreContainer.Source keyed = source(ROLE).with(new DecryptionSpec("age"));
+        Pod pod = restoring(keyed);
+
+        assertThat(pod.getSpec().getInitContainers().getLast().getArgs()).contains("--identity=/decryption/age");
+        assertThat(pod.getSpec().getVolumes())
+                .extracting(volume -> volume.getSecret().getSecretName())
+                .containsExactly("age");
+        assertThat(pod.getSpec().getContainers().getFirst().getVolumeMounts()).isEmpty();
+        assertThat(List.of(source(ROLE), keyed, keyed.with(new DecryptionSpec("other"))))
+                .filteredOn(wanted -> !RestoreContainer.isOutdated(pod, Optional.of(wanted)))
+                .containsExactly(keyed);
     }
 }
