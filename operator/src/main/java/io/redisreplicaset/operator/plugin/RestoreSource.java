@@ -74,8 +74,7 @@ final class RestoreSource {
     }
 
     private static Instant parse(String text) throws PluginException {
-        return TimeSyntax.tryParse(text)
-                .orElseThrow(() -> new PluginException("--time: expected " + TimeSyntax.EXPECTED + ", got " + text));
+        return TimeSyntax.parse("--time", text, PluginException::new);
     }
 
     RestorePoint resolve(TargetSet target, RestoreProgress progress) throws PluginException, InterruptedException {

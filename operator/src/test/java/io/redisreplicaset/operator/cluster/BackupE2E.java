@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /// The samples of `config/samples/backup` under a real kubelet and Job controller, with TLS and passwords.
 final class BackupE2E {
@@ -37,5 +39,17 @@ final class BackupE2E {
                 .untilAsserted(() -> assertThat(
                                 CLUSTER.operator().metric("rrs_operator_set_backup_last_success_timestamp_seconds"))
                         .isPositive());
+    }
+
+    @Test
+    void the_guide_restores_an_encrypted_backup(@TempDir Path directory) throws IOException, InterruptedException {
+        String printed = new Guide("docs/backup-encryption.md", CLUSTER, directory)
+                .withPlugin()
+                .in(directory)
+                .run();
+
+        assertThat(printed).contains("vault-restored is ready").endsWith("4111 1111");
+        assertThat(CLUSTER.kubectl("get", "rrsbackup", "first", "--output=jsonpath={.status.recipients}"))
+                .contains("age1");
     }
 }

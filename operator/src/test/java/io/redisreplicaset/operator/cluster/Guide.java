@@ -32,6 +32,12 @@ final class Guide {
         return this;
     }
 
+    /// Runs the commands in this directory, for a page that writes files.
+    Guide in(Path directory) {
+        variables.addFirst("--chdir=" + directory);
+        return this;
+    }
+
     /// Puts the kubectl plugin on the `PATH`.
     Guide withPlugin() {
         return with(
