@@ -21,7 +21,9 @@ public final class EmptyFields {
     static final Set<String> BLOCKS = Set.of(
             "auth.secretRef",
             "backup",
+            "backup.encryption",
             "bootstrap",
+            "bootstrap.decryption",
             "bootstrap.fromArchive.until",
             "persistence.autoGrow",
             "source",

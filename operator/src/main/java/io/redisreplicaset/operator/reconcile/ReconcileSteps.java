@@ -86,6 +86,7 @@ final class ReconcileSteps {
     Duration run() throws InterruptedException {
         watched.lead();
         cluster.slices().clearCopiedAddresses(set, cluster.pods().labelled(set));
+        watched.emptyFields().observe(set);
         List<Problem> problems = SpecRules.problems(set, watched.lastInEffect());
         boolean proceeds = problems.isEmpty()
                 ? acceptSpec()

@@ -8,6 +8,7 @@ import io.redisreplicaset.operator.coordinator.Urgency;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.page.DashboardSet;
 import io.redisreplicaset.operator.reconcile.annotation.SnapshotCommand;
+import io.redisreplicaset.operator.reconcile.kube.EmptyFieldEvents;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.secret.CredentialPrefetch;
 import io.redisreplicaset.operator.resource.StatusRecordCodec;
@@ -37,6 +38,7 @@ final class WatchedSet implements AutoCloseable {
     private final SnapshotCommand snapshots;
     private final CredentialPrefetch credentials;
     private final FailoverGuard guard;
+    private final EmptyFieldEvents emptyFields;
     private final StandbyWatch standby = new StandbyWatch();
     private final Map<String, String> reportedFailures = new HashMap<>();
     private volatile @Nullable SetCoordinator coordinator;
@@ -54,6 +56,11 @@ final class WatchedSet implements AutoCloseable {
         this.snapshots = new SnapshotCommand(env, cluster.pvcs(), runtime, parts().commands, wake);
         this.credentials = new CredentialPrefetch(parts().secrets, parts().tls, env.steadyClock(), wake);
         this.guard = new FailoverGuard(reference, this::checkForFailover);
+        this.emptyFields = new EmptyFieldEvents(env);
+    }
+
+    EmptyFieldEvents emptyFields() {
+        return emptyFields;
     }
 
     FailoverGuard guard() {
