@@ -4,40 +4,28 @@ import io.redisreplicaset.operator.archive.Base;
 import io.redisreplicaset.operator.archive.Replay;
 import io.redisreplicaset.operator.archive.RestoredPoint;
 import io.redisreplicaset.operator.archive.Segment;
+import io.redisreplicaset.operator.archive.StoredSegment;
 import io.redisreplicaset.operator.archive.StreamPosition;
 import io.redisreplicaset.operator.backup.RestoreRecord;
-import io.redisreplicaset.operator.text.Digests;
 import io.redisreplicaset.operator.transfer.DamagedFileException;
 import io.redisreplicaset.operator.transfer.DirectoryStore;
 import io.redisreplicaset.operator.transfer.RdbHeader;
 import io.redisreplicaset.operator.transfer.RestoreToDisk;
 import java.io.ByteArrayInputStream;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.ProtocolException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.ZipException;
 
 /// Restores a point of an archive to the disk of a data node that has never run, as an AOF directory. The data node
 /// replays that at its first start, and replaces it with an RDB unless `appendonly` is on.
@@ -47,8 +35,9 @@ final class ArchiveRestore {
     private static final String BASE_FILE = "appendonly.aof.1.base.rdb";
     private static final String LOG_FILE = "appendonly.aof.1.incr.aof";
     private static final String MANIFEST_FILE = "appendonly.aof.manifest";
-    private static final int BUFFER_BYTES = 64 * 1024;
-    private static final long MEBIBYTE = 1 << 20;
+
+    /// Bounds the requests of a restore, since each plan around a damaged file lists and downloads again.
+    static final int MAX_PLANS = 8;
 
     private final ArchiveDirectory archive;
     private final RestoreTarget target;
@@ -106,10 +95,16 @@ final class ArchiveRestore {
         RestoreToDisk.vacate(directory, request);
         // `latest` must not move to before a damaged file.
         long millis = plan.millis();
-        while (true) {
+        for (int plans = 1; ; plans++) {
             try {
-                return restore(plan, String.join(" ", warnings));
+                return restore(plan, warnings);
             } catch (DamagedFileException damage) {
+                if (plans == MAX_PLANS) {
+                    throw new IOException(
+                            damage.getMessage() + ". The restore stops after " + MAX_PLANS + " damaged files. Run"
+                                    + " `rrs archive verify --mark-damaged`, so that it leaves them all out",
+                            damage);
+                }
                 plan = planAround(damage, millis);
             } finally {
                 deletePartial();
@@ -128,69 +123,47 @@ final class ArchiveRestore {
         }
     }
 
-    private RestoreRecord restore(RestoreTarget.Plan plan, String warning) throws IOException {
+    private RestoreRecord restore(RestoreTarget.Plan plan, List<String> warnings) throws IOException {
         if (plan.replay().isEmpty()) {
-            return mark(plan, "", warning);
+            return mark(plan, "", warnings);
         }
         Replay replay = plan.replay().get();
-        List<Segment> segments = segments(plan.stream(), replay);
-        for (Segment segment : segments) {
-            replay = replay.before(segment);
-        }
-        segments.removeIf(Predicate.not(replay::needs));
-        long logBytes = segments.stream().mapToLong(ArchiveRestore::bytes).sum();
+        long logBytes = plan.segments().stream()
+                .mapToLong(stored -> bytes(stored.segment()))
+                .sum();
         doneBytes.set(0);
         totalBytes = replay.base().bytes() + logBytes;
         deletePartial();
-        requireSpace(replay.base().bytes(), logBytes);
+        List<String> allWarnings = new ArrayList<>(warnings);
+        new RestoreSpace(replay.base().bytes(), logBytes)
+                .check(directory.toFile().getUsableSpace())
+                .ifPresent(allWarnings::add);
 
         Path partial = Files.createDirectory(directory.resolve(PARTIAL));
         fetchBase(plan.stream(), replay.base(), partial.resolve(BASE_FILE));
-        StreamPosition end = writeLog(plan.stream(), replay, segments, partial);
+        StreamPosition end = writeLog(plan.stream(), replay, plan.segments(), partial);
         byte[] manifest = ("file " + BASE_FILE + " seq 1 type b\nfile " + LOG_FILE + " seq 1 type i\n")
                 .getBytes(StandardCharsets.US_ASCII);
         DirectoryStore.writeDurably(
                 partial.resolve(MANIFEST_FILE), new ByteArrayInputStream(manifest), manifest.length);
         DirectoryStore.fsyncDirectory(partial);
-        RestoreRecord record = mark(plan, end.id() + ":" + end.offset(), warning);
+        RestoreRecord record = mark(plan, end.id() + ":" + end.offset(), allWarnings);
         Files.move(partial, directory.resolve(RestoreToDisk.AOF_DIRECTORY));
         DirectoryStore.fsyncDirectory(directory);
         return record;
     }
 
-    private RestoreRecord mark(RestoreTarget.Plan plan, String position, String warning) throws IOException {
+    private RestoreRecord mark(RestoreTarget.Plan plan, String position, List<String> warnings) throws IOException {
         String result = RestoredPoint.line(
                 Instant.ofEpochMilli(plan.millis()), plan.stream().path());
-        RestoreRecord record = new RestoreRecord(result, Optional.empty(), position, warning, request);
+        RestoreRecord record =
+                new RestoreRecord(result, Optional.empty(), position, String.join(" ", warnings), request);
         RestoreToDisk.mark(directory, record);
         return record;
     }
 
     private static long bytes(Segment segment) {
         return segment.lastOffset() - segment.firstOffset() + 1;
-    }
-
-    /// Lists the segments of a replay in the order of their offsets.
-    private List<Segment> segments(StreamDirectory stream, Replay replay) throws IOException {
-        List<Segment> segments = new ArrayList<>();
-        stream.forEachSegment(segment -> {
-            if (replay.needs(segment) && !damaged.contains(stream.path() + segment.path())) {
-                segments.add(segment);
-            }
-        });
-        segments.sort(Comparator.comparingLong(Segment::firstOffset));
-        return segments;
-    }
-
-    /// The data node also needs space for the RDB that it saves after the replay.
-    private void requireSpace(long baseBytes, long logBytes) throws IOException {
-        long needed = 2 * baseBytes + logBytes;
-        long free = directory.toFile().getUsableSpace();
-        if (free < needed) {
-            throw new IOException("the volume needs " + Math.ceilDiv(needed, MEBIBYTE)
-                    + " MiB for the base, the log since then and a snapshot, and has " + free / MEBIBYTE
-                    + " MiB free. Restore into a set with a larger spec.persistence.size");
-        }
     }
 
     private void fetchBase(StreamDirectory stream, Base base, Path to) throws IOException {
@@ -203,22 +176,30 @@ final class ArchiveRestore {
         }
     }
 
-    private StreamPosition writeLog(StreamDirectory stream, Replay replay, List<Segment> segments, Path partial)
+    private StreamPosition writeLog(StreamDirectory stream, Replay replay, List<StoredSegment> segments, Path partial)
             throws IOException {
         int database = RdbHeader.read(partial.resolve(BASE_FILE))
                 .streamDatabase()
                 .orElseThrow(() -> new IOException("the base has no field repl-stream-db"));
-        try (AofAssembler aof =
-                new AofAssembler(partial.resolve(LOG_FILE), replay.base().position(), database)) {
+        try (AofAssembler aof = new AofAssembler(
+                        partial.resolve(LOG_FILE), replay.base().position(), database);
+                FetchAhead files = new FetchAhead(stream)) {
             for (int i = 0; i < replay.parts().size(); i++) {
                 Replay.Part part = replay.parts().get(i);
                 Optional<Long> until = i == replay.parts().size() - 1 ? replay.untilMillis() : Optional.empty();
-                for (Segment segment : segments) {
-                    if (part.overlaps(segment) && segment.lastOffset() > aof.offset() && !aof.hasPassedTarget()) {
-                        requireNoGap(stream, aof.offset(), segment.firstOffset() - 1);
-                        append(stream, segment, content -> aof.append(segment, content, part.lastOffset(), until));
+                for (StoredSegment stored : segments) {
+                    Segment segment = stored.segment();
+                    if (part.overlaps(segment)) {
+                        files.add(segment.path(), stored.bytes(), file -> {
+                            // Two archivers may have written the same bytes.
+                            if (segment.lastOffset() > aof.offset() && !aof.hasPassedTarget()) {
+                                requireNoGap(stream, aof.offset(), segment.firstOffset() - 1);
+                                append(stream, segment, file, in -> aof.append(segment, in, part.lastOffset(), until));
+                            }
+                        });
                     }
                 }
+                files.finish();
                 if (!aof.hasPassedTarget()) {
                     requireNoGap(stream, aof.offset(), part.lastOffset());
                 }
@@ -234,27 +215,13 @@ final class ArchiveRestore {
         }
     }
 
-    private interface Reader {
-        void read(InputStream content) throws IOException;
-    }
-
-    private void append(StreamDirectory stream, Segment segment, Reader reader) throws IOException {
-        String path = stream.path() + segment.path();
-        MessageDigest digest = Digests.create("SHA-256");
-        try (InputStream stored = new DigestInputStream(stream.read(segment.path()), digest);
-                InputStream content = new GZIPInputStream(stream.keys().decrypt(path, stored), BUFFER_BYTES)) {
-            reader.read(content);
-            stored.transferTo(OutputStream.nullOutputStream());
-            if (!HexFormat.of().formatHex(digest.digest()).startsWith(segment.checksum())) {
-                throw new ProtocolException("its checksum differs from that in its name");
-            }
-        } catch (ZipException | EOFException | ProtocolException corrupt) {
-            damaged.add(path);
-            throw new DamagedFileException(
-                    path + " is damaged: " + Objects.toString(corrupt.getMessage(), "it is truncated"));
-        } catch (DamagedFileException missing) {
-            damaged.add(path);
-            throw missing;
+    private void append(StreamDirectory stream, Segment segment, FetchAhead.Source file, CheckedFile.Reader reader)
+            throws IOException {
+        try {
+            CheckedFile.readSegment(stream, segment, file, reader);
+        } catch (DamagedFileException damage) {
+            damaged.add(stream.path() + segment.path());
+            throw damage;
         }
         doneBytes.addAndGet(bytes(segment));
     }
