@@ -36,6 +36,10 @@
     <picocli.version>4.7.7</picocli.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
+    <azure-blob.version>12.35.0</azure-blob.version>
+    <azure-identity.version>1.18.4</azure-identity.version>
+    <azure-http.version>1.1.3</azure-http.version>
+    <google-auth.version>1.58.0</google-auth.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <micrometer.version>1.17.2</micrometer.version>
     <hash4j.version>0.31.0</hash4j.version>
@@ -59,8 +63,8 @@
     <test.jit.options/>
     <test.page.options/>
     <test.reports>${project.build.directory}/test-reports</test.reports>
-    <!-- Tests name their own servers. This keeps the defaults of the AWS SDK on loopback too. -->
-    <test.aws.endpoint>http://127.0.0.1:1</test.aws.endpoint>
+    <!-- Tests name their own servers. This keeps the defaults of the cloud libraries on loopback too. -->
+    <test.closed.address>127.0.0.1:1</test.closed.address>
   </properties>
 
   <dependencyManagement>
@@ -242,9 +246,12 @@
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
               <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
-              <AWS_ENDPOINT_URL_S3>${test.aws.endpoint}</AWS_ENDPOINT_URL_S3>
-              <AWS_ENDPOINT_URL_STS>${test.aws.endpoint}</AWS_ENDPOINT_URL_STS>
-              <AWS_CONTAINER_SERVICE_ENDPOINT>${test.aws.endpoint}</AWS_CONTAINER_SERVICE_ENDPOINT>
+              <AWS_ENDPOINT_URL_S3>http://${test.closed.address}</AWS_ENDPOINT_URL_S3>
+              <AWS_ENDPOINT_URL_STS>http://${test.closed.address}</AWS_ENDPOINT_URL_STS>
+              <AWS_CONTAINER_SERVICE_ENDPOINT>http://${test.closed.address}</AWS_CONTAINER_SERVICE_ENDPOINT>
+              <AZURE_AUTHORITY_HOST>https://${test.closed.address}</AZURE_AUTHORITY_HOST>
+              <AZURE_POD_IDENTITY_AUTHORITY_HOST>http://${test.closed.address}</AZURE_POD_IDENTITY_AUTHORITY_HOST>
+              <GCE_METADATA_HOST>${test.closed.address}</GCE_METADATA_HOST>
             </environmentVariables>
           </configuration>
         </plugin>
@@ -261,9 +268,12 @@
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
               <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
-              <AWS_ENDPOINT_URL_S3>${test.aws.endpoint}</AWS_ENDPOINT_URL_S3>
-              <AWS_ENDPOINT_URL_STS>${test.aws.endpoint}</AWS_ENDPOINT_URL_STS>
-              <AWS_CONTAINER_SERVICE_ENDPOINT>${test.aws.endpoint}</AWS_CONTAINER_SERVICE_ENDPOINT>
+              <AWS_ENDPOINT_URL_S3>http://${test.closed.address}</AWS_ENDPOINT_URL_S3>
+              <AWS_ENDPOINT_URL_STS>http://${test.closed.address}</AWS_ENDPOINT_URL_STS>
+              <AWS_CONTAINER_SERVICE_ENDPOINT>http://${test.closed.address}</AWS_CONTAINER_SERVICE_ENDPOINT>
+              <AZURE_AUTHORITY_HOST>https://${test.closed.address}</AZURE_AUTHORITY_HOST>
+              <AZURE_POD_IDENTITY_AUTHORITY_HOST>http://${test.closed.address}</AZURE_POD_IDENTITY_AUTHORITY_HOST>
+              <GCE_METADATA_HOST>${test.closed.address}</GCE_METADATA_HOST>
             </environmentVariables>
           </configuration>
         </plugin>
