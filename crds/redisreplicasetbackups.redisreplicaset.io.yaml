@@ -105,18 +105,81 @@ spec:
               store:
                 description: "The bucket or PVC that stores the backup. Default: spec.backup.store of the set."
                 properties:
+                  azure:
+                    description: A container in Azure Blob Storage.
+                    properties:
+                      account:
+                        description: Name of the storage account.
+                        maxLength: 63
+                        pattern: "^[a-z0-9]{3,24}$"
+                        type: string
+                      container:
+                        description: Name of the container. It must exist.
+                        maxLength: 63
+                        pattern: "^[a-z0-9][-a-z0-9]{1,61}[a-z0-9]$"
+                        type: string
+                      endpoint:
+                        description: "URL of the Blob service. Default: that of the account in Azure's public cloud."
+                        maxLength: 253
+                        pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5}(/[a-z0-9]+)?)?/?$"
+                        type: string
+                      prefix:
+                        description: Name prefix of new backups.
+                        maxLength: 256
+                        pattern: "^\\s*[\"']?(\\w+://[-\\w.:]+/|PVC [-\\w.]+: *)?/*\\w[-\\w.]*(/+\\w[-\\w.]*)*/*[\"']?\\s*$"
+                        type: string
+                      secretName:
+                        description: "A Secret with AZURE_STORAGE_KEY, AZURE_STORAGE_SAS_TOKEN or AZURE_STORAGE_CONNECTION_STRING. It may have ca.crt."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                        type: string
+                      serviceAccountName:
+                        description: A ServiceAccount whose AKS workload identity is used instead of a key.
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                        type: string
+                    required:
+                    - account
+                    - container
+                    type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .secretName
+                      message: is required unless serviceAccountName is set
+                      rule: has(self.secretName) || has(self.serviceAccountName)
                   claimName:
                     description: "A PersistentVolumeClaim in the same namespace, which you create and manage."
                     maxLength: 253
                     pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
                     type: string
+                  gcs:
+                    description: "A bucket in Google Cloud Storage, from GKE. With HMAC keys, use s3."
+                    properties:
+                      bucket:
+                        description: Name of the bucket. It must exist.
+                        maxLength: 63
+                        pattern: "^\\w[-\\w.]*$"
+                        type: string
+                      prefix:
+                        description: Name prefix of new backups.
+                        maxLength: 256
+                        pattern: "^\\s*[\"']?(\\w+://[-\\w.:]+/|PVC [-\\w.]+: *)?/*\\w[-\\w.]*(/+\\w[-\\w.]*)*/*[\"']?\\s*$"
+                        type: string
+                      serviceAccountName:
+                        description: A ServiceAccount whose GKE workload identity may use the bucket.
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                        type: string
+                    required:
+                    - bucket
+                    - serviceAccountName
+                    type: object
                   s3:
                     description: A bucket in S3 or an S3-compatible object store.
                     properties:
                       bucket:
                         description: Name of the bucket. It must exist.
                         maxLength: 63
-                        pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                        pattern: "^\\w[-\\w.]*$"
                         type: string
                       endpoint:
                         description: "Scheme, host and port of the server. Default: Amazon's for the region."
@@ -131,7 +194,7 @@ spec:
                       prefix:
                         description: "Key prefix of new backups, for example clusters/prod."
                         maxLength: 256
-                        pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                        pattern: "^\\s*[\"']?(\\w+://[-\\w.:]+/|PVC [-\\w.]+: *)?/*\\w[-\\w.]*(/+\\w[-\\w.]*)*/*[\"']?\\s*$"
                         type: string
                       proxy:
                         description: "An HTTP proxy for S3 and STS, as http://host:port. Its login is PROXY_USERNAME and PROXY_PASSWORD in the Secret."
@@ -141,7 +204,7 @@ spec:
                       region:
                         description: "The region that requests are signed for. Default: us-east-1."
                         maxLength: 63
-                        pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                        pattern: "^\\w[-\\w.]*$"
                         type: string
                       secretName:
                         description: "A Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. It may have AWS_SESSION_TOKEN, and ca.crt for a server whose CA is not a public one. With serviceAccountName it is optional, and its access keys are ignored."
@@ -181,8 +244,8 @@ spec:
                       rule: '!has(self.kmsKeyId) || (has(self.serverSideEncryption) && self.serverSideEncryption.startsWith(''aws:kms''))'
                 type: object
                 x-kubernetes-validations:
-                - message: must have either s3 or claimName
-                  rule: has(self.s3) != has(self.claimName)
+                - message: "must have exactly one of s3, azure, gcs and claimName"
+                  rule: "[has(self.s3), has(self.azure), has(self.gcs), has(self.claimName)].exists_one(x, x)"
             required:
             - setName
             type: object
@@ -290,18 +353,81 @@ spec:
               store:
                 description: The bucket or PVC that stores the backup.
                 properties:
+                  azure:
+                    description: A container in Azure Blob Storage.
+                    properties:
+                      account:
+                        description: Name of the storage account.
+                        maxLength: 63
+                        pattern: "^[a-z0-9]{3,24}$"
+                        type: string
+                      container:
+                        description: Name of the container. It must exist.
+                        maxLength: 63
+                        pattern: "^[a-z0-9][-a-z0-9]{1,61}[a-z0-9]$"
+                        type: string
+                      endpoint:
+                        description: "URL of the Blob service. Default: that of the account in Azure's public cloud."
+                        maxLength: 253
+                        pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5}(/[a-z0-9]+)?)?/?$"
+                        type: string
+                      prefix:
+                        description: Name prefix of new backups.
+                        maxLength: 256
+                        pattern: "^\\s*[\"']?(\\w+://[-\\w.:]+/|PVC [-\\w.]+: *)?/*\\w[-\\w.]*(/+\\w[-\\w.]*)*/*[\"']?\\s*$"
+                        type: string
+                      secretName:
+                        description: "A Secret with AZURE_STORAGE_KEY, AZURE_STORAGE_SAS_TOKEN or AZURE_STORAGE_CONNECTION_STRING. It may have ca.crt."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                        type: string
+                      serviceAccountName:
+                        description: A ServiceAccount whose AKS workload identity is used instead of a key.
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                        type: string
+                    required:
+                    - account
+                    - container
+                    type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .secretName
+                      message: is required unless serviceAccountName is set
+                      rule: has(self.secretName) || has(self.serviceAccountName)
                   claimName:
                     description: "A PersistentVolumeClaim in the same namespace, which you create and manage."
                     maxLength: 253
                     pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
                     type: string
+                  gcs:
+                    description: "A bucket in Google Cloud Storage, from GKE. With HMAC keys, use s3."
+                    properties:
+                      bucket:
+                        description: Name of the bucket. It must exist.
+                        maxLength: 63
+                        pattern: "^\\w[-\\w.]*$"
+                        type: string
+                      prefix:
+                        description: Name prefix of new backups.
+                        maxLength: 256
+                        pattern: "^\\s*[\"']?(\\w+://[-\\w.:]+/|PVC [-\\w.]+: *)?/*\\w[-\\w.]*(/+\\w[-\\w.]*)*/*[\"']?\\s*$"
+                        type: string
+                      serviceAccountName:
+                        description: A ServiceAccount whose GKE workload identity may use the bucket.
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                        type: string
+                    required:
+                    - bucket
+                    - serviceAccountName
+                    type: object
                   s3:
                     description: A bucket in S3 or an S3-compatible object store.
                     properties:
                       bucket:
                         description: Name of the bucket. It must exist.
                         maxLength: 63
-                        pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                        pattern: "^\\w[-\\w.]*$"
                         type: string
                       endpoint:
                         description: "Scheme, host and port of the server. Default: Amazon's for the region."
@@ -316,7 +442,7 @@ spec:
                       prefix:
                         description: "Key prefix of new backups, for example clusters/prod."
                         maxLength: 256
-                        pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                        pattern: "^\\s*[\"']?(\\w+://[-\\w.:]+/|PVC [-\\w.]+: *)?/*\\w[-\\w.]*(/+\\w[-\\w.]*)*/*[\"']?\\s*$"
                         type: string
                       proxy:
                         description: "An HTTP proxy for S3 and STS, as http://host:port. Its login is PROXY_USERNAME and PROXY_PASSWORD in the Secret."
@@ -326,7 +452,7 @@ spec:
                       region:
                         description: "The region that requests are signed for. Default: us-east-1."
                         maxLength: 63
-                        pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                        pattern: "^\\w[-\\w.]*$"
                         type: string
                       secretName:
                         description: "A Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. It may have AWS_SESSION_TOKEN, and ca.crt for a server whose CA is not a public one. With serviceAccountName it is optional, and its access keys are ignored."
@@ -366,8 +492,8 @@ spec:
                       rule: '!has(self.kmsKeyId) || (has(self.serverSideEncryption) && self.serverSideEncryption.startsWith(''aws:kms''))'
                 type: object
                 x-kubernetes-validations:
-                - message: must have either s3 or claimName
-                  rule: has(self.s3) != has(self.claimName)
+                - message: "must have exactly one of s3, azure, gcs and claimName"
+                  rule: "[has(self.s3), has(self.azure), has(self.gcs), has(self.claimName)].exists_one(x, x)"
             type: object
         required:
         - spec

@@ -855,18 +855,81 @@ spec:
                   store:
                     description: The bucket or PVC that stores this set's backups.
                     properties:
+                      azure:
+                        description: A container in Azure Blob Storage.
+                        properties:
+                          account:
+                            description: Name of the storage account.
+                            maxLength: 63
+                            pattern: "^[a-z0-9]{3,24}$"
+                            type: string
+                          container:
+                            description: Name of the container. It must exist.
+                            maxLength: 63
+                            pattern: "^[a-z0-9][-a-z0-9]{1,61}[a-z0-9]$"
+                            type: string
+                          endpoint:
+                            description: "URL of the Blob service. Default: that of the account in Azure's public cloud."
+                            maxLength: 253
+                            pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5}(/[a-z0-9]+)?)?/?$"
+                            type: string
+                          prefix:
+                            description: Name prefix of new backups.
+                            maxLength: 256
+                            pattern: "^\\s*[\"']?(\\w+://[-\\w.:]+/|PVC [-\\w.]+: *)?/*\\w[-\\w.]*(/+\\w[-\\w.]*)*/*[\"']?\\s*$"
+                            type: string
+                          secretName:
+                            description: "A Secret with AZURE_STORAGE_KEY, AZURE_STORAGE_SAS_TOKEN or AZURE_STORAGE_CONNECTION_STRING. It may have ca.crt."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                            type: string
+                          serviceAccountName:
+                            description: A ServiceAccount whose AKS workload identity is used instead of a key.
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                            type: string
+                        required:
+                        - account
+                        - container
+                        type: object
+                        x-kubernetes-validations:
+                        - fieldPath: .secretName
+                          message: is required unless serviceAccountName is set
+                          rule: has(self.secretName) || has(self.serviceAccountName)
                       claimName:
                         description: "A PersistentVolumeClaim in the same namespace, which you create and manage."
                         maxLength: 253
                         pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
                         type: string
+                      gcs:
+                        description: "A bucket in Google Cloud Storage, from GKE. With HMAC keys, use s3."
+                        properties:
+                          bucket:
+                            description: Name of the bucket. It must exist.
+                            maxLength: 63
+                            pattern: "^\\w[-\\w.]*$"
+                            type: string
+                          prefix:
+                            description: Name prefix of new backups.
+                            maxLength: 256
+                            pattern: "^\\s*[\"']?(\\w+://[-\\w.:]+/|PVC [-\\w.]+: *)?/*\\w[-\\w.]*(/+\\w[-\\w.]*)*/*[\"']?\\s*$"
+                            type: string
+                          serviceAccountName:
+                            description: A ServiceAccount whose GKE workload identity may use the bucket.
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                            type: string
+                        required:
+                        - bucket
+                        - serviceAccountName
+                        type: object
                       s3:
                         description: A bucket in S3 or an S3-compatible object store.
                         properties:
                           bucket:
                             description: Name of the bucket. It must exist.
                             maxLength: 63
-                            pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                            pattern: "^\\w[-\\w.]*$"
                             type: string
                           endpoint:
                             description: "Scheme, host and port of the server. Default: Amazon's for the region."
@@ -881,7 +944,7 @@ spec:
                           prefix:
                             description: "Key prefix of new backups, for example clusters/prod."
                             maxLength: 256
-                            pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                            pattern: "^\\s*[\"']?(\\w+://[-\\w.:]+/|PVC [-\\w.]+: *)?/*\\w[-\\w.]*(/+\\w[-\\w.]*)*/*[\"']?\\s*$"
                             type: string
                           proxy:
                             description: "An HTTP proxy for S3 and STS, as http://host:port. Its login is PROXY_USERNAME and PROXY_PASSWORD in the Secret."
@@ -891,7 +954,7 @@ spec:
                           region:
                             description: "The region that requests are signed for. Default: us-east-1."
                             maxLength: 63
-                            pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                            pattern: "^\\w[-\\w.]*$"
                             type: string
                           secretName:
                             description: "A Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. It may have AWS_SESSION_TOKEN, and ca.crt for a server whose CA is not a public one. With serviceAccountName it is optional, and its access keys are ignored."
@@ -931,8 +994,8 @@ spec:
                           rule: '!has(self.kmsKeyId) || (has(self.serverSideEncryption) && self.serverSideEncryption.startsWith(''aws:kms''))'
                     type: object
                     x-kubernetes-validations:
-                    - message: must have either s3 or claimName
-                      rule: has(self.s3) != has(self.claimName)
+                    - message: "must have exactly one of s3, azure, gcs and claimName"
+                      rule: "[has(self.s3), has(self.azure), has(self.gcs), has(self.claimName)].exists_one(x, x)"
                   timeoutSeconds:
                     description: "The timeout of one backup attempt. Default: 3600."
                     format: int32
@@ -962,23 +1025,86 @@ spec:
                       path:
                         description: "The original set's status.archive.path, or <prefix>/<namespace>/<set>."
                         maxLength: 1024
-                        pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                        pattern: "^\\s*[\"']?(\\w+://[-\\w.:]+/|PVC [-\\w.]+: *)?/*\\w[-\\w.]*(/+\\w[-\\w.]*)*/*[\"']?\\s*$"
                         type: string
                       store:
                         description: The bucket or PVC that holds the archive.
                         properties:
+                          azure:
+                            description: A container in Azure Blob Storage.
+                            properties:
+                              account:
+                                description: Name of the storage account.
+                                maxLength: 63
+                                pattern: "^[a-z0-9]{3,24}$"
+                                type: string
+                              container:
+                                description: Name of the container. It must exist.
+                                maxLength: 63
+                                pattern: "^[a-z0-9][-a-z0-9]{1,61}[a-z0-9]$"
+                                type: string
+                              endpoint:
+                                description: "URL of the Blob service. Default: that of the account in Azure's public cloud."
+                                maxLength: 253
+                                pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5}(/[a-z0-9]+)?)?/?$"
+                                type: string
+                              prefix:
+                                description: Name prefix of new backups.
+                                maxLength: 256
+                                pattern: "^\\s*[\"']?(\\w+://[-\\w.:]+/|PVC [-\\w.]+: *)?/*\\w[-\\w.]*(/+\\w[-\\w.]*)*/*[\"']?\\s*$"
+                                type: string
+                              secretName:
+                                description: "A Secret with AZURE_STORAGE_KEY, AZURE_STORAGE_SAS_TOKEN or AZURE_STORAGE_CONNECTION_STRING. It may have ca.crt."
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                                type: string
+                              serviceAccountName:
+                                description: A ServiceAccount whose AKS workload identity is used instead of a key.
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                                type: string
+                            required:
+                            - account
+                            - container
+                            type: object
+                            x-kubernetes-validations:
+                            - fieldPath: .secretName
+                              message: is required unless serviceAccountName is set
+                              rule: has(self.secretName) || has(self.serviceAccountName)
                           claimName:
                             description: "A PersistentVolumeClaim in the same namespace, which you create and manage."
                             maxLength: 253
                             pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
                             type: string
+                          gcs:
+                            description: "A bucket in Google Cloud Storage, from GKE. With HMAC keys, use s3."
+                            properties:
+                              bucket:
+                                description: Name of the bucket. It must exist.
+                                maxLength: 63
+                                pattern: "^\\w[-\\w.]*$"
+                                type: string
+                              prefix:
+                                description: Name prefix of new backups.
+                                maxLength: 256
+                                pattern: "^\\s*[\"']?(\\w+://[-\\w.:]+/|PVC [-\\w.]+: *)?/*\\w[-\\w.]*(/+\\w[-\\w.]*)*/*[\"']?\\s*$"
+                                type: string
+                              serviceAccountName:
+                                description: A ServiceAccount whose GKE workload identity may use the bucket.
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                                type: string
+                            required:
+                            - bucket
+                            - serviceAccountName
+                            type: object
                           s3:
                             description: A bucket in S3 or an S3-compatible object store.
                             properties:
                               bucket:
                                 description: Name of the bucket. It must exist.
                                 maxLength: 63
-                                pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                                pattern: "^\\w[-\\w.]*$"
                                 type: string
                               endpoint:
                                 description: "Scheme, host and port of the server. Default: Amazon's for the region."
@@ -993,7 +1119,7 @@ spec:
                               prefix:
                                 description: "Key prefix of new backups, for example clusters/prod."
                                 maxLength: 256
-                                pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                                pattern: "^\\s*[\"']?(\\w+://[-\\w.:]+/|PVC [-\\w.]+: *)?/*\\w[-\\w.]*(/+\\w[-\\w.]*)*/*[\"']?\\s*$"
                                 type: string
                               proxy:
                                 description: "An HTTP proxy for S3 and STS, as http://host:port. Its login is PROXY_USERNAME and PROXY_PASSWORD in the Secret."
@@ -1003,7 +1129,7 @@ spec:
                               region:
                                 description: "The region that requests are signed for. Default: us-east-1."
                                 maxLength: 63
-                                pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                                pattern: "^\\w[-\\w.]*$"
                                 type: string
                               secretName:
                                 description: "A Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. It may have AWS_SESSION_TOKEN, and ca.crt for a server whose CA is not a public one. With serviceAccountName it is optional, and its access keys are ignored."
@@ -1043,8 +1169,8 @@ spec:
                               rule: '!has(self.kmsKeyId) || (has(self.serverSideEncryption) && self.serverSideEncryption.startsWith(''aws:kms''))'
                         type: object
                         x-kubernetes-validations:
-                        - message: must have either s3 or claimName
-                          rule: has(self.s3) != has(self.claimName)
+                        - message: "must have exactly one of s3, azure, gcs and claimName"
+                          rule: "[has(self.s3), has(self.azure), has(self.gcs), has(self.claimName)].exists_one(x, x)"
                       until:
                         description: "The point to restore. Default: the latest."
                         properties:
@@ -1066,7 +1192,7 @@ spec:
                           rule: "[has(self.time), has(self.beforeFlush), has(self.latest) && self.latest].exists_one(x, x)"
                         - fieldPath: .time
                           message: "must be a time with a zone, such as 2026-12-29T10:41:07Z, 2026-12-29 11:41:07 +01:00 or 2026-12-29 11:41 Europe/Berlin. An abbreviation with several meanings, such as CST or IST, is no zone"
-                          rule: "!has(self.time) || self.time.matches('(?i)@[0-9]|(^|[^0-9.,])[0-9]{10}([0-9]{3}){0,3}([^0-9]|$)|([0-9]:[0-9]{2}|[t_ ][0-9]{4}|[ap][.]?m).*[+-][0-9]|[a-z]/[a-z]|[^ -~]|[^a-z](z|utc?|gmt|coordinated universal time|greenwich mean time|[wce]es?t|bst|msk|[wce]at|sast|pkt|hkt|sgt|[jk]st|wib|wita?|awst|(a[ce]|nz|ak|[emn])[sd]t|[aip]dt|hst|brt)([^a-z]|$)')"
+                          rule: "!has(self.time) || self.time.matches('(?i)@[0-9]|(^|[^0-9.,])[0-9]{10}([0-9]{3}){0,3}([^0-9]|$)|([0-9]:[0-9]{2}|[t_ ][0-9]{4}|[ap][.]?m).*[+-][0-9]|[a-z]/[a-z]|[^ -~]|([^a-z]|[ap]m)(z|utc?|gmt|coordinated universal time|greenwich mean time|[wce]es?t|bst|msk|[wce]at|sast|pkt|hkt|sgt|[jk]st|wib|wita?|awst|(a[ce]|nz|ak|[emn])[sd]t|[aip]dt|hst|brt)([^a-z]|$)')"
                     required:
                     - path
                     - store
@@ -1082,7 +1208,7 @@ spec:
                       path:
                         description: "The backup's full path in the bucket or PVC, including the prefix."
                         maxLength: 1024
-                        pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                        pattern: "^\\s*[\"']?(\\w+://[-\\w.:]+/|PVC [-\\w.]+: *)?/*\\w[-\\w.]*(/+\\w[-\\w.]*)*/*[\"']?\\s*$"
                         type: string
                       sha256:
                         description: "The backup's expected SHA-256 checksum. Default: the value in <path>.sha256."
@@ -1092,18 +1218,81 @@ spec:
                       store:
                         description: "The bucket or PVC that holds the backup. Use it with path instead of name, for example to restore in another cluster."
                         properties:
+                          azure:
+                            description: A container in Azure Blob Storage.
+                            properties:
+                              account:
+                                description: Name of the storage account.
+                                maxLength: 63
+                                pattern: "^[a-z0-9]{3,24}$"
+                                type: string
+                              container:
+                                description: Name of the container. It must exist.
+                                maxLength: 63
+                                pattern: "^[a-z0-9][-a-z0-9]{1,61}[a-z0-9]$"
+                                type: string
+                              endpoint:
+                                description: "URL of the Blob service. Default: that of the account in Azure's public cloud."
+                                maxLength: 253
+                                pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5}(/[a-z0-9]+)?)?/?$"
+                                type: string
+                              prefix:
+                                description: Name prefix of new backups.
+                                maxLength: 256
+                                pattern: "^\\s*[\"']?(\\w+://[-\\w.:]+/|PVC [-\\w.]+: *)?/*\\w[-\\w.]*(/+\\w[-\\w.]*)*/*[\"']?\\s*$"
+                                type: string
+                              secretName:
+                                description: "A Secret with AZURE_STORAGE_KEY, AZURE_STORAGE_SAS_TOKEN or AZURE_STORAGE_CONNECTION_STRING. It may have ca.crt."
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                                type: string
+                              serviceAccountName:
+                                description: A ServiceAccount whose AKS workload identity is used instead of a key.
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                                type: string
+                            required:
+                            - account
+                            - container
+                            type: object
+                            x-kubernetes-validations:
+                            - fieldPath: .secretName
+                              message: is required unless serviceAccountName is set
+                              rule: has(self.secretName) || has(self.serviceAccountName)
                           claimName:
                             description: "A PersistentVolumeClaim in the same namespace, which you create and manage."
                             maxLength: 253
                             pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
                             type: string
+                          gcs:
+                            description: "A bucket in Google Cloud Storage, from GKE. With HMAC keys, use s3."
+                            properties:
+                              bucket:
+                                description: Name of the bucket. It must exist.
+                                maxLength: 63
+                                pattern: "^\\w[-\\w.]*$"
+                                type: string
+                              prefix:
+                                description: Name prefix of new backups.
+                                maxLength: 256
+                                pattern: "^\\s*[\"']?(\\w+://[-\\w.:]+/|PVC [-\\w.]+: *)?/*\\w[-\\w.]*(/+\\w[-\\w.]*)*/*[\"']?\\s*$"
+                                type: string
+                              serviceAccountName:
+                                description: A ServiceAccount whose GKE workload identity may use the bucket.
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                                type: string
+                            required:
+                            - bucket
+                            - serviceAccountName
+                            type: object
                           s3:
                             description: A bucket in S3 or an S3-compatible object store.
                             properties:
                               bucket:
                                 description: Name of the bucket. It must exist.
                                 maxLength: 63
-                                pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                                pattern: "^\\w[-\\w.]*$"
                                 type: string
                               endpoint:
                                 description: "Scheme, host and port of the server. Default: Amazon's for the region."
@@ -1118,7 +1307,7 @@ spec:
                               prefix:
                                 description: "Key prefix of new backups, for example clusters/prod."
                                 maxLength: 256
-                                pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                                pattern: "^\\s*[\"']?(\\w+://[-\\w.:]+/|PVC [-\\w.]+: *)?/*\\w[-\\w.]*(/+\\w[-\\w.]*)*/*[\"']?\\s*$"
                                 type: string
                               proxy:
                                 description: "An HTTP proxy for S3 and STS, as http://host:port. Its login is PROXY_USERNAME and PROXY_PASSWORD in the Secret."
@@ -1128,7 +1317,7 @@ spec:
                               region:
                                 description: "The region that requests are signed for. Default: us-east-1."
                                 maxLength: 63
-                                pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                                pattern: "^\\w[-\\w.]*$"
                                 type: string
                               secretName:
                                 description: "A Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. It may have AWS_SESSION_TOKEN, and ca.crt for a server whose CA is not a public one. With serviceAccountName it is optional, and its access keys are ignored."
@@ -1168,8 +1357,8 @@ spec:
                               rule: '!has(self.kmsKeyId) || (has(self.serverSideEncryption) && self.serverSideEncryption.startsWith(''aws:kms''))'
                         type: object
                         x-kubernetes-validations:
-                        - message: must have either s3 or claimName
-                          rule: has(self.s3) != has(self.claimName)
+                        - message: "must have exactly one of s3, azure, gcs and claimName"
+                          rule: "[has(self.s3), has(self.azure), has(self.gcs), has(self.claimName)].exists_one(x, x)"
                     type: object
                     x-kubernetes-validations:
                     - message: "must have either name alone, or store and path"

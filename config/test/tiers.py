@@ -75,7 +75,7 @@ def short_lived_options() -> str:
 
 def prepare_environment(java_home: str) -> None:
     cache = Path(os.environ.get("RRS_CLUSTER_HOME") or Path.home() / ".cache/rrs-cluster")
-    extra_path = [cache / "minio/bin", cache / "bin", cache / "kubectl/bin", "/usr/sbin", "/sbin"]
+    extra_path = [*(cache / tool / "bin" for tool in ("minio", "azurite", ".", "kubectl")), "/usr/sbin", "/sbin"]
     toolchain = os.environ.get("RRS_TOOLCHAIN_HOME") or Path.home() / ".cache/rrs-toolchain"
     os.environ["PATH"] = os.pathsep.join([f"{toolchain}/bin", os.environ["PATH"], *map(str, extra_path)])
     os.environ["JAVA_HOME"] = java_home

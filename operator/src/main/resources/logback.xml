@@ -14,6 +14,9 @@
   <logger name="io.redisreplicaset" level="${RRS_LOG_LEVEL:-info}"/>
   <!-- A failed reconcile is reported as an Event; this logger would add a stack trace at every retry. -->
   <logger name="io.javaoperatorsdk.operator.processing.event" level="error"/>
+  <!-- Azure's libraries log each failure that they throw, with responses that may repeat a signature. -->
+  <logger name="com.azure" level="off"/>
+  <logger name="com.microsoft.aad" level="off"/>
   <!-- It warns of every v1alpha1. -->
   <logger name="io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils" level="error"/>
 </configuration>

@@ -24,7 +24,7 @@ final class ArchitectureTest extends ArchitectureRules {
 
     /// Package -> siblings that it may import. To change a dependency, edit this table and say why in the commit.
     private static final Map<String, Set<String>> MAY_IMPORT = Map.ofEntries(
-            Map.entry("api", Set.of()),
+            Map.entry("api", Set.of("text")),
             Map.entry("topology", Set.of("api")),
             Map.entry("failover", Set.of("api", "topology")),
             Map.entry("desired", Set.of("api", "failure", "text")),
@@ -36,7 +36,8 @@ final class ArchitectureTest extends ArchitectureRules {
             Map.entry("tls", Set.of("api", "topology", "desired", "text")),
             Map.entry("backup", Set.of("api", "archive", "desired", "sharding", "topology")),
             Map.entry(
-                    "transfer", Set.of("backup", "desired", "failure", "node", "sharding", "tls", "topology", "text")),
+                    "transfer",
+                    Set.of("api", "backup", "desired", "failure", "node", "sharding", "tls", "topology", "text")),
             Map.entry("archive", Set.of("api", "text")),
             Map.entry(
                     "archiver",
@@ -233,15 +234,16 @@ final class ArchitectureTest extends ArchitectureRules {
                 .check(OURS_WITH_TESTS);
     }
 
-    /// Ensures that the operator process never loads the AWS SDK.
+    /// Ensures that the operator process never loads the libraries of the clouds.
     @Test
-    void only_the_transfer_package_imports_the_s3_library() {
+    void only_the_transfer_package_imports_the_cloud_libraries() {
         noClasses()
                 .that()
                 .resideOutsideOfPackage(ROOT + ".transfer")
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("software.amazon.awssdk..")
+                .resideInAnyPackage(
+                        "software.amazon.awssdk..", "com.azure..", "reactor..", "com.google.auth..", "com.google.api..")
                 .check(OURS);
     }
 

@@ -1,13 +1,11 @@
 package io.redisreplicaset.operator.api;
 
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Validates `spec.backup` and `spec.bootstrap`, including their backup stores.
+/// Validates `spec.backup` and `spec.bootstrap`. [StoreRules] does so for their backup stores.
 final class BackupRules {
-    static final int WORD_CHARS = 63;
     static final int PREFIX_CHARS = 256;
     static final int PATH_CHARS = 1_024;
     static final int SHA256_CHARS = 64;
@@ -16,33 +14,23 @@ final class BackupRules {
     static final int MIN_TIMEOUT_SECONDS = 30;
     static final int MAX_TIMEOUT_SECONDS = 86_400;
 
-    /// A path segment. It cannot start with a dot, which prevents directory traversal.
-    private static final String WORD = "[A-Za-z0-9_][-A-Za-z0-9_.]*";
+    /// A path, which may be pasted with quotes, stray slashes, and its store's URL or PVC in front.
+    static final String PATH_REGEX = "^\\s*[\"']?(\\w+://[-\\w.:]+/|PVC [-\\w.]+: *)?/*" + StoreRules.WORD + "(/+"
+            + StoreRules.WORD + ")*/*[\"']?\\s*$";
 
-    static final String WORD_REGEX = "^" + WORD + "$";
-    static final String PATH_REGEX = "^" + WORD + "(/" + WORD + ")*$";
     static final String FLUSH_REGEX = "^[0-9]{8}T[0-9]{6}Z-[0-9]+$";
     static final String SHA256_REGEX = "^[0-9a-f]{64}$";
-
-    /// A valid S3 endpoint URL. Credentials are not allowed in it, because they would be visible in a pod's arguments.
-    static final String ENDPOINT_REGEX = "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$";
-
-    static final String PROXY_REGEX = "^http://[A-Za-z0-9][-A-Za-z0-9.]*:[0-9]{1,5}/?$";
-
-    /// The prefix of the S3 server-side encryption algorithms that accept a `kmsKeyId`.
-    static final String KMS = "aws:kms";
-
-    static final String ENCRYPTION_REGEX = "^(AES256|aws:kms|aws:kms:dsse)$";
-    static final String KMS_KEY_REGEX = "^[A-Za-z0-9][-A-Za-z0-9_.:/]*$";
 
     /// Checks only that a cron expression has five fields. Invalid values are reported in the `BackedUp` condition
     /// instead, because a wrong hour should not make the operator reject the whole spec.
     static final String SCHEDULE_REGEX = "^[-0-9A-Za-z*,/]+( +[-0-9A-Za-z*,/]+){4}$";
 
     private final SpecRules rules;
+    private final StoreRules stores;
 
     BackupRules(SpecRules rules) {
         this.rules = rules;
+        this.stores = new StoreRules(rules);
     }
 
     /// Reports the problems in the spec's backup and bootstrap settings.
@@ -82,7 +70,7 @@ final class BackupRules {
     }
 
     private void policy(BackupPolicy policy) {
-        store("spec.backup.store", policy.store());
+        stores.store("spec.backup.store", policy.store());
         schedule("spec.backup.schedule", policy.schedule());
         new MetadataRules(rules).metadata("spec.backup.jobMetadata", policy.jobMetadata());
         rules.range("spec.backup.keep", policy.kept(), 1, MAX_KEEP);
@@ -126,8 +114,8 @@ final class BackupRules {
 
     private void choice(ArchiveChoice choice) {
         String field = "spec.bootstrap.fromArchive";
-        store(field + ".store", choice.store());
-        text(field + ".path", Objects.toString(choice.path(), ""), PATH_CHARS, PATH_REGEX, "a relative path");
+        stores.store(field + ".store", choice.store());
+        stores.path(field + ".path", Objects.toString(choice.path(), ""), PATH_CHARS, choice.store());
         ArchiveChoice.Until until = choice.until();
         if (until == null) {
             return;
@@ -138,9 +126,8 @@ final class BackupRules {
         if (given != 1) {
             rules.problem(field + ".until", "exactly one of time, beforeFlush and latest: true", given + " of them");
         }
-        if (until.time() != null && choice.time().isEmpty()) {
-            rules.problem(field + ".until.time", TimeSyntax.EXPECTED, "'" + until.time() + "'");
-        }
+        RestoreTimeRules.problem(until.time())
+                .ifPresent(found -> rules.problem(found.field(), found.wanted(), found.got()));
         text(
                 field + ".until.beforeFlush",
                 until.beforeFlush(),
@@ -162,76 +149,14 @@ final class BackupRules {
             rules.problem(field, "either name alone, or store and path", "another combination");
         }
         if (choice.store() != null) {
-            store(field + ".store", choice.store());
+            stores.store(field + ".store", choice.store());
         }
-        name(field + ".name", choice.name());
-        text(field + ".path", choice.path(), PATH_CHARS, PATH_REGEX, "a relative path");
+        TextRule.OBJECT_NAME.check(rules, field + ".name", choice.name());
+        stores.path(field + ".path", choice.path(), PATH_CHARS, choice.store());
         text(field + ".sha256", choice.sha256(), SHA256_CHARS, SHA256_REGEX, "64 hex digits in lower case");
     }
 
-    private void store(String field, @Nullable BackupStore store) {
-        if (store == null || (store.s3() == null) == (store.claimName() == null)) {
-            rules.problem(field, "either s3 or claimName", store == null || store.s3() == null ? "neither" : "both");
-            return;
-        }
-        name(field + ".claimName", store.claimName());
-        if (store.s3() != null) {
-            bucket(field + ".s3", store.s3());
-            login(field + ".s3", store.s3());
-            encryption(field + ".s3", store.s3());
-        }
-    }
-
-    private void bucket(String field, S3Spec s3) {
-        text(field + ".bucket", Objects.toString(s3.bucket(), ""), WORD_CHARS, WORD_REGEX, "the name of a bucket");
-        text(field + ".prefix", s3.prefix(), PREFIX_CHARS, PATH_REGEX, "a relative path");
-        endpoint(field + ".endpoint", s3.endpoint());
-        text(field + ".region", s3.region(), WORD_CHARS, WORD_REGEX, "the name of a region");
-        text(field + ".proxy", s3.proxy(), Bounds.OBJECT_NAME_CHARS, PROXY_REGEX, "http://host:port");
-    }
-
-    private void login(String field, S3Spec s3) {
-        name(field + ".secretName", s3.secretName());
-        name(field + ".serviceAccountName", s3.serviceAccountName());
-        endpoint(field + ".stsEndpoint", s3.stsEndpoint());
-        if (s3.serviceAccountName() == null && s3.secretName() == null) {
-            rules.problem(field + ".secretName", "the name of a Secret, or serviceAccountName", "neither");
-        }
-        if (s3.serviceAccountName() == null && s3.stsEndpoint() != null) {
-            rules.problem(field + ".stsEndpoint", "nothing without serviceAccountName", "'" + s3.stsEndpoint() + "'");
-        }
-    }
-
-    private void encryption(String field, S3Spec s3) {
-        String algorithm = s3.serverSideEncryption();
-        text(
-                field + ".serverSideEncryption",
-                algorithm,
-                WORD_CHARS,
-                ENCRYPTION_REGEX,
-                "AES256, aws:kms or aws:kms:dsse");
-        text(field + ".kmsKeyId", s3.kmsKeyId(), PATH_CHARS, KMS_KEY_REGEX, "the ID, ARN or alias of a KMS key");
-        if (s3.kmsKeyId() != null && (algorithm == null || !algorithm.startsWith(KMS))) {
-            rules.problem(
-                    field + ".kmsKeyId",
-                    "no value without serverSideEncryption aws:kms or aws:kms:dsse",
-                    "'" + s3.kmsKeyId() + "'");
-        }
-    }
-
-    private void endpoint(String field, @Nullable String value) {
-        text(field, value, Bounds.OBJECT_NAME_CHARS, ENDPOINT_REGEX, "http(s)://host:port");
-    }
-
-    private void name(String field, @Nullable String value) {
-        text(field, value, Bounds.OBJECT_NAME_CHARS, NameSyntax.OBJECT_REGEX, "the name of an object");
-    }
-
     private void text(String field, @Nullable String value, int maxChars, String regex, String wanted) {
-        if (value != null && value.length() > maxChars) {
-            rules.length(field, value, maxChars);
-        } else if (value != null && !Pattern.matches(regex, value)) {
-            rules.problem(field, wanted, "'" + value + "'");
-        }
+        new TextRule(maxChars, regex, wanted).check(rules, field, value);
     }
 }

@@ -7,6 +7,8 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.redisreplicaset.operator.text.StoreRoot;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// An S3 bucket with its endpoint and credentials.
@@ -22,14 +24,14 @@ import org.jspecify.annotations.Nullable;
         message = "needs serviceAccountName")
 @ValidationRule(
         value = "!has(self.kmsKeyId) || (has(self.serverSideEncryption) && self.serverSideEncryption.startsWith('"
-                + BackupRules.KMS + "'))",
+                + StoreRules.KMS + "'))",
         fieldPath = ".kmsKeyId",
         message = "needs serverSideEncryption aws:kms or aws:kms:dsse")
 public record S3Spec(
         @JsonPropertyDescription("Name of the bucket. It must exist.")
         @Required
-        @Size(max = BackupRules.WORD_CHARS)
-        @Pattern(BackupRules.WORD_REGEX)
+        @Size(max = StoreRules.WORD_CHARS)
+        @Pattern(StoreRules.WORD_REGEX)
         String bucket,
 
         @JsonPropertyDescription("Key prefix of new backups, for example clusters/prod.")
@@ -40,13 +42,13 @@ public record S3Spec(
 
         @JsonPropertyDescription("Scheme, host and port of the server. Default: Amazon's for the region.")
         @Size(max = Bounds.OBJECT_NAME_CHARS)
-        @Pattern(BackupRules.ENDPOINT_REGEX)
+        @Pattern(StoreRules.ENDPOINT_REGEX)
         @Nullable
         String endpoint,
 
         @JsonPropertyDescription("The region that requests are signed for. Default: us-east-1.")
-        @Size(max = BackupRules.WORD_CHARS)
-        @Pattern(BackupRules.WORD_REGEX)
+        @Size(max = StoreRules.WORD_CHARS)
+        @Pattern(StoreRules.WORD_REGEX)
         @Nullable
         String region,
 
@@ -68,7 +70,7 @@ public record S3Spec(
 
         @JsonPropertyDescription("Scheme, host and port of the token service for IRSA. Default: Amazon's regional STS.")
         @Size(max = Bounds.OBJECT_NAME_CHARS)
-        @Pattern(BackupRules.ENDPOINT_REGEX)
+        @Pattern(StoreRules.ENDPOINT_REGEX)
         @Nullable
         String stsEndpoint,
 
@@ -78,22 +80,27 @@ public record S3Spec(
         @JsonPropertyDescription("An HTTP proxy for S3 and STS, as http://host:port. Its login is PROXY_USERNAME and"
                 + " PROXY_PASSWORD in the Secret.")
         @Size(max = Bounds.OBJECT_NAME_CHARS)
-        @Pattern(BackupRules.PROXY_REGEX)
+        @Pattern(StoreRules.PROXY_REGEX)
         @Nullable
         String proxy,
 
         @JsonPropertyDescription("Server-side encryption of new backups: AES256, aws:kms or aws:kms:dsse. Default: the"
                 + " bucket's setting.")
-        @Size(max = BackupRules.WORD_CHARS)
-        @Pattern(BackupRules.ENCRYPTION_REGEX)
+        @Size(max = StoreRules.WORD_CHARS)
+        @Pattern(StoreRules.ENCRYPTION_REGEX)
         @Nullable
         String serverSideEncryption,
 
         @JsonPropertyDescription("ID, ARN or alias of the KMS key. Default: the AWS managed key of S3.")
         @Size(max = BackupRules.PATH_CHARS)
-        @Pattern(BackupRules.KMS_KEY_REGEX)
+        @Pattern(StoreRules.KMS_KEY_REGEX)
         @Nullable
-        String kmsKeyId) {
+        String kmsKeyId)
+        implements StoreKind {
+
+    public S3Spec {
+        prefix = new StoreRoot.Bucket(Objects.toString(bucket, "")).clean(prefix);
+    }
 
     /// A bucket with access keys, path-style addressing and no proxy.
     public S3Spec(

@@ -5,7 +5,7 @@ import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupStatus;
 import io.redisreplicaset.operator.api.BackupStore;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
-import io.redisreplicaset.operator.api.S3Spec;
+import io.redisreplicaset.operator.api.StoreKind;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
@@ -43,8 +43,8 @@ public final class BackupNames {
 
     private static String prefix(@Nullable BackupStore store) {
         return Optional.ofNullable(store)
-                .map(BackupStore::s3)
-                .map(S3Spec::prefix)
+                .map(BackupStore::kind)
+                .map(StoreKind::prefix)
                 .map(directory -> directory + "/")
                 .orElse("");
     }

@@ -6,10 +6,14 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.redisreplicaset.operator.api.AzureSpec;
 import io.redisreplicaset.operator.api.BackupStore;
+import io.redisreplicaset.operator.api.GcsSpec;
 import io.redisreplicaset.operator.api.ImagePullPolicy;
 import io.redisreplicaset.operator.api.S3Spec;
+import io.redisreplicaset.operator.api.StoreKind;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +27,7 @@ final class TransferContainer {
     private static final String STORE_DIRECTORY = "/store";
     private static final String REPORT = "/dev/termination-log";
 
-    /// Enough heap for one 8 MiB S3 upload part and the HTTP client's copies of it, regardless of the backup's size.
+    /// Enough heap for an upload part of 8 MiB. Larger parts are buffered on disk.
     private static final long DEFAULT_HEAP_MIB = 96;
 
     private static final long MIN_HEAP_MIB = 48;
@@ -40,7 +44,8 @@ final class TransferContainer {
                 .addAllToArgs(arguments(store))
                 .withSecurityContext(NodeContainer.security())
                 .withVolumeMounts(volume(store)
-                        .map(_ -> NodeContainer.mount(STORE_VOLUME, STORE_DIRECTORY, onlyReads || store.s3() != null))
+                        .map(volume -> NodeContainer.mount(
+                                STORE_VOLUME, STORE_DIRECTORY, onlyReads || volume.getSecret() != null))
                         .stream()
                         .toList())
                 .withTerminationMessagePath(REPORT);
@@ -59,11 +64,10 @@ final class TransferContainer {
     }
 
     private static List<String> arguments(BackupStore store) {
-        S3Spec s3 = store.s3();
-        if (s3 == null) {
-            return List.of("--folder=" + STORE_DIRECTORY);
-        }
-        return Stream.of(
+        Stream<Optional<String>> arguments = switch (store.kind()) {
+            case StoreKind.Claim _ -> Stream.of(option("--folder=", STORE_DIRECTORY));
+            case S3Spec s3 ->
+                Stream.of(
                         option("--bucket=", s3.bucket()),
                         flag("--keys=" + STORE_DIRECTORY, s3.secretName() != null),
                         option("--endpoint=", s3.endpoint()),
@@ -73,9 +77,17 @@ final class TransferContainer {
                         flag("--virtual-hosted", Boolean.TRUE.equals(s3.virtualHosted())),
                         option("--proxy=", s3.proxy()),
                         option("--sse=", s3.serverSideEncryption()),
-                        option("--sse-kms-key-id=", s3.kmsKeyId()))
-                .flatMap(Optional::stream)
-                .toList();
+                        option("--sse-kms-key-id=", s3.kmsKeyId()));
+            case AzureSpec azure ->
+                Stream.of(
+                        option("--azure-account=", azure.account()),
+                        option("--azure-container=", azure.container()),
+                        flag("--keys=" + STORE_DIRECTORY, azure.secretName() != null),
+                        option("--endpoint=", azure.endpoint()),
+                        flag("--pod-identity", azure.serviceAccountName() != null));
+            case GcsSpec gcs -> Stream.of(option("--gcs-bucket=", gcs.bucket()));
+        };
+        return arguments.flatMap(Optional::stream).toList();
     }
 
     private static Optional<String> option(String prefix, @Nullable String value) {
@@ -88,20 +100,47 @@ final class TransferContainer {
 
     /// The ServiceAccount that the pod must run as to reach the store.
     static Optional<String> serviceAccount(BackupStore store) {
-        return Optional.ofNullable(store.s3()).map(S3Spec::serviceAccountName);
+        return Optional.ofNullable(store.kind().serviceAccountName());
     }
 
-    /// Returns the volume needed to access the backup store: its PVC, or the S3 credentials Secret if there is one.
-    static Optional<Volume> volume(BackupStore store) {
-        S3Spec s3 = store.s3();
-        if (s3 == null) {
-            return Optional.of(new VolumeBuilder()
-                    .withName(STORE_VOLUME)
-                    .withNewPersistentVolumeClaim(store.claimName(), false)
-                    .build());
+    /// The labels that a pod needs to reach the store. AKS gives its workload identity only to pods that ask for it.
+    static Map<String, String> podLabels(BackupStore store) {
+        return switch (store.kind()) {
+            case AzureSpec azure
+            when azure.serviceAccountName() != null -> Map.of("azure.workload.identity/use", "true");
+            case AzureSpec _, S3Spec _, GcsSpec _, StoreKind.Claim _ -> Map.of();
+        };
+    }
+
+    /// The annotations that keep the store's identity from a pod's other containers. GKE has none.
+    static Map<String, String> skipAnnotations(BackupStore store, List<String> containers) {
+        if (serviceAccount(store).isEmpty()) {
+            return Map.of();
         }
-        // Mark the Secret optional: if it is missing, the container fails with a message instead of staying pending.
-        return Optional.ofNullable(s3.secretName())
+        return switch (store.kind()) {
+            case S3Spec _ -> Map.of("eks.amazonaws.com/skip-containers", String.join(",", containers));
+            case AzureSpec _ -> Map.of("azure.workload.identity/skip-containers", String.join(";", containers));
+            case GcsSpec _, StoreKind.Claim _ -> Map.of();
+        };
+    }
+
+    /// Returns the volume needed to access the backup store: its PVC, or its Secret if there is one.
+    static Optional<Volume> volume(BackupStore store) {
+        return switch (store.kind()) {
+            case StoreKind.Claim claim ->
+                Optional.of(new VolumeBuilder()
+                        .withName(STORE_VOLUME)
+                        .withNewPersistentVolumeClaim(claim.name(), false)
+                        .build());
+            case S3Spec s3 -> secretVolume(s3.secretName());
+            case AzureSpec azure -> secretVolume(azure.secretName());
+            case GcsSpec _ -> Optional.empty();
+        };
+    }
+
+    /// The Secret is optional: if it is missing, the container fails with a message instead of staying pending.
+    private static Optional<Volume> secretVolume(@Nullable String name) {
+        return Optional.ofNullable(name)
                 .map(secret -> NodePods.secretWithAllKeys(STORE_VOLUME, secret)
                         .edit()
                         .editSecret()

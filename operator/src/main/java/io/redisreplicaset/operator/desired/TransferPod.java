@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.BackupStore;
 import io.redisreplicaset.operator.api.MetadataSpec;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// Builds what the pods of backup Jobs and archivers have in common. They meet the `restricted` Pod Security Standard
 /// and mount no API server token.
 final class TransferPod {
+    private static final String SCRATCH_VOLUME = "scratch";
     private static final Quantity MEMORY = new Quantity("256Mi");
 
     /// A change of these would make an upgrade of the operator replace every archiver.
@@ -53,6 +55,18 @@ final class TransferPod {
                 .addToArgs("--password-file=" + directory + "/" + NodeContainer.PASSWORD_PATH)
                 .addToVolumeMounts(NodeContainer.mount(volume, directory, true));
         return NodePods.secret(volume, NodeSecret.backupReference(set));
+    }
+
+    /// Gives the container a directory for one large upload part, and returns its volume.
+    static Volume addScratch(ContainerBuilder container) {
+        container
+                .addToArgs("--scratch=/" + SCRATCH_VOLUME)
+                .addToVolumeMounts(NodeContainer.mount(SCRATCH_VOLUME, "/" + SCRATCH_VOLUME, false));
+        return new VolumeBuilder()
+                .withName(SCRATCH_VOLUME)
+                .withNewEmptyDir()
+                .endEmptyDir()
+                .build();
     }
 
     /// Turns on TLS if all sets use it, and returns the volume with the certificate. Shards share a CA, so one
@@ -118,15 +132,20 @@ final class TransferPod {
             BackupStore store,
             @Nullable TransferResources resources) {
         container.withResources(resources(Objects.requireNonNullElse(resources, DEFAULTS)));
-        PodSpecBuilder pod = new PodSpecBuilder()
+        return base(spec)
                 .withServiceAccountName(TransferContainer.serviceAccount(store).orElse(null))
                 .withVolumes(TransferContainer.volume(store).stream().toList())
+                .withContainers(TransferContainer.build(container));
+    }
+
+    /// The part of a pod's spec that depends on neither its containers nor the store.
+    static PodSpecBuilder base(RedisReplicaSetSpec spec) {
+        PodSpecBuilder pod = new PodSpecBuilder()
                 .withAutomountServiceAccountToken(false)
                 .withEnableServiceLinks(false)
                 .withSecurityContext(NodePods.security())
                 .withNodeSelector(spec.nodeSelector())
-                .withTolerations(spec.tolerations())
-                .withContainers(TransferContainer.build(container));
+                .withTolerations(spec.tolerations());
         if (spec.podTemplate() != null) {
             spec.podTemplate().imagePullSecrets().forEach(pod::addNewImagePullSecret);
         }

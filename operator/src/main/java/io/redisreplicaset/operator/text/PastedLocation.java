@@ -14,6 +14,8 @@ final class PastedLocation {
             "(?<scheme>[A-Za-z][A-Za-z0-9]*)://(?:(?<user>[^/@:]*)(?::[^/@]*)?@)?(?<host>[^/?#]*)(?<path>[^?#]*).*",
             Pattern.DOTALL);
     private static final Pattern IN_CLAIM = Pattern.compile("PVC +(?<name>[^\\s:]+): *(?<path>.*)");
+    private static final Pattern VIRTUAL_HOST =
+            Pattern.compile(".+\\.(s3[-.].*amazonaws\\.com(\\.cn)?|storage\\.googleapis\\.com)");
     private static final Pattern SLASHES = Pattern.compile("/");
     private static final Pattern ENCODED_SLASH = Pattern.compile("%2[Ff]");
 
@@ -69,13 +71,11 @@ final class PastedLocation {
                     .filter(_ ->
                             BUCKET_SCHEMES.contains(url.scheme()) && url.host().equals(bucket.name()));
         }
-        // A server may have its bucket's name, as backups.example.com/backups has, so the path style comes first,
-        // unless the rest of the host name is an S3 endpoint.
         Optional<List<String>> virtualHosted =
                 Optional.of(url.path()).filter(_ -> url.host().startsWith(bucket.name() + "."));
-        return url.host().contains(".s3.") || url.host().endsWith(".storage.googleapis.com")
-                ? virtualHosted.or(() -> after(List.of(bucket.name()), url.path())
-                        .filter(_ -> !url.host().endsWith(".amazonaws.com")))
+        // Any other server may have its bucket's name, as backups.example.com/backups has.
+        return VIRTUAL_HOST.matcher(url.host()).matches()
+                ? virtualHosted
                 : after(List.of(bucket.name()), url.path()).or(() -> virtualHosted);
     }
 

@@ -1,5 +1,7 @@
 package io.redisreplicaset.operator.text;
 
+import org.jspecify.annotations.Nullable;
+
 /// The top of a backup store, to which a pasted location is made relative: a path with stray slashes, a URL, or the
 /// `PVC name: path` of a status.
 public sealed interface StoreRoot {
@@ -23,5 +25,10 @@ public sealed interface StoreRoot {
 
     default Resolution resolve(String pasted) {
         return PastedLocation.resolve(this, Pasted.value(pasted));
+    }
+
+    /// Returns the path that a location resolves to, or else the location as it is, for validation to report.
+    default @Nullable String clean(@Nullable String pasted) {
+        return pasted != null && resolve(pasted) instanceof Resolution.Inside inside ? inside.path() : pasted;
     }
 }

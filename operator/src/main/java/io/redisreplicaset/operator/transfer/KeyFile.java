@@ -40,14 +40,15 @@ final class KeyFile {
         }
     }
 
-    /// Keys begin with an ASCII character, whose zero byte shows the byte order if there is no mark.
+    /// Keys are mostly ASCII, whose zero bytes show UTF-16 and its byte order, with or without a mark.
     private static Charset charset(byte[] content) {
-        if (content.length < 2) {
+        int[] zeros = new int[2];
+        for (int i = 0; i < content.length; i++) {
+            zeros[i % 2] += content[i] == 0 ? 1 : 0;
+        }
+        if (zeros[0] + zeros[1] == 0) {
             return StandardCharsets.UTF_8;
         }
-        if (content[0] == 0 || content[0] == (byte) 0xFE) {
-            return StandardCharsets.UTF_16BE;
-        }
-        return content[1] == 0 || content[0] == (byte) 0xFF ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
+        return zeros[0] > zeros[1] ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.Optional;
+import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -24,6 +25,8 @@ final class S3Credentials {
         return switch (clients.settings().login()) {
             case S3Settings.Login.Keys() -> currentKeys(clients.settings());
             case S3Settings.Login.PodIdentity(Optional<URI> stsEndpoint) -> podIdentity(clients, stsEndpoint);
+            // GkeHttpClient adds the token.
+            case S3Settings.Login.GkeIdentity() -> AnonymousCredentialsProvider.create();
         };
     }
 
@@ -42,14 +45,14 @@ final class S3Credentials {
     private static AwsCredentials keys(S3Settings settings) throws IOException {
         String id = required(settings, "AWS_ACCESS_KEY_ID");
         String key = required(settings, "AWS_SECRET_ACCESS_KEY");
-        return settings.secretLine("AWS_SESSION_TOKEN")
+        return settings.secret()
+                .key("AWS_SESSION_TOKEN")
                 .<AwsCredentials>map(token -> AwsSessionCredentials.create(id, key, token))
                 .orElseGet(() -> AwsBasicCredentials.create(id, key));
     }
 
     private static String required(S3Settings settings, String key) throws IOException {
-        return settings.secretLine(key)
-                .orElseThrow(() -> new IOException("the Secret of s3.secretName is missing, or has no " + key));
+        return settings.secret().key(key).orElseThrow(() -> settings.secret().missing(key));
     }
 
     /// Returns credentials for the pod's IAM role. Uses IRSA or EKS Pod Identity, depending on which environment

@@ -1,7 +1,5 @@
 package io.redisreplicaset.operator.transfer;
 
-import io.redisreplicaset.operator.text.Digests;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -10,10 +8,12 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,21 +21,23 @@ import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
-import software.amazon.awssdk.services.s3.model.CommonPrefix;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
-import software.amazon.awssdk.services.s3.model.S3Object;
 
-/// A store in a bucket. One part is in memory at a time, so the SDK can send it again. Each body has a Content-MD5,
+/// A store in a bucket. One part of a file is kept at a time, so the SDK can send it again. Each body has a
+/// Content-MD5,
 /// which the server verifies and Object Lock requires. Its listings have the bucket's order, so it needs a
 /// [SortedStore].
-record S3Store(S3Client client, String bucket, S3Settings.Encryption encryption) implements Store {
-    /// S3 allows 10,000 parts per upload, which gives 78 GiB; a data node holds at most 48 GiB.
-    static final int PART_BYTES = 8 * 1024 * 1024;
+record S3Store(S3Client client, S3Settings settings, RequestLimits limits) implements Store {
+    /// Amazon allows 10,000 parts per upload, but Scaleway only this many.
+    static final int MAX_PARTS = 1_000;
+
+    private static final String CONTENT_TYPE = "application/octet-stream";
+    private static final int MIB = 1024 * 1024;
 
     /// The key of the user metadata that identifies the multipart upload which made an object.
     private static final String UPLOAD_MARK = "rrs-upload";
@@ -43,47 +45,59 @@ record S3Store(S3Client client, String bucket, S3Settings.Encryption encryption)
     private static final Logger LOG = LoggerFactory.getLogger(S3Store.class);
 
     static Store open(S3Settings settings) throws IOException {
-        return new SortedStore(open(new AwsClients(settings, AwsClients.Limits.DEFAULT)));
+        return new SortedStore(open(new AwsClients(settings, RequestLimits.DEFAULT)));
     }
 
     static S3Store open(AwsClients clients) throws IOException {
-        S3Settings settings = clients.settings();
-        return new S3Store(clients.s3(S3Credentials.of(clients)), settings.bucket(), settings.encryption());
+        return new S3Store(clients.s3(S3Credentials.of(clients)), clients.settings(), clients.limits());
+    }
+
+    /// The size of all but the last part of a file. Some stores require them to be equal.
+    static int partBytes(long fileBytes) {
+        return Math.toIntExact(Math.max(UploadPart.HEAP_BYTES, Math.ceilDiv(fileBytes, (long) MAX_PARTS * MIB) * MIB));
     }
 
     @Override
     public void write(String path, InputStream content, long bytes) throws IOException {
-        if (bytes <= PART_BYTES) {
-            byte[] body = part(content, 0, bytes);
-            call(
-                    path,
-                    () -> client.putObject(
-                            put -> put.bucket(bucket)
-                                    .key(path)
-                                    .contentMD5(md5(body))
-                                    .serverSideEncryption(encryption.algorithm())
-                                    .ssekmsKeyId(encryption.kmsKeyId()),
-                            RequestBody.fromBytes(body)));
+        if (bytes > UploadPart.HEAP_BYTES) {
+            writeParts(path, content, bytes);
             return;
         }
+        UploadPart whole = UploadPart.OnHeap.read(content, new UploadPart.Range(0, bytes, bytes));
+        call(
+                path,
+                () -> client.putObject(
+                        put -> put.bucket(settings.bucket())
+                                .key(path)
+                                .contentMD5(md5(whole))
+                                .serverSideEncryption(settings.encryption().algorithm())
+                                .ssekmsKeyId(settings.encryption().kmsKeyId()),
+                        body(whole)));
+    }
+
+    private void writeParts(String path, InputStream content, long bytes) throws IOException {
         String mark = UUID.randomUUID().toString();
         String upload = call(
                         path,
-                        () -> client.createMultipartUpload(create -> create.bucket(bucket)
+                        () -> client.createMultipartUpload(create -> create.bucket(settings.bucket())
                                 .key(path)
                                 .metadata(Map.of(UPLOAD_MARK, mark))
-                                .contentType("application/octet-stream")
-                                .serverSideEncryption(encryption.algorithm())
-                                .ssekmsKeyId(encryption.kmsKeyId())))
+                                .contentType(CONTENT_TYPE)
+                                .serverSideEncryption(settings.encryption().algorithm())
+                                .ssekmsKeyId(settings.encryption().kmsKeyId())))
                 .uploadId();
         try {
             List<CompletedPart> parts = new ArrayList<>();
-            for (long sent = 0; sent < bytes; sent += PART_BYTES) {
-                parts.add(sendPart(path, upload, parts.size() + 1, part(content, sent, bytes)));
+            int partBytes = partBytes(bytes);
+            for (long sent = 0; sent < bytes; sent += partBytes) {
+                try (UploadPart part =
+                        UploadPart.read(content, UploadPart.Range.of(sent, partBytes, bytes), settings.scratch())) {
+                    parts.add(sendPart(path, upload, parts.size() + 1, part));
+                }
             }
             call(
                     path,
-                    () -> client.completeMultipartUpload(complete -> complete.bucket(bucket)
+                    () -> client.completeMultipartUpload(complete -> complete.bucket(settings.bucket())
                             .key(path)
                             .uploadId(upload)
                             .multipartUpload(all -> all.parts(parts))));
@@ -106,56 +120,49 @@ record S3Store(S3Client client, String bucket, S3Settings.Encryption encryption)
 
     private boolean hasMark(String path, String mark) {
         try {
-            return client.headObject(head -> head.bucket(bucket).key(path))
-                    .metadata()
-                    .containsValue(mark);
+            return client.headObject(head -> head.bucket(settings.bucket()).key(path))
+                    .sdkHttpResponse()
+                    .headers()
+                    .containsValue(List.of(mark));
         } catch (SdkException | UncheckedIOException _) {
             return false;
         }
     }
 
-    private CompletedPart sendPart(String path, String upload, int number, byte[] body) throws IOException {
+    private CompletedPart sendPart(String path, String upload, int number, UploadPart content) throws IOException {
         String tag = call(
                         path,
                         () -> client.uploadPart(
-                                part -> part.bucket(bucket)
+                                part -> part.bucket(settings.bucket())
                                         .key(path)
                                         .uploadId(upload)
                                         .partNumber(number)
-                                        .contentMD5(md5(body)),
-                                RequestBody.fromBytes(body)))
+                                        .contentMD5(md5(content)),
+                                body(content)))
                 .eTag();
         if (tag == null) {
-            throw new IOException(locate(path) + ": part " + number + " got no ETag");
+            throw new IOException(settings.locate(path) + ": part " + number + " got no ETag");
         }
         return CompletedPart.builder().partNumber(number).eTag(tag).build();
     }
 
-    private static byte[] part(InputStream content, long from, long bytes) throws IOException {
-        byte[] part = new byte[(int) Math.min(PART_BYTES, bytes - from)];
-        int read = content.readNBytes(part, 0, part.length);
-        if (read < part.length) {
-            throw new EOFException("the snapshot was truncated after " + (from + read) + " of " + bytes + " bytes");
-        }
-        return part;
+    /// Unlike `RequestBody.fromBytes`, this makes no copy.
+    private static RequestBody body(UploadPart part) {
+        return RequestBody.fromContentProvider(part::open, part.bytes(), CONTENT_TYPE);
     }
 
-    private static String md5(byte[] body) {
-        return Base64.getEncoder().encodeToString(Digests.create("MD5").digest(body));
+    private static String md5(UploadPart part) {
+        return Base64.getEncoder().encodeToString(part.md5());
     }
 
     @Override
     public Optional<InputStream> read(String path) throws IOException {
         try {
-            ResponseInputStream<GetObjectResponse> object =
-                    client.getObject(get -> get.bucket(bucket).key(path));
-            return Optional.of(new S3Download(
-                    locate(path),
-                    object,
-                    (range, eTag) -> call(
-                            path,
-                            () -> client.getObject(get ->
-                                    get.bucket(bucket).key(path).range(range).ifMatch(eTag)))));
+            return Optional.of(new Download(
+                    settings.locate(path),
+                    limits,
+                    get(path, null, null),
+                    (range, eTag) -> call(path, () -> get(path, range, eTag))));
         } catch (NoSuchKeyException _) {
             return Optional.empty();
         } catch (SdkException | UncheckedIOException failed) {
@@ -163,52 +170,60 @@ record S3Store(S3Client client, String bucket, S3Settings.Encryption encryption)
         }
     }
 
+    private Download.Body get(String path, @Nullable String range, @Nullable String eTag) {
+        ResponseInputStream<GetObjectResponse> object = client.getObject(
+                get -> get.bucket(settings.bucket()).key(path).range(range).ifMatch(eTag));
+        GetObjectResponse response = object.response();
+        return new Download.Body(
+                object,
+                Objects.requireNonNullElse(response.contentLength(), -1L),
+                response.sdkHttpResponse().statusCode() == HttpURLConnection.HTTP_PARTIAL,
+                response.eTag(),
+                object::abort);
+    }
+
     @Override
     public void list(String prefix, Visitor visitor) throws IOException {
-        String directory = Store.directoryOf(prefix);
-        ListObjectsV2Response page = null;
-        do {
-            page = nextPage(listable(prefix), null, page);
-            for (S3Object object : page.contents()) {
-                if (object.key().startsWith(prefix)
-                        && !visitor.visit(object.key().substring(directory.length()), object.size())) {
-                    return;
-                }
-            }
-        } while (Boolean.TRUE.equals(page.isTruncated()));
+        listing(listable(prefix), null).visit(prefix, visitor);
     }
 
     @Override
     public List<String> subdirectories(String directory) throws IOException {
-        List<String> names = new ArrayList<>();
-        ListObjectsV2Response page = null;
-        do {
-            page = nextPage(directory, "/", page);
-            page.commonPrefixes().stream()
-                    .map(CommonPrefix::prefix)
-                    .forEach(prefix -> names.add(prefix.substring(directory.length(), prefix.length() - 1)));
-        } while (Boolean.TRUE.equals(page.isTruncated()));
-        return names;
+        return listing(directory, "/").subdirectories(directory);
     }
 
     /// Amazon's directory buckets accept only prefixes that end with a slash.
     private String listable(String prefix) {
-        return bucket.endsWith("--x-s3") ? Store.directoryOf(prefix) : prefix;
+        return settings.bucket().endsWith("--x-s3") ? Store.directoryOf(prefix) : prefix;
     }
 
-    private ListObjectsV2Response nextPage(
-            String directory, @Nullable String delimiter, @Nullable ListObjectsV2Response previous) throws IOException {
-        return call(
-                directory,
-                () -> client.listObjectsV2(list -> list.bucket(bucket)
-                        .prefix(directory)
-                        .delimiter(delimiter)
-                        .continuationToken(previous == null ? null : previous.nextContinuationToken())));
+    private PagedListing listing(String prefix, @Nullable String delimiter) {
+        return new PagedListing(
+                settings.locate(prefix),
+                limits,
+                token -> page(call(
+                        prefix,
+                        () -> client.listObjectsV2(list -> list.bucket(settings.bucket())
+                                .prefix(prefix)
+                                .delimiter(delimiter)
+                                .continuationToken(token)))));
+    }
+
+    private static PagedListing.Page page(ListObjectsV2Response response) {
+        List<PagedListing.Entry> entries = Stream.concat(
+                        response.contents().stream().map(object -> new PagedListing.Entry(object.key(), object.size())),
+                        response.commonPrefixes().stream().map(common -> new PagedListing.Entry(common.prefix(), 0)))
+                .toList();
+        return new PagedListing.Page(
+                entries, Boolean.TRUE.equals(response.isTruncated()), response.nextContinuationToken());
     }
 
     @Override
     public void remove(String path) throws IOException {
-        delete(path, () -> client.deleteObject(delete -> delete.bucket(bucket).key(path)));
+        delete(
+                path,
+                () -> client.deleteObject(
+                        delete -> delete.bucket(settings.bucket()).key(path)));
     }
 
     @Override
@@ -227,7 +242,7 @@ record S3Store(S3Client client, String bucket, S3Settings.Encryption encryption)
         List<MultipartUpload> uploads = call(
                         prefix,
                         () -> client.listMultipartUploads(
-                                list -> list.bucket(bucket).prefix(listable(prefix))))
+                                list -> list.bucket(settings.bucket()).prefix(listable(prefix))))
                 .uploads();
         for (MultipartUpload upload : uploads) {
             if (upload.key().startsWith(prefix) && isAbandoned.test(upload.key())) {
@@ -240,7 +255,7 @@ record S3Store(S3Client client, String bucket, S3Settings.Encryption encryption)
         delete(
                 path,
                 () -> client.abortMultipartUpload(
-                        abort -> abort.bucket(bucket).key(path).uploadId(upload)));
+                        abort -> abort.bucket(settings.bucket()).key(path).uploadId(upload)));
     }
 
     private void delete(String path, Runnable request) throws IOException {
@@ -266,10 +281,6 @@ record S3Store(S3Client client, String bucket, S3Settings.Encryption encryption)
     }
 
     private IOException failure(String path, RuntimeException failed) {
-        return new IOException(locate(path) + ": " + AwsFailure.reason(failed), failed);
-    }
-
-    private String locate(String path) {
-        return "s3://" + bucket + "/" + path;
+        return new IOException(settings.locate(path) + ": " + AwsFailure.reason(failed), failed);
     }
 }

@@ -33,12 +33,11 @@ import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 
 /// Tests the S3 store against a real MinIO server, over TLS with a private CA.
 final class S3StoreIT {
-    private static final AwsClients.Limits SHORT_BACKOFF =
-            new AwsClients.Limits(Duration.ofMinutes(3), Duration.ofMillis(2));
+    private static final RequestLimits SHORT_BACKOFF = new RequestLimits(Duration.ofMinutes(3), Duration.ofMillis(2));
     private static final String ROLE = "arn:aws:iam::123456789012:role/backups";
 
     /// Slightly larger than one part of a multipart upload.
-    private static final byte[] SNAPSHOT = new byte[S3Store.PART_BYTES + 1_000];
+    private static final byte[] SNAPSHOT = new byte[UploadPart.HEAP_BYTES + 1_000];
 
     private static @Nullable Minio server;
 
@@ -85,9 +84,10 @@ final class S3StoreIT {
                         Optional.of(endpoint),
                         virtualHosted,
                         proxy,
-                        Optional.of(secret),
+                        new StoreSecret("s3.secretName", Optional.of(secret)),
                         new S3Settings.Login.Keys(),
-                        encryption),
+                        encryption,
+                        secret),
                 SHORT_BACKOFF);
     }
 
@@ -169,8 +169,19 @@ final class S3StoreIT {
                 .hasMessageContaining("403 SignatureDoesNotMatch")
                 .hasMessageNotContainingAny("guessed", "tester");
 
-        BackupFiles elsewhere =
-                new BackupFiles(new S3Store(store(Minio.KEYS).client(), "other", S3Settings.Encryption.BUCKET_DEFAULT));
+        BackupFiles elsewhere = new BackupFiles(new S3Store(
+                store(Minio.KEYS).client(),
+                new S3Settings(
+                        "other",
+                        "",
+                        Optional.empty(),
+                        false,
+                        Optional.empty(),
+                        new StoreSecret("", Optional.empty()),
+                        new S3Settings.Login.Keys(),
+                        S3Settings.Encryption.BUCKET_DEFAULT,
+                        secret),
+                SHORT_BACKOFF));
         assertThatThrownBy(() -> elsewhere.requireFree("x")).hasMessageContaining("404 NoSuchBucket");
     }
 
@@ -245,11 +256,11 @@ final class S3StoreIT {
     void irsa_exchanges_the_pods_token_for_credentials(@TempDir Path data) throws Exception {
         var session = session();
         String response = """
-                <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
-                <AccessKeyId>%s</AccessKeyId><SecretAccessKey>%s</SecretAccessKey>
-                <SessionToken>%s</SessionToken><Expiration>%s</Expiration>
-                </Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>
-                """.formatted(
+            <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
+            <AccessKeyId>%s</AccessKeyId><SecretAccessKey>%s</SecretAccessKey>
+            <SessionToken>%s</SessionToken><Expiration>%s</Expiration>
+            </Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>
+            """.formatted(
                         session.accessKeyId(), session.secretAccessKey(), session.sessionToken(), session.expiration());
         try (MockService sts = new MockService(_ -> new MockService.Response(200, response))) {
             assertThat(restore("irsa.rdb", data, sts, irsa())).contains("irsa.rdb is restored");
@@ -275,8 +286,8 @@ final class S3StoreIT {
     void eks_pod_identity_gets_credentials_from_the_agent(@TempDir Path data) throws Exception {
         var session = session();
         String response = """
-                {"AccessKeyId": "%s", "SecretAccessKey": "%s", "Token": "%s", "Expiration": "%s"}
-                """.formatted(
+            {"AccessKeyId": "%s", "SecretAccessKey": "%s", "Token": "%s", "Expiration": "%s"}
+            """.formatted(
                         session.accessKeyId(), session.secretAccessKey(), session.sessionToken(), session.expiration());
         try (MockService agent = new MockService(_ -> new MockService.Response(200, response))) {
             Map<String, String> variables = Map.of(

@@ -3,18 +3,25 @@ package io.redisreplicaset.operator.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
+import io.redisreplicaset.operator.text.Digests;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -25,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the S3 store's HTTP requests and its handling of transient errors, against a mock server.
 final class S3StoreTest {
-    private static final byte[] TWO_PARTS = new byte[S3Store.PART_BYTES + 1];
+    private static final byte[] TWO_PARTS = new byte[UploadPart.HEAP_BYTES + 1];
 
     @TempDir
     private Path secret;
@@ -39,10 +46,11 @@ final class S3StoreTest {
                 Optional.of(endpoint),
                 false,
                 Optional.empty(),
-                Optional.of(secret),
+                new StoreSecret("s3.secretName", Optional.of(secret)),
                 new S3Settings.Login.Keys(),
-                S3Settings.Encryption.BUCKET_DEFAULT);
-        return S3Store.open(new AwsClients(settings, new AwsClients.Limits(requestTimeout, Duration.ofMillis(2))));
+                S3Settings.Encryption.BUCKET_DEFAULT,
+                secret);
+        return S3Store.open(new AwsClients(settings, new RequestLimits(requestTimeout, Duration.ofMillis(2))));
     }
 
     private Store store(URI endpoint) throws IOException {
@@ -88,7 +96,46 @@ final class S3StoreTest {
                     .filteredOn(request -> request.method().equals("PUT"))
                     .allMatch(request -> request.headers().containsKey("Content-MD5"))
                     .map(request -> request.body().length())
-                    .containsExactly(S3Store.PART_BYTES, 1, 5);
+                    .containsExactly(UploadPart.HEAP_BYTES, 1, 5);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 8", "8000, 8", "8001, 9", "49167, 50", "1000000, 1000"})
+    void any_file_fits_in_a_thousand_parts(long fileMib, int partMib) {
+        assertThat(S3Store.partBytes(fileMib << 20)).isEqualTo(partMib << 20);
+        assertThat(Math.ceilDiv(fileMib, partMib)).isLessThanOrEqualTo(S3Store.MAX_PARTS);
+    }
+
+    @Test
+    void a_large_part_is_retried_from_the_disk_and_never_held_on_the_heap() throws IOException {
+        long fileBytes = 9_000L << 20;
+        byte[] part = new byte[S3Store.partBytes(fileBytes)];
+        new Random(1).nextBytes(part);
+        AtomicBoolean hasFailed = new AtomicBoolean();
+        try (MockService s3 =
+                new MockService(request -> request.body().length() == part.length && !hasFailed.getAndSet(true)
+                        ? error(503, "SlowDown")
+                        : accept(request))) {
+            Store store = store(s3.endpoint());
+            Runnable upload =
+                    () -> assertThatThrownBy(() -> store.write("a.rdb", new ByteArrayInputStream(part), fileBytes))
+                            .hasMessageContaining("truncated after " + part.length);
+            upload.run();
+            var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+            long before = threads.getCurrentThreadAllocatedBytes();
+
+            upload.run();
+
+            assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(part.length / 2);
+            String md5 =
+                    Base64.getEncoder().encodeToString(Digests.create("MD5").digest(part));
+            assertThat(s3.requests())
+                    .filteredOn(request -> request.method().equals("PUT"))
+                    .hasSize(3)
+                    .allMatch(request -> Arrays.equals(request.body().getBytes(StandardCharsets.ISO_8859_1), part)
+                            && md5.equals(request.headers().getFirst("Content-MD5")));
+            assertThat(secret).isDirectoryNotContaining("glob:**/upload-*");
         }
     }
 
@@ -118,7 +165,7 @@ final class S3StoreTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"403, AccessDenied, 1", "503, SlowDown, " + AwsClients.MAX_ATTEMPTS})
+    @CsvSource({"403, AccessDenied, 1", "503, SlowDown, " + RequestLimits.MAX_ATTEMPTS})
     void a_permanent_error_is_reported_by_its_code_and_message_only(int status, String code, int attempts)
             throws IOException {
         try (MockService s3 = new MockService(_ -> error(status, code))) {
@@ -201,7 +248,7 @@ final class S3StoreTest {
         try (ServerSocket stalled = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             Store store = store(URI.create("http://127.0.0.1:" + stalled.getLocalPort()), Duration.ofMillis(200));
 
-            assertThatThrownBy(() -> store.write("a.rdb", new ByteArrayInputStream(TWO_PARTS), S3Store.PART_BYTES))
+            assertThatThrownBy(() -> store.write("a.rdb", new ByteArrayInputStream(TWO_PARTS), UploadPart.HEAP_BYTES))
                     .hasMessageEndingWith("did not accept and answer a request in time");
         }
     }
