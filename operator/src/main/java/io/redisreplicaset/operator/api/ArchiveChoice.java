@@ -7,6 +7,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,14 @@ public record ArchiveChoice(
 
         @JsonPropertyDescription("The point to restore. Default: the latest.") @Nullable
         Until until) {
+
+    /// Gives a pasted path the form of a clean one, so that the two are the same request.
+    public ArchiveChoice {
+        if (store != null && path != null) {
+            path = Objects.requireNonNull(store.root().clean(path));
+        }
+    }
+
     /// `spec.bootstrap.fromArchive.until`. The CEL rules mirror [BackupRules].
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     @ValidationRule(

@@ -36,4 +36,12 @@ public record BackupChoice(
         @Size(max = BackupRules.SHA256_CHARS)
         @Pattern(BackupRules.SHA256_REGEX)
         @Nullable
-        String sha256) {}
+        String sha256) {
+
+    /// Gives a pasted path the form of a clean one, so that the two are the same request.
+    public BackupChoice {
+        if (store != null) {
+            path = store.root().clean(path);
+        }
+    }
+}

@@ -82,6 +82,7 @@ public final class ArchiverPod {
 
         MetadataSpec added = TransferPod.userMetadata(owner.nodeSpec(), policy, null);
         Map<String, String> labels = TransferPod.labels(metadata.getName(), COMPONENT);
+        labels.putAll(TransferContainer.podLabels(policy.store()));
         added.labels().forEach(labels::putIfAbsent);
         labels.put(Labels.REVISION, revision(spec.build(), added, sets.getFirst()));
         return new PodBuilder()
@@ -96,6 +97,8 @@ public final class ArchiverPod {
                 .endMetadata()
                 .withSpec(spec.editFirstContainer()
                         .withImage(image)
+                        // Outside the revision, because the archivers of release 0.4.0 lack it.
+                        .addToArgs("--scratch=" + SPOOL_DIRECTORY)
                         .endContainer()
                         .build())
                 .build();

@@ -46,6 +46,7 @@ public final class BackupJobs {
         String node = Objects.requireNonNull(backup.getStatus().node());
         List<Volume> volumes = new ArrayList<>(List.of(addSource(container, set, node, "")));
         TransferPod.addTls(container, List.of(set)).ifPresent(volumes::add);
+        volumes.add(TransferPod.addScratch(container));
         return job(backup, Optional.of(set), container, volumes);
     }
 
@@ -61,6 +62,7 @@ public final class BackupJobs {
             volumes.add(addSource(container, shards.get(i), nodes.get(i), "-" + i));
         }
         TransferPod.addTls(container, shards).ifPresent(volumes::add);
+        volumes.add(TransferPod.addScratch(container));
         return job(backup, Optional.of(set), container, volumes);
     }
 
@@ -118,6 +120,7 @@ public final class BackupJobs {
         String name = BackupNames.job(backup);
         Map<String, String> labels = TransferPod.labels(backup.getSpec().setName(), "backup");
         labels.put(JOB_LABEL, name);
+        labels.putAll(TransferContainer.podLabels(store(backup)));
         MetadataSpec added =
                 TransferPod.userMetadata(spec, policy, backup.getSpec().jobMetadata());
         added.labels().forEach(labels::putIfAbsent);

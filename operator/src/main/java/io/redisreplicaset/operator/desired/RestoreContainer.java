@@ -14,7 +14,6 @@ import io.redisreplicaset.operator.api.DecryptionSpec;
 import io.redisreplicaset.operator.text.Digests;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,10 +24,6 @@ public final class RestoreContainer {
 
     /// The ordinal of the data node that restores the backup.
     public static final int ORDINAL = 0;
-
-    /// The annotation that tells EKS which containers must not get AWS credentials. The operator lists every
-    /// container except the one that downloads the backup.
-    private static final String SKIP_CONTAINERS = "eks.amazonaws.com/skip-containers";
 
     private static final String REQUEST_OPTION = "--request=";
     private static final String ID_OPTION = "--id=";
@@ -106,7 +101,8 @@ public final class RestoreContainer {
         TransferContainer.serviceAccount(source.store())
                 .ifPresent(account -> restoring
                         .editMetadata()
-                        .addToAnnotations(SKIP_CONTAINERS, containerNames(pod))
+                        .addToLabels(TransferContainer.podLabels(source.store()))
+                        .addToAnnotations(TransferContainer.skipAnnotations(source.store(), containerNames(pod)))
                         .endMetadata()
                         .editSpec()
                         .withServiceAccountName(account)
@@ -120,10 +116,10 @@ public final class RestoreContainer {
                 .substring(0, ID_CHARS);
     }
 
-    private static String containerNames(Pod pod) {
+    private static List<String> containerNames(Pod pod) {
         return Stream.concat(pod.getSpec().getInitContainers().stream(), pod.getSpec().getContainers().stream())
                 .map(Container::getName)
-                .collect(Collectors.joining(","));
+                .toList();
     }
 
     /// Whether this is the init container that restores a backup. The container is named `transfer`; [#NAME] is
