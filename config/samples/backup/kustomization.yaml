@@ -8,3 +8,5 @@ resources:
   - to-a-volume.yaml
   - once.yaml
   - restored.yaml
+  - verify-an-archive.yaml
+  - remove-an-archive.yaml

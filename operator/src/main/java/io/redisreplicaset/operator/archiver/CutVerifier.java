@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.archiver;
 
 import io.redisreplicaset.operator.archive.Cut;
-import io.redisreplicaset.operator.archive.CutTimeline;
+import io.redisreplicaset.operator.archive.IdlePace;
 import io.redisreplicaset.operator.archive.StreamPosition;
 import io.redisreplicaset.operator.archive.Timeline;
 import io.redisreplicaset.operator.archive.Window;
@@ -36,16 +36,21 @@ final class CutVerifier {
         this.report = report;
     }
 
-    /// Reads the cuts that stand for a time in the range, and reports the damaged ones.
+    /// Reads the cuts in a range and those that may stand for its beginning, and reports the damaged ones.
     void check(Window range) throws IOException {
+        // An idle set takes a cut after a segment of each shard.
+        long fromMillis = range.fromMillis() - 2 * IdlePace.MAX_PERIOD.toMillis();
         try (RequestPipeline requests = new RequestPipeline()) {
             archive.store().list(archive.path() + "/" + Cut.DIRECTORY, (name, bytes) -> {
-                Optional<Cut> listed = Cut.parse(Cut.DIRECTORY + name)
-                        .filter(cut -> range.contains(cut.millis()) || CutTimeline.standsFor(cut, range.fromMillis()));
-                if (listed.isPresent()) {
-                    Cut cut = listed.get();
-                    requests.add(Cut.MAX_BYTES, () -> archive.positions(cut), sent -> read(cut, bytes, sent));
+                Optional<Cut> listed = Cut.parse(Cut.DIRECTORY + name).filter(cut -> cut.millis() >= fromMillis);
+                if (listed.isEmpty()) {
+                    return true;
                 }
+                Cut cut = listed.get();
+                if (cut.millis() > range.toMillis()) {
+                    return false;
+                }
+                requests.add(Cut.MAX_BYTES, () -> archive.positions(cut), sent -> read(cut, bytes, sent));
                 return true;
             });
             requests.finish();

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.archiver;
 
+import io.redisreplicaset.operator.archive.IdlePace;
 import io.redisreplicaset.operator.archive.Lineage;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.transfer.AgeKeys;
@@ -17,8 +18,8 @@ import picocli.CommandLine.Option;
         name = "remove",
         description = "Deletes the archive of a deleted set. Without --yes it only shows what it would delete.")
 final class RemoveCommand extends ArchiveSubcommand {
-    /// Several times as long as an archiver that has a master goes without writing a file.
-    static final Duration MIN_SILENCE = Duration.ofHours(1);
+    /// Several times [IdlePace#MAX_PERIOD], the longest that an archiver with a master writes no file.
+    private static final Duration MIN_SILENCE = Duration.ofHours(1);
 
     @Option(names = "--yes", description = "Deletes the files.")
     private boolean isConfirmed;

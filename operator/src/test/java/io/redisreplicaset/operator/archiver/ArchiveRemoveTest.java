@@ -18,7 +18,9 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -141,6 +143,22 @@ final class ArchiveRemoveTest {
 
         assertThat(restored).hasSize(1);
         assertThat(failures).containsExactly("java.io.IOException: killed");
+    }
+
+    @Test
+    void nothing_else_goes_before_all_checksum_files_and_the_identity_goes_last() throws IOException {
+        store = RecordedArchives.copyTo(directory).store();
+        String path = SHARDED_SET + "/archive-1e1e1e1e";
+        create(path + "/ancestry/1-0123456789abcdef");
+        Queue<String> deleted = new ConcurrentLinkedQueue<>();
+        WatchedStore watched = new WatchedStore(new DirectoryStore(store), (_, file) -> deleted.add(file));
+
+        long _ = new ArchiveRemoval(new ArchiveDirectory(watched, path)).run();
+
+        List<String> order = List.copyOf(deleted);
+        assertThat(order.subList(0, 2)).allMatch(file -> file.endsWith(".sha256"));
+        assertThat(order.subList(2, 8)).allMatch(file -> file.contains("/cuts/"));
+        assertThat(order.getLast()).contains("/ancestry/");
     }
 
     @Test

@@ -57,9 +57,11 @@ final class InstallIT {
                         "crds: {keep: false}",
                         "{page: {enabled: true}, dashboard: {enabled: true}}",
                         "{podMonitor: {enabled: true}, prometheusRule: {enabled: true}}",
-                        "{podMonitor: {enabled: true, labels: {a: b}}, rbac: {scope: namespace}, watchNamespaces: [bank]}",
+                        "{podMonitor: {enabled: true, labels: {a: b}}, rbac: {scope: namespace}, watchNamespaces:"
+                                + " [bank]}",
                         "prometheusRule: {enabled: true, labels: {a: b}, runbookUrl: 'https://wiki.example.com/rrs'}",
-                        "{nodeSelector: {a: b}, tolerations: [{operator: Exists}], priorityClassName: system-cluster-critical}",
+                        "{nodeSelector: {a: b}, tolerations: [{operator: Exists}], priorityClassName:"
+                                + " system-cluster-critical}",
                         "{imagePullSecrets: [{name: s}], podLabels: {a: b}, podAnnotations: {c: d}}")
                 .map(values -> dynamicTest(values, () -> apply(Manifests.ofChart(values), true)));
     }
@@ -165,7 +167,7 @@ final class InstallIT {
                 .build();
         for (JsonNode document : manifests.documents()) {
             GenericKubernetesResource object = JSON.convertValue(document, GenericKubernetesResource.class);
-            if (object.getKind().matches("Redis.*|PersistentVolumeClaim")) {
+            if (object.getKind().matches("Redis.*|PersistentVolumeClaim|Job")) {
                 object.getMetadata().setNamespace("market");
             }
             // A CRD that was just created is not served at once.

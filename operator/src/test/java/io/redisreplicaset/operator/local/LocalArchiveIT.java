@@ -84,6 +84,8 @@ final class LocalArchiveIT {
                 injectFaults(writer, writes);
             }
             toMillis = archive.awaitNow();
+            assertThat(archive.run("verify").output()).as("%s", archive).endsWith("is intact");
+            assertThat(archive.run("remove", "--yes").output()).contains("may still be in use");
         }
         assertThat(archive.report().windows()).as("%s", archive).hasSize(1);
         assertThat(archive.report().losses()).as("%s", archive).isEmpty();
@@ -104,6 +106,10 @@ final class LocalArchiveIT {
         set.nodePids().forEach(UnixSignal.CONT::to);
         System.out.printf(
                 "%d targets in %d s: at most %d ms missing%n", targets, (toMillis - fromMillis) / 1_000, worstMillis);
+
+        assertThat(archive.run("remove", "--yes", "--set-is-deleted").exitCode())
+                .isZero();
+        assertThat(minio.objects()).isEmpty();
     }
 
     /// A failover alone, one while no archiver runs, and one while the store hangs.

@@ -72,6 +72,7 @@ final class LocalShardedArchiveIT {
         UnixSignal.KILL.to(TestNodeClient.pid(port(1)));
         set.awaitPrinted("FailoverCompleted");
         times.add(archiveAtFullSpeed());
+        assertThat(archive.run("verify").output()).as("%s", archive).endsWith("is intact");
         isOver = true;
         writer.join();
 
