@@ -27,7 +27,7 @@ public record Cut(long millis, long shards, long intervalSeconds, String checksu
     public static final int MAX_BYTES = 16 * 1024;
 
     /// Bounds the size of a directory on a volume, which must be sorted in memory.
-    private static final long MILLIS_PER_DIRECTORY = 10_000_000;
+    public static final long MILLIS_PER_DIRECTORY = 10_000_000;
 
     private static final String HEADER = "rrs-cut 1\n";
 

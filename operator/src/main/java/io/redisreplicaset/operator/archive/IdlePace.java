@@ -16,6 +16,16 @@ public record IdlePace(Duration interval) {
     /// Lets a period be twice the previous segment despite jitter. Beyond three times, [Run] would see a leap.
     private static final double MAX_GROWTH = 2.5;
 
+    /// A segment of this length is never a leap.
+    private static final Duration SAFE_LENGTH = Duration.ofSeconds(25);
+
+    /// Whether a segment has lasted an interval. After a short one it ends sooner, so that it is no leap either.
+    ///
+    /// @param previousMillis the length of the segment before it
+    public boolean hasLasted(long millis, long previousMillis) {
+        return millis >= Math.min(interval.toMillis(), SAFE_LENGTH.toMillis() + grown(previousMillis));
+    }
+
     /// Whether a segment without writes should end. The periods are halves of each other and begin at their multiples,
     /// so that the idle shards of a set end their segments together, and one cut follows all of them.
     ///
@@ -23,13 +33,17 @@ public record IdlePace(Duration interval) {
     /// @param idleMillis the time without writes before it
     /// @param previousMillis the length of the segment before it
     public boolean endsSegment(long beganMillis, long nowMillis, long idleMillis, long previousMillis) {
-        long limit = Math.min(idleMillis / IDLE_TIME_PER_PERIOD, (long) (MAX_GROWTH * previousMillis));
+        long limit = Math.min(idleMillis / IDLE_TIME_PER_PERIOD, grown(previousMillis));
         long period = MAX_PERIOD.toMillis();
         while (period > Math.max(1, limit)) {
             period /= 2;
         }
-        return nowMillis - beganMillis >= interval.toMillis()
+        return hasLasted(nowMillis - beganMillis, previousMillis)
                 && Math.floorDiv(nowMillis, period) > Math.floorDiv(beganMillis, period);
+    }
+
+    private static long grown(long millis) {
+        return (long) (MAX_GROWTH * millis);
     }
 
     /// Whether a cut without new writes should be stored. Once the periods are long, only the shards' segments make

@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.archive.IdlePace;
 import io.redisreplicaset.operator.archive.LastCut;
 import io.redisreplicaset.operator.archive.StreamPosition;
 import io.redisreplicaset.operator.archive.Timeline;
+import io.redisreplicaset.operator.archive.Window;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -167,12 +168,13 @@ final class CutQueue {
                 .orElse(LastCut.NONE);
     }
 
-    /// The time of the idle cut that waits; 0 if there is none, or a file that it needs has been lost since.
+    /// From the last stored cut to the idle one that waits.
+    Optional<Window> idleTime() {
+        return idle.map(ready -> new Window(ready.cut.sinceMillis(), ready.cut.millis()));
+    }
+
     long idleUntilMillis() {
-        return idle.filter(ready -> ready.positions.entrySet().stream()
-                        .allMatch(shard -> stream(shard.getKey()).canRestore(shard.getValue())))
-                .map(ready -> ready.cut.millis())
-                .orElse(0L);
+        return idleTime().map(Window::toMillis).orElse(0L);
     }
 
     private StreamTail.LastChange lastChange(int shard) {

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.archiver;
 import io.redisreplicaset.operator.archive.IdlePace;
 import io.redisreplicaset.operator.archive.Segment;
 import io.redisreplicaset.operator.archive.StreamPosition;
+import io.redisreplicaset.operator.archive.Window;
 import java.time.Duration;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -21,7 +22,11 @@ final class StreamTail {
     private static final long NO_OFFSET = Long.MAX_VALUE;
 
     /// A part of the stream without writes, from the end of a segment to a mark.
-    record IdleSpan(StreamPosition from, long toOffset, long toMillis) {
+    record IdleSpan(StreamPosition from, long toOffset, Window times) {
+        long toMillis() {
+            return times.toMillis();
+        }
+
         boolean contains(StreamPosition position) {
             return position.id().equals(from.id())
                     && position.offset() >= from.offset()
@@ -35,14 +40,14 @@ final class StreamTail {
     /// @param offset its last offset. Before the first such segment, the offset at which this archiver began
     record LastChange(long count, long offset) {}
 
-    private final Duration interval;
     private final IdlePace pace;
 
     /// By the number of the segment that they follow.
     private final NavigableMap<Long, IdleSpan> idleAfter = new TreeMap<>();
 
     private LastChange lastChange = new LastChange(0, 0);
-    private Optional<IdleSpan> provenByCut = Optional.empty();
+    private Optional<StreamPosition> storedCutPosition = Optional.empty();
+    private long storedCutMillis;
 
     // The open segment.
     private boolean hasChanges;
@@ -56,7 +61,6 @@ final class StreamTail {
 
     /// @param interval the longest time for which a write waits in the open segment
     StreamTail(Duration interval) {
-        this.interval = interval;
         this.pace = new IdlePace(interval);
     }
 
@@ -97,12 +101,15 @@ final class StreamTail {
         boolean isWanted = position.offset() >= wantedOffset || (position.offset() >= cutOffset && !isInIdleSpan);
         wantedOffset = position.offset() >= wantedOffset ? NO_OFFSET : wantedOffset;
         cutOffset = position.offset() >= cutOffset ? NO_OFFSET : cutOffset;
-        boolean isLate = steadyMillis - beganSteadyMillis >= interval.toMillis();
+        boolean isLate = pace.hasLasted(steadyMillis - beganSteadyMillis, previousMillis);
         if (!isInIdleSpan) {
             return isWanted || isLate;
         }
-        StreamPosition from = idleAfter.lastEntry().getValue().from();
-        idleAfter.put(idleAfter.lastKey(), new IdleSpan(from, position.offset(), millis));
+        IdleSpan span = idleAfter.lastEntry().getValue();
+        StreamPosition from = span.from;
+        idleAfter.put(
+                idleAfter.lastKey(),
+                new IdleSpan(from, position.offset(), new Window(span.times.fromMillis(), millis)));
         return isWanted
                 || (isLate && position.offset() - from.offset() > MAX_IDLE_BYTES)
                 || pace.endsSegment(
@@ -123,7 +130,9 @@ final class StreamTail {
         segment.times().filter(_ -> segment.endsAtMark()).ifPresent(times -> {
             isInIdleSpan = true;
             previousMillis = times.toMillis() - times.fromMillis();
-            idleAfter.put(segment.number(), new IdleSpan(segment.end(), segment.lastOffset(), times.toMillis()));
+            idleAfter.put(
+                    segment.number(),
+                    new IdleSpan(segment.end(), segment.lastOffset(), new Window(times.toMillis(), times.toMillis())));
         });
         if (idleAfter.size() > MAX_IDLE_SPANS) {
             idleAfter.pollFirstEntry();
@@ -142,14 +151,12 @@ final class StreamTail {
 
     /// Notes a stored cut.
     synchronized void wasAt(StreamPosition position, long millis) {
-        provenByCut = Optional.of(new IdleSpan(position, position.offset(), millis));
+        storedCutPosition = Optional.of(position);
+        storedCutMillis = millis;
     }
 
     /// The time of the last stored cut if it names this position; otherwise 0.
     synchronized long cutMillisAt(StreamPosition position) {
-        return provenByCut
-                .filter(span -> span.contains(position))
-                .map(IdleSpan::toMillis)
-                .orElse(0L);
+        return storedCutPosition.filter(position::equals).isPresent() ? storedCutMillis : 0;
     }
 }

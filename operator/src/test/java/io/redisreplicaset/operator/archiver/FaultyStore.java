@@ -30,7 +30,8 @@ final class FaultyStore implements Store {
     /// Whether it accepts a write, and keeps nothing.
     boolean forgets;
 
-    boolean refusesWrites;
+    /// A regex for the paths that it refuses to write.
+    String refusedWrites = "";
 
     int listedPages;
     int writes;
@@ -72,7 +73,7 @@ final class FaultyStore implements Store {
         writes++;
         requireUp();
         byte[] body = content.readNBytes((int) bytes);
-        if (refusesWrites || (isWriteOnce && files.containsKey(path))) {
+        if (path.matches(refusedWrites) || (isWriteOnce && files.containsKey(path))) {
             throw new IOException(path + ": 403 AccessDenied");
         }
         if (!forgets) {

@@ -27,9 +27,14 @@ final class ModelFeed {
     /// Reads one batch from the master, and then does all that is due. A failed step is tried again the next time.
     void step(long masterMillis) throws IOException, InterruptedException {
         read(masterMillis);
+        maintain();
+    }
+
+    /// Does all that is due, without reading from the master.
+    void maintain() throws InterruptedException {
         try {
             if (archiver.maintain()) {
-                archiver.saveBase(set.position(), (set.data() + "\n").getBytes(US_ASCII));
+                archiver.saveBase(set.position(), set.snapshot().getBytes(US_ASCII));
             }
         } catch (IOException _) {
             // The store has failed, or the stream has no mark for a base.

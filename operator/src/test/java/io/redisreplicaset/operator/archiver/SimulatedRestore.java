@@ -35,14 +35,16 @@ final class SimulatedRestore {
     Optional<Long> at(long millis) {
         return timeline.at(millis).flatMap(replay -> {
             try {
-                return Optional.of(run(replay, millis));
+                return Optional.of(run(replay));
             } catch (IOException _) {
                 return Optional.empty();
             }
         });
     }
 
-    private long run(Replay replay, long untilMillis) throws IOException {
+    /// The data at the last mark of a replay.
+    long run(Replay replay) throws IOException {
+        long untilMillis = replay.untilMillis().orElse(Long.MAX_VALUE);
         long data = base(replay);
         long marked = data;
         for (Replay.Part part : replay.parts()) {

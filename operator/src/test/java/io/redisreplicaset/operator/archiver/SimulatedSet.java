@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 final class SimulatedSet {
     static final String ID = "set";
 
-    /// One write with its time record.
+    /// One write with its time record, or a command that changes no data.
     private record Write(String bytes, long lastOffset, long data) {}
 
     private final List<Write> backlog = new ArrayList<>();
@@ -26,6 +26,7 @@ final class SimulatedSet {
     private int ids;
     private String replicationId = nextId();
     private long writes;
+    private int snapshots;
 
     SimulatedSet() {
         dataByTrueTime.put(0L, 0L);
@@ -40,6 +41,22 @@ final class SimulatedSet {
                 + command("SET", "key", "w" + ++writes);
         backlog.add(new Write(bytes, position().offset() + bytes.length(), apply(data(), writes)));
         dataByTrueTime.put(trueMillis, data());
+    }
+
+    /// Replicates a command that changes no data.
+    void send(String... words) {
+        String bytes = command(words);
+        backlog.add(new Write(bytes, position().offset() + bytes.length(), data()));
+    }
+
+    /// The content of a base at [#position].
+    String snapshot() {
+        snapshots++;
+        return data() + "\n";
+    }
+
+    int snapshots() {
+        return snapshots;
     }
 
     /// Promotes a replica.
