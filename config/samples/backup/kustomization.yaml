@@ -3,6 +3,8 @@ kind: Kustomization
 resources:
   - to-a-bucket.yaml
   - with-an-iam-role.yaml
+  - to-azure.yaml
+  - to-google-cloud.yaml
   - from-a-bucket.yaml
   - from-an-archive.yaml
   - to-a-volume.yaml

@@ -11,6 +11,9 @@
   <logger name="org.testcontainers" level="off"/>
   <!-- It says at each connection that it speaks RESP2. -->
   <logger name="redis.clients.jedis" level="error"/>
+  <!-- They log each failure that they throw. -->
+  <logger name="com.azure" level="off"/>
+  <logger name="com.microsoft.aad" level="off"/>
   <!-- It warns of every v1alpha1. -->
   <logger name="io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils" level="error"/>
 </configuration>

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Assumptions;
@@ -22,7 +21,6 @@ public record Azurite(Process process, String endpoint) implements AutoCloseable
     public static final String ACCOUNT = "tester";
     public static final String CONTAINER = "backups";
     public static final String KEY = "dGhlLWFjY291bnQta2V5";
-    public static final Map<String, String> KEYS = Map.of("AZURE_STORAGE_KEY", KEY);
 
     /// Starts Azurite, or skips the test if it is not installed.
     public static Azurite start(Path workDirectory) throws IOException {

@@ -47,15 +47,20 @@ record AksIdentity(WorkloadIdentityCredentialBuilder credentials) implements Tok
         return value;
     }
 
+    /// Replaces the request of the storage client, in which a server's challenge can name any other service.
+    private static TokenRequestContext storage() {
+        return new TokenRequestContext().addScopes("https://storage.azure.com/.default");
+    }
+
     @Override
     public Mono<AccessToken> getToken(TokenRequestContext request) {
-        return Mono.defer(() -> credentials.build().getToken(request)).onErrorMap(NoToken::new);
+        return Mono.defer(() -> credentials.build().getToken(storage())).onErrorMap(NoToken::new);
     }
 
     @Override
     public AccessToken getTokenSync(TokenRequestContext request) {
         try {
-            return credentials.build().getTokenSync(request);
+            return credentials.build().getTokenSync(storage());
         } catch (RuntimeException failed) {
             throw new NoToken(failed);
         }

@@ -102,6 +102,8 @@ record AzureStore(AzureClients clients) implements Store {
             HttpRequest request = new HttpRequest(
                             HttpMethod.GET, blob(container, path).getBlobUrl())
                     .setHeader(VERSION, AzureClients.VERSION.getVersion())
+                    // The signer would sign a missing length as "null".
+                    .setHeader(HttpHeaderName.CONTENT_LENGTH, "0")
                     .setHeader(HttpHeaderName.RANGE, range)
                     .setHeader(HttpHeaderName.IF_MATCH, eTag);
             return container.getHttpPipeline().sendSync(request, Context.NONE);

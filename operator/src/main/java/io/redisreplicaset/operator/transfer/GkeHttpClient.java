@@ -4,11 +4,11 @@ import com.google.auth.oauth2.ComputeEngineCredentials;
 import com.google.auth.oauth2.GoogleCredentials;
 import io.redisreplicaset.operator.failure.PlainReason;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.Objects;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
+import software.amazon.awssdk.http.HttpExecuteResponse;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.SdkHttpRequest;
 
@@ -25,8 +25,13 @@ record GkeHttpClient(SdkHttpClient http, GoogleCredentials identity) implements 
 
     @Override
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
-        SdkHttpRequest.Builder google =
-                request.httpRequest().toBuilder().putHeader("Authorization", "Bearer " + token());
+        try {
+            identity.refreshIfExpired();
+        } catch (IOException failed) {
+            return new NoToken(PlainReason.of(failed).lines().findFirst().orElse(""));
+        }
+        String token = Objects.requireNonNull(identity.getAccessToken()).getTokenValue();
+        SdkHttpRequest.Builder google = request.httpRequest().toBuilder().putHeader("Authorization", "Bearer " + token);
         // Cloud Storage documents Amazon's headers only for requests with Amazon's signature.
         request.httpRequest().forEachHeader((name, values) -> {
             String lowerCase = name.toLowerCase(Locale.ROOT);
@@ -43,15 +48,15 @@ record GkeHttpClient(SdkHttpClient http, GoogleCredentials identity) implements 
                 .build());
     }
 
-    private String token() {
-        try {
-            identity.refreshIfExpired();
-        } catch (IOException failed) {
-            // Without a cause, so that this text is the one that is reported.
-            throw new UncheckedIOException(new IOException("GKE's metadata server gave no token: "
-                    + PlainReason.of(failed).lines().findFirst().orElse("")));
+    /// Fails when it is called, because only then does the SDK retry.
+    private record NoToken(String reason) implements ExecutableHttpRequest {
+        @Override
+        public HttpExecuteResponse call() throws IOException {
+            throw new IOException("GKE's metadata server gave no token: " + reason);
         }
-        return Objects.requireNonNull(identity.getAccessToken()).getTokenValue();
+
+        @Override
+        public void abort() {}
     }
 
     @Override

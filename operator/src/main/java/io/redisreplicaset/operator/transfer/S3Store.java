@@ -29,8 +29,7 @@ import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /// A store in a bucket. One part of a file is kept at a time, so the SDK can send it again. Each body has a
-/// Content-MD5,
-/// which the server verifies and Object Lock requires. Its listings have the bucket's order, so it needs a
+/// Content-MD5, which the server verifies and Object Lock requires. Its listings have the bucket's order, so it needs a
 /// [SortedStore].
 record S3Store(S3Client client, S3Settings settings, RequestLimits limits) implements Store {
     /// Amazon allows 10,000 parts per upload, but Scaleway only this many.

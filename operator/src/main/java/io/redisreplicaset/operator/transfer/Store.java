@@ -52,7 +52,7 @@ public interface Store {
     /// The names of a directory's own subdirectories, in order.
     List<String> subdirectories(String directory) throws IOException;
 
-    /// Deletes the file, with one request. A missing file is not an error.
+    /// Deletes the file, with one request. A missing file is not an error. On a volume, its partial file goes too.
     void remove(String path) throws IOException;
 
     /// Frees the parts that killed writers have left, which no listing shows. This is a billed listing, so call it

@@ -9,7 +9,7 @@
 ///
 /// Each may be killed at any point. A file appears atomically, followed by its checksum; nothing is overwritten.
 ///
-/// Start with [TransferCommand].
+/// Start with [TransferCommand]. [Store] is the contract of a directory, a bucket or an Azure container.
 @NullMarked
 package io.redisreplicaset.operator.transfer;
 

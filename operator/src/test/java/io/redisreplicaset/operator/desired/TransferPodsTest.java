@@ -9,6 +9,8 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.redisreplicaset.operator.api.ArchiveChoice;
+import io.redisreplicaset.operator.api.BackupChoice;
 import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.BackupSpec;
 import io.redisreplicaset.operator.api.BackupStatus;
@@ -23,6 +25,7 @@ import io.redisreplicaset.operator.api.TransferResources;
 import io.redisreplicaset.operator.transfer.TestKey;
 import io.redisreplicaset.operator.transfer.TransferCommand;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +33,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /// Tests the pods that access a backup store: those of backup Jobs, the archiver, and the first pod of a restored set.
@@ -268,6 +272,85 @@ final class TransferPodsTest {
 
         assertThat(pod.getSpec().getServiceAccountName()).isEqualTo("backups");
         assertThat(pod.getMetadata().getAnnotations()).containsEntry("eks.amazonaws.com/skip-containers", "setup,node");
+    }
+
+    @Test
+    void every_pod_of_an_azure_store_asks_aks_for_its_identity_and_only_the_restore_container_gets_it() {
+        String store = "{azure: {account: acct, container: backups, serviceAccountName: backups}}";
+        List<Pod> pods =
+                new ArrayList<>(List.of(restoring(store), archiver("{backup: {archive: {}, store: " + store + "}}")));
+        jobs(backup(store), "{}").stream()
+                .map(job -> job.getSpec().getTemplate())
+                .forEach(template -> pods.add(new PodBuilder()
+                        .withMetadata(template.getMetadata())
+                        .withSpec(template.getSpec())
+                        .build()));
+
+        assertThat(pods).hasSize(4).allSatisfy(pod -> {
+            assertThat(pod.getMetadata().getLabels()).containsEntry("azure.workload.identity/use", "true");
+            assertThat(pod.getSpec().getServiceAccountName()).isEqualTo("backups");
+        });
+        assertThat(pods.getFirst().getMetadata().getAnnotations())
+                .isEqualTo(Map.of("azure.workload.identity/skip-containers", "setup;node"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {azure: {account: acct, container: box, secretName: k}} | --azure-account=acct --azure-container=box --keys=/store
+        {azure: {account: acct, container: box, serviceAccountName: s, endpoint: "https://e"}} | --azure-account=acct --azure-container=box --endpoint=https://e --pod-identity
+        {gcs: {bucket: b, serviceAccountName: s}} | --gcs-bucket=b
+        """)
+    void the_fields_of_azure_and_gcs_are_passed_to_the_transfer_command(String store, String options) {
+        List<String> arguments =
+                restoring(store).getSpec().getInitContainers().getLast().getArgs();
+
+        new CommandLine(TransferCommand.class)
+                .parseArgs(arguments.stream().skip(1).toArray(String[]::new));
+
+        assertThat(String.join(" ", arguments)).contains("termination-log " + options + " --path=");
+    }
+
+    @Test
+    void writers_can_buffer_a_large_part_on_a_writable_volume() {
+        String spec = "{backup: {store: " + ROLE + ", archive: {}}}";
+        PodSpec job =
+                jobs(backup(ROLE), spec).getFirst().getSpec().getTemplate().getSpec();
+
+        assertThat(List.of(job, archiver(spec).getSpec()))
+                .map(pod -> pod.getContainers().getFirst())
+                .allSatisfy(container -> assertThat(container.getVolumeMounts())
+                        .anyMatch(mount -> !Boolean.TRUE.equals(mount.getReadOnly())
+                                && container.getArgs().contains("--scratch=" + mount.getMountPath())));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                ROLE,
+                "{claimName: c}",
+                "{gcs: {bucket: b, serviceAccountName: s}}",
+                "{azure: {account: acct, container: box, secretName: k}}",
+                "{azure: {account: acct, container: box, secretName: k, endpoint: 'http://azurite:10000/acct'}}"
+            })
+    void a_pasted_path_or_a_location_from_a_status_is_the_same_request_as_the_clean_path(String yaml) {
+        BackupStore store = store(yaml);
+
+        for (String pasted : List.of("/shop//cache/", " 'shop/cache'\n", store.locate("shop/cache"))) {
+            assertThat(new ArchiveChoice(store, pasted, null).path()).isEqualTo("shop/cache");
+            assertThat(new BackupChoice(null, store, pasted, null).path()).isEqualTo("shop/cache");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{s3: {bucket: b, secretName: k, prefix: %s}}",
+                "{gcs: {bucket: b, serviceAccountName: s, prefix: %s}}",
+                "{azure: {account: acct, container: box, secretName: k, prefix: %s}}"
+            })
+    void a_prefix_with_stray_slashes_is_the_same_store(String yaml) {
+        assertThat(store(yaml.formatted("/a//b/"))).isEqualTo(store(yaml.formatted("a/b")));
+        assertThat(BackupNames.path(backup(yaml.formatted("/a//b/")), 1)).startsWith("a/b/shop/cache/");
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.redisreplicaset.operator.Azurite;
 import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.FreePorts;
 import io.redisreplicaset.operator.Minio;
@@ -29,15 +30,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ImagesIT {
     /// Arguments: the image's root directory, then the command. Only `/data` is writable.
     private static final String CONTAINER = """
-            root=$1
-            shift
-            mount --bind "$root" "$root"
-            mount -o remount,bind,ro "$root"
-            mount --rbind /dev "$root/dev"
-            mount --rbind /proc "$root/proc"
-            mount -t tmpfs data "$root/data"
-            PATH=$PATH:/usr/sbin exec chroot "$root" "$@"
-            """;
+        root=$1
+        shift
+        mount --bind "$root" "$root"
+        mount -o remount,bind,ro "$root"
+        mount --rbind /dev "$root/dev"
+        mount --rbind /proc "$root/proc"
+        mount -t tmpfs data "$root/data"
+        PATH=$PATH:/usr/sbin exec chroot "$root" "$@"
+        """;
 
     private static final String UNSHARE = "unshare --map-root-user --mount";
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -51,13 +52,13 @@ final class ImagesIT {
         assumeTrue(shell.run(UNSHARE + " true").exitCode() == 0, "this user may not create a mount namespace");
         Files.writeString(directory.resolve("container"), CONTAINER);
         shell.succeed("""
-                "$PROJECT/config/image/build"
-                for image in node operator; do
-                  mkdir -p $image/root/data
-                  tar -C $image -xf "$PROJECT/target/redisreplicaset-$image.tar"
-                  for layer in $image/*/layer.tar; do tar -C $image/root -xf $layer; done
-                done
-                """);
+            "$PROJECT/config/image/build"
+            for image in node operator; do
+              mkdir -p $image/root/data
+              tar -C $image -xf "$PROJECT/target/redisreplicaset-$image.tar"
+              for layer in $image/*/layer.tar; do tar -C $image/root -xf $layer; done
+            done
+            """);
     }
 
     /// Machine code in the cache uses the instructions of the CPU that built it, and the JVM does not check for them.
@@ -105,8 +106,10 @@ final class ImagesIT {
                 .isEmpty();
         assertThat(log.lines().filter(line -> line.contains("OperatorProcess source:")))
                 .isNotEmpty();
-        assertThat(log.lines().filter(line -> line.contains("software.amazon.awssdk")))
-                .as("only transfers load the AWS SDK")
+        assertThat(log.lines()
+                        .filter(line ->
+                                line.matches(".* (software.amazon.awssdk|com.azure|com.google.auth|reactor)\\..*")))
+                .as("only transfers load the libraries of the clouds")
                 .isEmpty();
     }
 
@@ -124,6 +127,22 @@ final class ImagesIT {
                             .formatted(command("operator"), Minio.BUCKET, s3.endpoint()));
 
             assertThat(output).contains("Removed a.rdb");
+        }
+    }
+
+    @Test
+    void a_transfer_reaches_azure_blob_storage(@TempDir Path server) throws Exception {
+        Path keys = Files.createDirectory(directory.resolve("operator/root/azure"));
+        Files.writeString(keys.resolve("AZURE_STORAGE_KEY"), Azurite.KEY);
+
+        try (Azurite azure = Azurite.start(server)) {
+            String output = Shell.in(directory)
+                    .succeed(
+                            "%s transfer remove --path=a.manifest --keys=/azure --azure-account=%s --azure-container=%s --endpoint=%s"
+                                    .formatted(
+                                            command("operator"), Azurite.ACCOUNT, Azurite.CONTAINER, azure.endpoint()));
+
+            assertThat(output).contains("Removed a.manifest");
         }
     }
 
