@@ -2,11 +2,14 @@ package io.redisreplicaset.operator.archive;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Summarizes the cuts of a sharded set's archive, in memory that does not grow with their number.
 public final class CutTimeline {
@@ -18,9 +21,27 @@ public final class CutTimeline {
     /// Consecutive cuts of the same shards.
     ///
     /// @param joinsPrevious whether the cut before its first one was of other shards, but in time
-    private record Stretch(long fromMillis, Cut last, boolean joinsPrevious) {}
+    public record Stretch(long fromMillis, Cut last, boolean joinsPrevious) {}
 
     private final List<Stretch> stretches = new ArrayList<>();
+
+    public static CutTimeline of(List<Stretch> stretches) {
+        CutTimeline timeline = new CutTimeline();
+        timeline.stretches.addAll(stretches);
+        return timeline;
+    }
+
+    public List<Stretch> stretches() {
+        return List.copyOf(stretches);
+    }
+
+    /// What remains once the cuts before a time are deleted.
+    public CutTimeline since(long millis) {
+        return of(stretches.stream()
+                .filter(stretch -> stretch.last.millis() >= millis)
+                .map(stretch -> new Stretch(Math.max(millis, stretch.fromMillis), stretch.last, stretch.joinsPrevious))
+                .toList());
+    }
 
     /// Adds a cut, unless earlier ones [#cover] its time. It need not be the latest: a clock may have been ahead.
     public void add(Cut cut) {
@@ -94,13 +115,20 @@ public final class CutTimeline {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /// The times that the cuts cover.
+    public Windows times() {
+        return Windows.of(
+                IntStream.range(0, stretches.size()).mapToObj(this::times).toList());
+    }
+
     /// The times that the cuts cover, less those for which the files of one of their shards are incomplete.
     public Windows windows(IntFunction<Windows> ofShard) {
+        Map<Integer, Windows> byShard = new HashMap<>();
         List<Window> all = new ArrayList<>();
         for (int i = 0; i < stretches.size(); i++) {
             Windows covered = Windows.of(List.of(times(i)));
             for (int shard : Cut.indexes(stretches.get(i).last.shards())) {
-                covered = covered.intersect(ofShard.apply(shard));
+                covered = covered.intersect(byShard.computeIfAbsent(shard, ofShard::apply));
             }
             all.addAll(covered.list());
         }

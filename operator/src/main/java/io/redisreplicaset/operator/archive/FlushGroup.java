@@ -13,7 +13,7 @@ import java.util.Set;
 ///
 /// @param byShard the flush of each shard; a replica set counts as shard 0
 public record FlushGroup(Map<Integer, Flush> byShard) {
-    private static final long MAX_STEP_MILLIS = 5_000;
+    static final long MAX_STEP_MILLIS = 5_000;
 
     /// Groups the flushes of all shards, the oldest first.
     public static List<FlushGroup> of(Map<Integer, List<Flush>> flushes) {

@@ -13,7 +13,8 @@ public record Lineage(List<Member> members) {
     /// One archive.
     ///
     /// @param parent empty if its set began with other data, or if it was begun without an [Ancestry]
-    /// @param length the sum of its streams' last segment numbers, which grows as long as its archiver has a master
+    /// @param length the sum of its streams' last segment numbers, which grows as long as its archiver has a
+    ///     master. It matters only for a parent, and for an archive that cannot be restored
     public record Member(String name, Optional<Ancestry.Parent> parent, long length, boolean isRestorable) {}
 
     /// The restorable archives that no restorable one succeeds. Several mean a fork, or unrelated sets.

@@ -106,6 +106,17 @@ final class Run {
         next.times().ifPresent(this::add);
     }
 
+    /// Has the effect of adding the rest of a [Stretch] whose first segment was added last.
+    void extendTo(Segment last) {
+        lastNumber = last.number();
+        lastOffset = last.lastOffset();
+        endsAtMark = last.endsAtMark();
+        last.times().ifPresent(times -> {
+            spans.add(new Window(spans.removeLast().fromMillis(), times.toMillis()));
+            lastSegmentMillis = times.millis();
+        });
+    }
+
     private void add(Window times) {
         if (spans.isEmpty()) {
             begin(times.fromMillis());

@@ -27,7 +27,10 @@ public record Segment(
     public static final int CHECKSUM_CHARS = 16;
 
     /// Bounds the size of a directory on a volume, which must be sorted in memory.
-    public static final long PER_DIRECTORY = 10_000;
+    public static final int PER_DIRECTORY = 10_000;
+
+    /// The names that one request lists.
+    public static final int PER_PAGE = 1_000;
 
     private static final String OPEN_END = "_open";
 
@@ -74,6 +77,15 @@ public record Segment(
     /// The directory of the segment with this number, in the stream's directory.
     public static String directory(long number) {
         return String.format(Locale.ROOT, "%s%08d/", DIRECTORY, number / PER_DIRECTORY);
+    }
+
+    public static long page(long number) {
+        return number / PER_PAGE;
+    }
+
+    /// The beginning of the paths of one page's segments.
+    public static String pagePrefix(long page) {
+        return String.format(Locale.ROOT, "%s%09d", directory(page * PER_PAGE), page);
     }
 
     public Segment withChecksum(String sha256) {

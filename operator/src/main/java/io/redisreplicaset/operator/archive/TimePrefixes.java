@@ -12,7 +12,7 @@ public final class TimePrefixes {
 
     private TimePrefixes() {}
 
-    /// A few prefixes, in order, that select all times in a range and up to four times as many around it.
+    /// A few prefixes, in order, that select all times in a range and some around it.
     public static List<String> covering(long fromMillis, long toMillis) {
         long first = fromMillis / NARROWEST_MILLIS;
         long last = toMillis / NARROWEST_MILLIS;

@@ -2,14 +2,16 @@ package io.redisreplicaset.operator.archive;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Decides what the files of one replication stream can restore. Its memory grows with the failovers and the bases,
-/// not with the segments. Not thread-safe.
+/// Decides what the files of one replication stream can restore. Its memory grows with the failovers and gaps, not
+/// with the segments or bases. Not thread-safe.
 ///
 /// Segments form *runs*, each of which continues an earlier one at some offset, or begins after a gap:
 ///
@@ -24,10 +26,35 @@ import java.util.stream.Stream;
 /// A restore to a time gives the data that the set had then, also if a failover lost some of it later. So a window
 /// never shrinks, and lost writes can be recovered. Offsets and segment numbers order the runs; times only label them.
 public final class Timeline {
+    /// Beyond this many bases, it keeps only those that decide a window. A daily base never gets there.
+    private static final int MAX_BASES = 64;
+
+    /// The bases to keep whose segments may still be uploaded.
+    private static final int MAX_BASES_AHEAD = 4;
+
+    private static final Comparator<Base> BY_POSITION =
+            Comparator.<Base>comparingLong(base -> base.position().offset()).thenComparingLong(Base::millis);
+
     private final List<Run> runs = new ArrayList<>();
-    private final List<Base> bases = new ArrayList<>();
+    private final List<Stretch> stretches = new ArrayList<>();
+    private final Set<Base> bases = new LinkedHashSet<>();
     private final LossFinder losses = new LossFinder();
-    private Optional<Segment> last = Optional.empty();
+    private Optional<Run> lastRun = Optional.empty();
+    private boolean hasAllBases = true;
+    private int basesLimit = MAX_BASES;
+
+    /// Rebuilds a timeline. It keeps all of the outline's bases until another is added.
+    public static Timeline of(StreamOutline outline) {
+        Timeline timeline = new Timeline();
+        outline.log().stretches().forEach(timeline::add);
+        timeline.bases.addAll(outline.bases());
+        timeline.hasAllBases = outline.hasAllBases();
+        return timeline;
+    }
+
+    public StreamOutline outline() {
+        return new StreamOutline(new LogOutline(List.copyOf(stretches)), bases(), hasAllBases);
+    }
 
     /// Adds the next segment, in the order of their numbers. Those of two archivers may overlap.
     public void add(Segment segment) {
@@ -43,15 +70,61 @@ public final class Timeline {
         if (run.index == runs.size()) {
             runs.add(run);
         }
+        int spans = run.spans().size();
         run.add(segment);
         losses.add(segment);
-        last = Optional.of(segment);
+        boolean extendsStretch = lastRun.equals(Optional.of(run))
+                && run.spans().size() == spans
+                && lastSegment()
+                        .filter(last -> last.number() + 1 == segment.number())
+                        .flatMap(Segment::times)
+                        .isPresent()
+                && segment.times().isPresent();
+        stretches.add(new Stretch(extendsStretch ? stretches.removeLast().first() : segment, segment));
+        lastRun = Optional.of(run);
     }
 
+    private void add(Stretch stretch) {
+        add(stretch.first());
+        if (!stretch.last().equals(stretch.first())) {
+            lastRun.orElseThrow().extendTo(stretch.last());
+            losses.add(stretch.last());
+            stretches.add(new Stretch(stretches.removeLast().first(), stretch.last()));
+        }
+    }
+
+    /// Adds a base, which should follow its segments.
     public void add(Base base) {
         bases.add(base);
+        if (bases.size() > basesLimit) {
+            thinBases();
+        }
     }
 
+    /// Keeps the first and the last base of each run. The others only shorten replays.
+    public void thinBases() {
+        if (bases.size() <= MAX_BASES) {
+            return;
+        }
+        Set<Base> kept = new HashSet<>();
+        Set<Base> outside = new HashSet<>(bases);
+        for (Run run : runs) {
+            List<Base> own = basesIn(run).toList();
+            own.forEach(outside::remove);
+            own.stream().min(Comparator.comparingLong(Base::millis)).ifPresent(kept::add);
+            own.stream().min(BY_POSITION).ifPresent(kept::add);
+            newest(own.stream()).ifPresent(kept::add);
+            bases.stream().filter(base -> base.position().equals(run.parent)).forEach(kept::add);
+        }
+        outside.stream()
+                .sorted(Comparator.comparingLong(Base::millis).reversed())
+                .limit(MAX_BASES_AHEAD)
+                .forEach(kept::add);
+        hasAllBases &= !bases.retainAll(kept);
+        basesLimit = Math.max(MAX_BASES, 2 * bases.size());
+    }
+
+    /// Of more than [#MAX_BASES], only some.
     public List<Base> bases() {
         return List.copyOf(bases);
     }
@@ -62,7 +135,9 @@ public final class Timeline {
 
     /// The segment that an archiver continues.
     public Optional<Segment> lastSegment() {
-        return last;
+        return stretches.isEmpty()
+                ? Optional.empty()
+                : Optional.of(stretches.getLast().last());
     }
 
     /// The last archived time, even if it cannot be restored.
@@ -117,6 +192,13 @@ public final class Timeline {
     public boolean hasSegmentAt(long millis) {
         return Windows.of(runs.stream().flatMap(run -> run.trueTimes().stream()).toList())
                 .contains(millis);
+    }
+
+    /// Whether there are segments both at or before a time, and at or after it.
+    public boolean spans(long millis) {
+        List<Window> times = runs.stream().flatMap(run -> run.times().stream()).toList();
+        return times.stream().anyMatch(window -> window.fromMillis() <= millis)
+                && times.stream().anyMatch(window -> window.toMillis() >= millis);
     }
 
     // ---- Planning a restore
@@ -212,8 +294,7 @@ public final class Timeline {
     }
 
     private static Optional<Base> newest(Stream<Base> bases) {
-        return bases.max(
-                Comparator.<Base>comparingLong(base -> base.position().offset()).thenComparingLong(Base::millis));
+        return bases.max(BY_POSITION);
     }
 
     private static Replay.Part part(Run run, long afterOffset, long lastOffset) {

@@ -1,7 +1,7 @@
 /// The format of a continuous archive, and what can be restored from it. Pure. See `docs/development/archive.md`.
 ///
-/// An archive has no index. The names of its files say which part of which replication stream each one holds, so a
-/// listing shows exactly what is there.
+/// The names of an archive's files say which part of which replication stream each one holds, so a listing shows
+/// exactly what is there. The [ArchiveIndex] only caches one.
 ///
 /// Start with [Timeline].
 @NullMarked

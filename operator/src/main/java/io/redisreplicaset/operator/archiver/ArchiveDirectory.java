@@ -53,6 +53,7 @@ record ArchiveDirectory(Store store, String path, AgeKeys keys) {
                 .toList();
     }
 
+    /// Lists all cuts.
     void forEachCut(Consumer<Cut> action) throws IOException {
         store.list(path + "/" + Cut.DIRECTORY, (name, _) -> {
             Cut.parse(Cut.DIRECTORY + name).ifPresent(action);

@@ -1,17 +1,18 @@
 package io.redisreplicaset.operator.archiver;
 
 import io.redisreplicaset.operator.archive.Ancestry;
-import io.redisreplicaset.operator.archive.Cut;
 import io.redisreplicaset.operator.archive.Lineage;
 import io.redisreplicaset.operator.archive.Segment;
 import io.redisreplicaset.operator.desired.BackupNames;
 import io.redisreplicaset.operator.transfer.Store;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +20,9 @@ import org.slf4j.LoggerFactory;
 /// [Lineage] without listing their logs, records the archive's place in it, and deletes what the archive supersedes.
 record ArchiveFamily(ArchiveDirectory own) {
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveFamily.class);
+
+    /// Bounds a round of retention, for a store that keeps listing deleted files. 64 shards write 1/3 of this per hour.
+    private static final int MAX_DELETIONS = 100_000;
 
     /// The archive's name in the [Lineage].
     String name() {
@@ -43,21 +47,63 @@ record ArchiveFamily(ArchiveDirectory own) {
                         .toList();
     }
 
-    /// Counts an archive as restorable if it has a complete base, or a cut.
     Lineage lineage() throws IOException {
-        List<Lineage.Member> members = new ArrayList<>();
+        return lineage(restorable());
+    }
+
+    /// Whether each archive has a complete base, or a cut.
+    Map<String, Boolean> restorable() throws IOException {
+        Map<String, Boolean> isRestorable = new TreeMap<>();
         for (String name : names()) {
             ArchiveDirectory archive = sibling(name);
-            boolean isRestorable = archive.shards().isEmpty()
-                    ? !archive.root().bases().isEmpty()
-                    : first(archive.root(), Cut.DIRECTORY, Cut::parse).isPresent();
-            members.add(new ArchiveFamily(archive).member(isRestorable));
+            isRestorable.put(
+                    name,
+                    archive.shards().isEmpty()
+                            ? new BaseDirectory(archive.root()).hasComplete()
+                            : CutDirectory.open(archive).firstAfter(-1).isPresent());
+        }
+        return isRestorable;
+    }
+
+    /// Like [#lineage(Map)], but empty if no other archive can have later writes than this one.
+    Lineage lineageIfFollowed(Map<String, Boolean> isRestorable) throws IOException {
+        for (var other : isRestorable.entrySet()) {
+            if (!other.getKey().equals(name())
+                    && (!other.getValue()
+                            || new ArchiveFamily(sibling(other.getKey()))
+                                    .parent()
+                                    .filter(parent -> parent.name().equals(name()))
+                                    .isPresent())) {
+                return lineage(isRestorable);
+            }
+        }
+        return new Lineage(List.of());
+    }
+
+    /// The lineage of some archives, given whether each can be restored. It measures only those whose length decides
+    /// something, because that lists the end of each shard's log.
+    Lineage lineage(Map<String, Boolean> isRestorable) throws IOException {
+        Map<String, Ancestry.Parent> parents = new HashMap<>();
+        for (String name : isRestorable.keySet()) {
+            ancestry(sibling(name)).flatMap(Ancestry::parent).ifPresent(parent -> parents.put(name, parent));
+        }
+        List<Lineage.Member> members = new ArrayList<>();
+        for (var archive : isRestorable.entrySet()) {
+            String name = archive.getKey();
+            boolean isMeasured = !archive.getValue()
+                    || parents.values().stream()
+                            .anyMatch(parent -> parent.name().equals(name));
+            members.add(new Lineage.Member(
+                    name,
+                    Optional.ofNullable(parents.get(name)),
+                    isMeasured ? length(sibling(name)) : 0,
+                    archive.getValue()));
         }
         return new Lineage(members);
     }
 
-    Lineage.Member member(boolean isRestorable) throws IOException {
-        return new Lineage.Member(name(), parent(), length(own), isRestorable);
+    boolean hasRelatives() throws IOException {
+        return names().size() > 1;
     }
 
     Optional<Ancestry.Parent> parent() throws IOException {
@@ -68,7 +114,15 @@ record ArchiveFamily(ArchiveDirectory own) {
 
     /// Whether the archive has no files: it is new, or a volume has kept the directories of a deleted one.
     boolean isEmpty() throws IOException {
-        return ancestry(own).isEmpty() && length(own) == 0;
+        if (ancestry(own).isPresent()) {
+            return false;
+        }
+        for (StreamDirectory stream : streams(own)) {
+            if (new LogDirectory(stream).firstFrom(0).isPresent()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// Writes the [Ancestry] of a new archive. Its parent is the archive that the set was restored from, or else that
@@ -89,8 +143,9 @@ record ArchiveFamily(ArchiveDirectory own) {
                 : restoredFrom
                         .filter(path -> path.startsWith(setPath()))
                         .map(path -> path.substring(setPath().length()).split("/", -1)[0]);
-        Optional<Ancestry.Parent> parent =
-                name.flatMap(lineage::member).map(member -> new Ancestry.Parent(member.name(), member.length()));
+        Optional<Ancestry.Parent> parent = name.flatMap(lineage::member).isPresent()
+                ? Optional.of(new Ancestry.Parent(name.get(), length(sibling(name.get()))))
+                : Optional.empty();
         Ancestry ancestry = new Ancestry(nowMillis, Ancestry.identityOf(set.setId()), parent);
         own.root().writeEmpty(ancestry.path());
     }
@@ -107,7 +162,8 @@ record ArchiveFamily(ArchiveDirectory own) {
         }
         boolean isSharded = !earlier.shards().isEmpty();
         for (var shard : set.offsets().entrySet()) {
-            Optional<Segment> last = lastSegment(isSharded ? earlier.shard(shard.getKey()) : earlier.root());
+            Optional<Segment> last =
+                    new LogDirectory(isSharded ? earlier.shard(shard.getKey()) : earlier.root()).last();
             if (last.filter(segment -> segment.lastOffset() > shard.getValue()).isPresent()) {
                 return false;
             }
@@ -126,48 +182,57 @@ record ArchiveFamily(ArchiveDirectory own) {
                 .filter(ancestry -> ancestry.parent().isPresent())
                 .flatMap(ancestry -> floorMillis.filter(floor -> floor > ancestry.millis()))
                 .isPresent();
-        if (isDue && hasExpiredItsBeginning()) {
+        if (isDue && hasRelatives() && hasExpiredItsBeginning()) {
             // The oldest goes first, because the later ones link it to this one.
             for (String name : lineage().supersededBy(name())) {
-                delete(sibling(name));
+                if (!delete(sibling(name))) {
+                    return;
+                }
             }
         }
     }
 
     /// Keeps a clock that was wrong when the archive began from deleting its parent early.
     private boolean hasExpiredItsBeginning() throws IOException {
-        return first(streams(own).getFirst(), Segment.DIRECTORY, Segment::parse)
+        return new LogDirectory(streams(own).getFirst())
+                .firstFrom(0)
                 .filter(segment -> segment.number() > 1)
                 .isPresent();
     }
 
-    private static void delete(ArchiveDirectory archive) throws IOException {
+    /// Deletes up to [#MAX_DELETIONS] files, and returns whether that was all of them. The ancestry goes last, because
+    /// it links an earlier archive to the later ones.
+    private static boolean delete(ArchiveDirectory archive) throws IOException {
+        StreamDirectory root = archive.root();
         AtomicLong files = new AtomicLong();
-        archive.store().list(archive.path() + "/", (name, _) -> {
-            try {
-                archive.store().remove(archive.path() + "/" + name);
-            } catch (Store.CleanupRefused _) {
-                // The file is deleted. The bucket's own rule must abort any upload that a kill has left.
+        root.list("", (name, _) -> {
+            if (!name.startsWith(Ancestry.DIRECTORY)) {
+                root.remove(name);
+                files.incrementAndGet();
             }
-            files.incrementAndGet();
-            return true;
+            return files.get() < MAX_DELETIONS;
         });
         if (files.get() > 0) {
-            LOG.info("deleted the {} files of the superseded archive {}", files, archive.path());
+            LOG.info("deleted {} files of the superseded archive {}", files, archive.path());
         }
+        if (files.get() == MAX_DELETIONS) {
+            return false;
+        }
+        root.deleteWhile(Ancestry.DIRECTORY, Optional::of, _ -> true);
+        try {
+            archive.store().abortUploads(root.path(), _ -> true);
+        } catch (Store.CleanupRefused _) {
+            // The bucket's own rule must abort any upload that a kill has left.
+        }
+        return true;
     }
 
     // ---- Listings
 
     private static Optional<Ancestry> ancestry(ArchiveDirectory archive) throws IOException {
-        return first(archive.root(), Ancestry.DIRECTORY, Ancestry::parse);
-    }
-
-    private static <T> Optional<T> first(StreamDirectory stream, String directory, Function<String, Optional<T>> parser)
-            throws IOException {
-        List<T> found = new ArrayList<>();
-        stream.store().list(stream.path() + directory, (name, _) -> {
-            parser.apply(directory + name).ifPresent(found::add);
+        List<Ancestry> found = new ArrayList<>();
+        archive.root().list(Ancestry.DIRECTORY, (name, _) -> {
+            Ancestry.parse(name).ifPresent(found::add);
             return found.isEmpty();
         });
         return found.stream().findFirst();
@@ -183,21 +248,8 @@ record ArchiveFamily(ArchiveDirectory own) {
     private static long length(ArchiveDirectory archive) throws IOException {
         long sum = 0;
         for (StreamDirectory stream : streams(archive)) {
-            sum += lastSegment(stream).map(Segment::number).orElse(0L);
+            sum += new LogDirectory(stream).last().map(Segment::number).orElse(0L);
         }
         return sum;
-    }
-
-    /// Lists only the last directory of the log that has a segment.
-    private static Optional<Segment> lastSegment(StreamDirectory stream) throws IOException {
-        List<Segment> last = new ArrayList<>();
-        List<String> groups = stream.store().subdirectories(stream.path() + Segment.DIRECTORY);
-        for (int i = groups.size() - 1; i >= 0 && last.isEmpty(); i--) {
-            stream.forEachSegment(Segment.DIRECTORY + groups.get(i) + "/", (segment, _) -> {
-                last.clear();
-                last.add(segment);
-            });
-        }
-        return last.stream().findFirst();
     }
 }

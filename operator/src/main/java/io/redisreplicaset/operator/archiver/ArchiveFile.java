@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.archiver;
 
 import io.redisreplicaset.operator.archive.Ancestry;
+import io.redisreplicaset.operator.archive.ArchiveIndex;
 import io.redisreplicaset.operator.archive.Base;
 import io.redisreplicaset.operator.archive.Cut;
 import io.redisreplicaset.operator.archive.Flush;
@@ -19,6 +20,9 @@ record ArchiveFile(Kind kind, long millis) {
     /// The kinds in the order in which an archive is removed. Each state on the way restores the same data for a target
     /// as the whole archive, or refuses it.
     enum Kind {
+        /// A cache must not outlast the files that it names.
+        INDEX,
+
         /// Without these, no base counts and nothing can be restored. Had the last segments or cuts gone first, the
         /// latest point would have moved back in silence.
         CHECKSUM,
@@ -47,6 +51,9 @@ record ArchiveFile(Kind kind, long millis) {
             return Optional.empty();
         }
         String name = parts.group(1);
+        if (ArchiveIndex.isName(name)) {
+            return Optional.of(new ArchiveFile(Kind.INDEX, 0));
+        }
         if (name.startsWith(DAMAGED)) {
             return ofStream(name.substring(DAMAGED.length())).map(_ -> new ArchiveFile(Kind.DATA, 0));
         }

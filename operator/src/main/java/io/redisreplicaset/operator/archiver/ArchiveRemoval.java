@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.archiver;
 
+import io.redisreplicaset.operator.archive.ArchiveIndex;
 import io.redisreplicaset.operator.archive.Base;
 import io.redisreplicaset.operator.archive.Cut;
 import io.redisreplicaset.operator.failure.PlainReason;
@@ -65,6 +66,7 @@ final class ArchiveRemoval {
     /// The directories with the files of a kind, relative to the archive's. The whole log is listed only for its own.
     private List<String> directories(ArchiveFile.Kind kind) throws IOException {
         return switch (kind) {
+            case INDEX -> List.of(ArchiveIndex.DIRECTORY);
             case CHECKSUM -> {
                 List<String> all = new ArrayList<>(List.of(Base.DIRECTORY));
                 for (int shard : archive.shards()) {

@@ -84,14 +84,8 @@ final class ArchiveRestore {
     }
 
     private RestoreRecord restoreTarget() throws IOException {
-        // Listed before the plan, so that what is archived in between does not count as left out.
-        StaleCuts staleCuts = target.point() instanceof RestoreTarget.Point.Latest
-                        && target.shard().isPresent()
-                ? StaleCuts.in(archive)
-                : StaleCuts.NONE;
         RestoreTarget.Plan plan = target.plan(archive, damaged);
         List<String> warnings = new ArrayList<>(plan.warnings());
-        staleCuts.warning(plan.stream()).ifPresent(warnings::add);
         RestoreToDisk.vacate(directory, request);
         // `latest` must not move to before a damaged file.
         long millis = plan.millis();

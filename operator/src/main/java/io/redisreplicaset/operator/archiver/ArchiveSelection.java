@@ -8,7 +8,10 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// The archive that a restore reads. Sets of the same name share a path, and only their [Lineage] orders their
@@ -17,17 +20,22 @@ import java.util.stream.Collectors;
 /// @param warnings sentences about other archives that may have later data
 record ArchiveSelection(ArchiveContents archive, List<String> warnings) {
     /// @param path that of a set, or of one archive
+    /// @param shard the shard to restore; empty for a replica set
     /// @param damaged the full paths of files to leave out
-    static ArchiveSelection of(ArchiveDirectory path, Point point, Set<String> damaged) throws IOException {
-        List<ArchiveContents> all = ArchiveContents.listAll(path, damaged);
+    static ArchiveSelection of(ArchiveDirectory path, Point point, Optional<Integer> shard, Set<String> damaged)
+            throws IOException {
+        List<ArchiveContents> all = ArchiveContents.listAll(path, shard, damaged);
         if (all.isEmpty()) {
             throw new Blocked("the store has no archive at " + path.path()
                     + ". Its path is <prefix>/<namespace>/<set>, or status.archive.path of the set");
         }
-        Lineage lineage = lineage(path, all);
+        Map<String, Boolean> isRestorable = restorable(all);
+        List<String> heads = point instanceof Point.Latest && all.size() > 1
+                ? all.getFirst().family().lineage(isRestorable).heads()
+                : List.of();
         List<ArchiveContents> matching = new ArrayList<>();
         for (ArchiveContents archive : all) {
-            if (all.size() == 1 || has(archive, point, lineage)) {
+            if (all.size() == 1 || has(archive, point, heads)) {
                 matching.add(archive);
             }
         }
@@ -37,24 +45,24 @@ record ArchiveSelection(ArchiveContents archive, List<String> warnings) {
                     + (matching.isEmpty() ? all : matching)
                             .stream().map(ArchiveSelection::summary).collect(Collectors.joining("; ")));
         }
-        return new ArchiveSelection(matching.getFirst(), warnings(matching.getFirst(), point, lineage));
+        ArchiveContents chosen = matching.getFirst();
+        Lineage lineage = chosen.directory().path().equals(path.path())
+                ? lineageBeside(chosen.family())
+                : chosen.family().lineageIfFollowed(isRestorable);
+        return new ArchiveSelection(chosen, warnings(chosen, point, lineage));
     }
 
-    private static Lineage lineage(ArchiveDirectory path, List<ArchiveContents> all) throws IOException {
-        if (all.getFirst().directory().path().equals(path.path())) {
-            return lineageBeside(path);
-        }
-        List<Lineage.Member> members = new ArrayList<>();
-        for (ArchiveContents archive : all) {
-            members.add(archive.family().member(!archive.windows().list().isEmpty()));
-        }
-        return new Lineage(members);
+    private static Map<String, Boolean> restorable(List<ArchiveContents> all) {
+        Map<String, Boolean> isRestorable = new TreeMap<>();
+        all.forEach(archive -> isRestorable.put(
+                archive.family().name(), !archive.windows().list().isEmpty()));
+        return isRestorable;
     }
 
     /// The relatives of an archive that the user has named only give warnings, and the credentials may not reach them.
-    private static Lineage lineageBeside(ArchiveDirectory archive) {
+    private static Lineage lineageBeside(ArchiveFamily family) {
         try {
-            return new ArchiveFamily(archive).lineage();
+            return family.lineageIfFollowed(family.hasRelatives() ? family.restorable() : Map.of());
         } catch (IOException _) {
             return new Lineage(List.of());
         }
@@ -62,15 +70,15 @@ record ArchiveSelection(ArchiveContents archive, List<String> warnings) {
 
     /// The later shards of a restore ask for the time of the cut that the first one chose. That time is the
     /// archiver's, so it may lie just after the windows.
-    private static boolean has(ArchiveContents archive, Point point, Lineage lineage) throws IOException {
+    private static boolean has(ArchiveContents archive, Point point, List<String> heads) throws IOException {
         return switch (point) {
             case Point.At(Instant time) ->
                 archive.windows().contains(time.toEpochMilli())
                         || archive.latestCut()
                                 .filter(cut -> cut.millis() == time.toEpochMilli())
                                 .isPresent();
-            case Point.BeforeFlush(String id) -> archive.flushes().stream().anyMatch(flush -> flush.hasId(id));
-            case Point.Latest() -> lineage.heads().contains(archive.family().name());
+            case Point.BeforeFlush(String id) -> archive.flush(id).isPresent();
+            case Point.Latest() -> heads.contains(archive.family().name());
         };
     }
 

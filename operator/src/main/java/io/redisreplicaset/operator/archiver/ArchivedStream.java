@@ -4,46 +4,27 @@ import io.redisreplicaset.operator.archive.ArchiveClock;
 import io.redisreplicaset.operator.archive.Base;
 import io.redisreplicaset.operator.archive.Flush;
 import io.redisreplicaset.operator.archive.Segment;
-import io.redisreplicaset.operator.archive.SegmentSizes;
 import io.redisreplicaset.operator.archive.StreamPosition;
 import io.redisreplicaset.operator.archive.Timeline;
+import io.redisreplicaset.operator.archive.Window;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// What the threads that archive one replication stream share: how far it has been read, and what the store has.
 /// Thread-safe.
 final class ArchivedStream implements SegmentWriter.Listener {
-    /// Bounds the memory for an application that flushes all the time. The store has all of them.
-    private static final int MAX_FLUSHES = 100;
-
     private final String subject;
-    private final StreamDirectory directory;
+    private final StoredStream stored;
     private final SetNodes nodes;
     private final Spool spool;
     private final StreamTail tail;
     private final Supplier<ArchiveClock.Now> clocks;
     private final ArchiveClock clock = new ArchiveClock();
-
-    private Timeline timeline = new Timeline();
-    private SegmentSizes sizes = new SegmentSizes();
-    private boolean isWriting;
-    private final Deque<Flush> flushes = new ArrayDeque<>();
-
-    /// The segments that were uploaded during a listing, which may have missed them; null at other times.
-    private @Nullable List<Upload> uploadedSinceListing;
-
-    private record Upload(Segment segment, long bytes) {}
 
     private String id = "";
     private long markedOffset = -1;
@@ -59,7 +40,7 @@ final class ArchivedStream implements SegmentWriter.Listener {
             Duration interval,
             Supplier<ArchiveClock.Now> clocks) {
         this.subject = subject;
-        this.directory = directory;
+        this.stored = new StoredStream(directory);
         this.nodes = nodes;
         this.spool = spool;
         this.tail = new StreamTail(interval);
@@ -71,7 +52,7 @@ final class ArchivedStream implements SegmentWriter.Listener {
     }
 
     StreamDirectory directory() {
-        return directory;
+        return stored.directory();
     }
 
     SetNodes nodes() {
@@ -92,80 +73,35 @@ final class ArchivedStream implements SegmentWriter.Listener {
 
     // ---- What the store has
 
-    synchronized <T> T read(Function<Timeline, T> query) {
-        return query.apply(timeline);
+    StoredStream stored() {
+        return stored;
+    }
+
+    <T> T read(Function<Timeline, T> query) {
+        return stored.read(query);
     }
 
     boolean canRestore(StreamPosition position) {
         return read(known -> known.to(position).isPresent());
     }
 
-    /// The latest flushes before which the stream can be restored.
-    synchronized List<Flush> flushes() {
-        return flushes.stream().filter(flush -> canRestore(flush.before())).toList();
-    }
-
-    /// Lists the store, and so notices files that retention or anyone else has deleted. No base may be saved meanwhile.
-    void reload(StreamDirectory.SegmentVisitor visitor) throws IOException {
-        List<Upload> late = new ArrayList<>();
-        long lastNumber;
-        synchronized (this) {
-            uploadedSinceListing = late;
-            // A listing is no snapshot: of the uploads during it, it may have any.
-            lastNumber = isWriting ? sizes.lastNumber() : Long.MAX_VALUE;
-        }
-        try {
-            SegmentSizes listedSizes = new SegmentSizes();
-            Timeline listed = directory.timeline(Set.of(), lastNumber, (segment, bytes) -> {
-                listedSizes.add(segment.number(), bytes);
-                visitor.visit(segment, bytes);
-            });
-            synchronized (this) {
-                timeline = listed;
-                sizes = listedSizes;
-                uploadedSinceListing = null;
-                late.forEach(upload -> add(upload.segment, upload.bytes));
-            }
-        } finally {
-            synchronized (this) {
-                uploadedSinceListing = null;
-            }
-        }
-    }
-
-    /// Continues after the listed files. From now on, only this archiver's uploads extend the timeline.
-    synchronized void beginWriting() {
-        isWriting = true;
-        clock.continueAfter(timeline.latestMillis().orElse(0L));
-        tail.continueAfter(timeline.lastSegment());
+    /// Continues after the listed files.
+    void beginWriting() {
+        clock.continueAfter(read(Timeline::latestMillis).orElse(0L));
+        tail.continueAfter(read(Timeline::lastSegment));
     }
 
     /// @param bytes its stored size
-    synchronized void add(Segment segment, long bytes) {
-        timeline.add(segment);
-        sizes.add(segment.number(), bytes);
-        if (uploadedSinceListing != null) {
-            uploadedSinceListing.add(new Upload(segment, bytes));
-        }
+    void add(Segment segment, long bytes) {
+        stored.add(segment, bytes);
     }
 
-    synchronized void deleted(Segment segment, long bytes) {
-        sizes.remove(segment.number(), bytes);
+    void add(Base base) {
+        stored.add(base);
     }
 
-    synchronized SegmentSizes sizes() {
-        return sizes.copy();
-    }
-
-    synchronized void add(Base base) {
-        timeline.add(base);
-    }
-
-    synchronized void add(Flush flush) {
-        flushes.add(flush);
-        if (flushes.size() > MAX_FLUSHES) {
-            flushes.removeFirst();
-        }
+    void add(Flush flush) {
+        stored.add(flush);
     }
 
     // ---- How far the stream has been read
@@ -181,9 +117,9 @@ final class ArchivedStream implements SegmentWriter.Listener {
                 : idleSpan().filter(span -> span.contains(position)).map(StreamTail.IdleSpan::from);
     }
 
-    /// The time up to which the stream has had no write since its latest restorable point; 0 if that is unknown.
-    long idleUntilMillis() {
-        return idleSpan().map(StreamTail.IdleSpan::toMillis).orElse(0L);
+    /// The time without writes that follows the last stored segment.
+    Optional<Window> idleTime() {
+        return idleSpan().map(StreamTail.IdleSpan::times);
     }
 
     private Optional<StreamTail.IdleSpan> idleSpan() {

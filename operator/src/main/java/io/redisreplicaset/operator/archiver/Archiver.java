@@ -8,11 +8,11 @@ import io.redisreplicaset.operator.archive.FlushGroup;
 import io.redisreplicaset.operator.archive.LastCut;
 import io.redisreplicaset.operator.archive.Loss;
 import io.redisreplicaset.operator.archive.Timeline;
+import io.redisreplicaset.operator.archive.Window;
 import io.redisreplicaset.operator.archive.Windows;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.transfer.CutMaster;
-import io.redisreplicaset.operator.transfer.Parallel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,15 +38,8 @@ import java.util.stream.Stream;
 final class Archiver {
     private static final Duration QUICK_BACKOFF = Duration.ofSeconds(1);
     private static final Duration STORE_BACKOFF = Duration.ofSeconds(5);
-    private static final Duration BASE_BACKOFF = Duration.ofMinutes(1);
     private static final Duration MASTER_CHECK_INTERVAL = Duration.ofSeconds(10);
 
-    /// The first round comes soon, so that an archiver which is often replaced still applies the retention.
-    private static final Duration FIRST_RETENTION = Duration.ofMinutes(5);
-
-    private static final Duration RETENTION_INTERVAL = Duration.ofHours(1);
-    private static final Duration RETENTION_RETRY = Duration.ofMinutes(1);
-    private static final Duration CLAIM_POLL = Duration.ofMillis(200);
     private static final Duration DRAIN_POLL = Duration.ofMillis(20);
 
     /// The part of the pod's grace period that the last uploads may take.
@@ -67,9 +60,9 @@ final class Archiver {
     private final ArchiveFamily family;
     private final Problems problems = new Problems();
     private final Map<Integer, ArchivedStream> streams = new TreeMap<>();
-    private final Map<Integer, StreamAudit> audits = new TreeMap<>();
     private final Map<Integer, StreamCopier> copiers = new ConcurrentSkipListMap<>();
     private final Optional<CutPublisher> cuts;
+    private final StoredArchive stored;
     private final StoreProbe probe;
     private final ArchiveOwner owner;
     private final Supplier<ArchiveClock.Now> clocks;
@@ -109,27 +102,33 @@ final class Archiver {
                                     clocks)
                             : new ArchivedStream(
                                     "", directory.root(), shard.getValue(), spool, settings.interval, clocks));
-            audits.put(index, new StreamAudit(stream(index)));
         }
         cuts = Optional.of(new CutPublisher(directory, streams, settings.interval))
                 .filter(_ -> settings.isSharded);
+        Map<Integer, StoredStream> written = new TreeMap<>();
+        streams.forEach((index, stream) -> written.put(index, stream.stored()));
+        stored = new StoredArchive(directory, written, cuts.map(CutPublisher::stored), clocks);
         probe = new StoreProbe(streams.values(), clocks);
     }
 
-    /// Lists the store, waiting for it if need be, and starts the threads.
+    /// Starts the threads, waiting for the store if need be. The streams are read while an archive without an index is
+    /// listed.
     ///
     /// @param restoredFrom the path of the archive that the set was restored from
     void start(Optional<String> restoredFrom) throws InterruptedException {
-        worker(Problems.Part.STORE, "", STORE_BACKOFF).retry(this::load);
+        worker(Problems.Part.STORE, "", STORE_BACKOFF).retry(this::open);
         startFamily(restoredFrom);
         Semaphore heapKibibytes = new Semaphore(SegmentUploader.HEAP_KIBIBYTES, true);
-        Semaphore baseUploads = new Semaphore(1, true);
-        streams.forEach((index, stream) -> start(index, stream, heapKibibytes, baseUploads));
-        cuts.ifPresent(this::startCuts);
+        streams.forEach((index, stream) -> startCopying(index, stream, heapKibibytes));
+        cuts.ifPresent(this::startTakingCuts);
         worker(Problems.Part.STORE, "probe: ", STORE_BACKOFF).start(() -> {
             probe.runIfDue();
             Thread.sleep(StoreProbe.POLL_INTERVAL);
         });
+        worker(Problems.Part.STORE, "listing: ", STORE_BACKOFF).retry(this::complete);
+        cuts.ifPresent(publisher ->
+                worker(Problems.Part.STORE, "cuts: ", STORE_BACKOFF).start(publisher::publishNext));
+        new ArchiveUpkeep(stored, owner, this::floorMillis, problems).start(streams, family);
     }
 
     private void startFamily(Optional<String> restoredFrom) throws InterruptedException {
@@ -141,27 +140,21 @@ final class Archiver {
                         clocks.get().wallMillis());
             }
         });
-        RetentionTimer retention = new RetentionTimer("earlier archives: ");
-        worker(Problems.Part.BASE, "earlier archives: ", BASE_BACKOFF).start(() -> {
-            Thread.sleep(RETENTION_RETRY);
-            retention.runIfDue(() -> family.expire(floorMillis()));
-        });
     }
 
-    /// Lists the store.
-    void load() throws IOException, InterruptedException {
-        List<Integer> shards = List.copyOf(streams.keySet());
-        Parallel.run(Thread::startVirtualThread, shards.size(), i -> {
-            ArchivedStream stream = stream(shards.get(i));
-            audit(shards.get(i)).checkAll();
-            stream.directory().forEachFlush(stream::add);
-        });
+    /// Lists enough of the store to continue the streams.
+    void open() throws IOException, InterruptedException {
+        stored.open();
         if (cuts.isPresent()) {
-            cuts.get().expire(Optional.empty());
             cuts.get().beginWriting();
         }
         streams.values().forEach(ArchivedStream::beginWriting);
         probe.runIfDue();
+    }
+
+    /// Lists the rest, which bases, cuts, retention and the report need.
+    void complete() throws IOException, InterruptedException {
+        stored.complete();
         isLoaded = true;
     }
 
@@ -170,7 +163,11 @@ final class Archiver {
     }
 
     StreamAudit audit(int shard) {
-        return Objects.requireNonNull(audits.get(shard));
+        return stored.audit(shard);
+    }
+
+    StoredArchive stored() {
+        return stored;
     }
 
     Optional<CutPublisher> cuts() {
@@ -185,7 +182,7 @@ final class Archiver {
         return owner;
     }
 
-    private void start(int index, ArchivedStream stream, Semaphore heapKibibytes, Semaphore baseUploads) {
+    private void startCopying(int index, ArchivedStream stream, Semaphore heapKibibytes) {
         String subject = stream.subject();
         StreamCopier copier = new StreamCopier(stream, setId -> owner.claim(index, setId), problems);
         copiers.put(index, copier);
@@ -196,32 +193,9 @@ final class Archiver {
             Thread.sleep(MASTER_CHECK_INTERVAL);
             copier.checkMaster();
         });
-        StreamUpkeep upkeep = new StreamUpkeep(stream, baseUploads);
-        RetentionTimer retention = new RetentionTimer(subject);
-        worker(Problems.Part.BASE, subject, BASE_BACKOFF).start(() -> {
-            checkFiles(index);
-            retention.runIfDue(() -> audit(index).expire(floorMillis()));
-            if (owner.isClaimed()) {
-                upkeep.takeBaseIfDue();
-            } else {
-                Thread.sleep(CLAIM_POLL);
-            }
-        });
     }
 
-    /// A failure holds up no base.
-    private void checkFiles(int shard) {
-        String subject = stream(shard).subject();
-        try {
-            if (audit(shard).checkIfDue()) {
-                problems.succeeded(Problems.Part.AUDIT, subject);
-            }
-        } catch (IOException failed) {
-            problems.failed(Problems.Part.AUDIT, subject, "cannot check the files: " + PlainReason.of(failed));
-        }
-    }
-
-    private void startCuts(CutPublisher publisher) {
+    private void startTakingCuts(CutPublisher publisher) {
         List<CutTaker.Connector> masters = streams.keySet().stream()
                 .<CutTaker.Connector>map(index -> () -> connectToMaster(index))
                 .toList();
@@ -235,24 +209,6 @@ final class Archiver {
             problems.succeeded(Problems.Part.CUT, "");
             Thread.sleep(settings.interval.minusNanos(System.nanoTime() - beganNanos));
         });
-        worker(Problems.Part.STORE, "cuts: ", STORE_BACKOFF).start(publisher::publishNext);
-        RetentionTimer retention = new RetentionTimer("cuts: ");
-        worker(Problems.Part.BASE, "cuts: ", BASE_BACKOFF).start(() -> {
-            for (long left = StreamAudit.MAX_INTERVAL.dividedBy(RETENTION_RETRY); left > 0; left--) {
-                Thread.sleep(RETENTION_RETRY);
-                retention.runIfDue(() -> publisher.expire(floorMillis()));
-            }
-            checkCuts(publisher);
-        });
-    }
-
-    private void checkCuts(CutPublisher publisher) {
-        try {
-            publisher.expire(Optional.empty());
-            problems.succeeded(Problems.Part.AUDIT, "cuts: ");
-        } catch (IOException failed) {
-            problems.failed(Problems.Part.AUDIT, "cuts: ", "cannot check the files: " + PlainReason.of(failed));
-        }
     }
 
     /// The label of the present, from the first shard whose clock is in no doubt.
@@ -273,35 +229,11 @@ final class Archiver {
         return new Worker(problems, part, subject, maxBackoff);
     }
 
-    /// Runs the retention once per interval. A failure is retried sooner, and holds up no base.
-    private final class RetentionTimer {
-        private final String subject;
-        private long dueNanos = System.nanoTime() + FIRST_RETENTION.toNanos();
-
-        RetentionTimer(String subject) {
-            this.subject = subject;
-        }
-
-        void runIfDue(Worker.Step step) throws InterruptedException {
-            if (System.nanoTime() - dueNanos < 0) {
-                return;
-            }
-            dueNanos = System.nanoTime() + RETENTION_INTERVAL.toNanos();
-            try {
-                step.run();
-                problems.succeeded(Problems.Part.RETENTION, subject);
-            } catch (IOException failed) {
-                dueNanos = System.nanoTime() + RETENTION_RETRY.toNanos();
-                problems.failed(
-                        Problems.Part.RETENTION, subject, "cannot apply the retention: " + PlainReason.of(failed));
-            }
-        }
-    }
-
     // ---- Reporting, and the retention that follows from it
 
     private Windows allWindows() {
-        return cuts.map(CutPublisher::windows).orElseGet(() -> stream(0).read(Timeline::windows));
+        return cuts.map(publisher -> publisher.windows(stored::windows))
+                .orElseGet(() -> stream(0).read(Timeline::windows));
     }
 
     /// Leaves out the times that were labelled before the clocks were set back, and have not come again.
@@ -331,10 +263,13 @@ final class Archiver {
     }
 
     ArchiveReport report() {
+        // Read first, so that an upload in between makes the windows newer than it, never older.
+        Optional<Window> idle =
+                cuts.map(CutPublisher::idleTime).orElseGet(() -> stream(0).idleTime());
         Windows all = allWindows();
         long horizon = horizonMillis(all);
         Map<Integer, List<Flush>> flushes = new HashMap<>();
-        streams.forEach((index, stream) -> flushes.put(index, stream.flushes()));
+        streams.forEach((index, stream) -> flushes.put(index, stream.stored().flushes()));
         Map<Integer, List<Loss>> losses = new TreeMap<>();
         streams.forEach((index, stream) ->
                 losses.put(index, stream.read(known -> known.losses().all())));
@@ -346,23 +281,27 @@ final class Archiver {
                         .toList(),
                 problems.first(true),
                 warning(all),
-                progress(all),
+                progress(all, idle),
                 Loss.of(losses, all.since(horizon), settings.isSharded));
     }
 
-    private ArchiveReport.Progress progress(Windows windows) {
-        long idleUntilMillis = cuts.map(CutPublisher::idleUntilMillis)
-                .orElseGet(() -> stream(0).idleUntilMillis());
+    private ArchiveReport.Progress progress(Windows windows, Optional<Window> idle) {
         long presentMillis = presentMillis();
         return new ArchiveReport.Progress(
                 upToLatestWrite(windows)
                         .endMillis()
-                        .map(end -> Math.abs(presentMillis - Math.max(end, idleUntilMillis)))
+                        .map(end ->
+                                Math.abs(presentMillis - idleUntil(end, idle).orElse(end)))
                         .map(lag -> Math.max(lag, probe.outageMillis()))
                         .orElse(null),
                 clocks.get().steadyMillis() - startedSteadyMillis,
                 cuts.map(CutPublisher::reshardedMillis).orElse(0L),
-                idleUntilMillis);
+                windows.endMillis().flatMap(end -> idleUntil(end, idle)).orElse(0L));
+    }
+
+    /// An idle time counts only if it begins at the end of the windows, which is not so after a loss of files.
+    private static Optional<Long> idleUntil(long endMillis, Optional<Window> idle) {
+        return idle.filter(time -> time.fromMillis() == endMillis).map(Window::toMillis);
     }
 
     private long presentMillis() {

@@ -15,9 +15,6 @@ import java.util.regex.Pattern;
 
 /// The bases of one stream, each of which is up to three files. A listing holds one base at a time.
 record BaseDirectory(StreamDirectory stream) {
-    /// The bases that one request lists, with the name that ends the last of them.
-    static final int BASES_PER_PAGE = 333;
-
     private static final String SIZE_SUFFIX = ".size";
 
     /// The name of an RDB, and the suffix of a file that belongs to it.
@@ -38,16 +35,6 @@ record BaseDirectory(StreamDirectory stream) {
         }
     }
 
-    /// The beginning of the listing.
-    ///
-    /// @param isAll whether the stream has no other bases
-    record FirstPage(List<Base> complete, boolean isAll, long lastMillis) {
-        /// Whether the page has this base, if the store has it.
-        boolean covers(Base base) {
-            return isAll || base.millis() <= lastMillis;
-        }
-    }
-
     private static String sizeSuffix(Base base) {
         return "." + base.bytes() + SIZE_SUFFIX;
     }
@@ -58,7 +45,7 @@ record BaseDirectory(StreamDirectory stream) {
     }
 
     /// Like [#forEach(Predicate)], for the bases whose time begins with some digits.
-    void forEach(String digits, Predicate<Files> visitor) throws IOException {
+    private void forEach(String digits, Predicate<Files> visitor) throws IOException {
         Grouping grouping = new Grouping(visitor);
         stream.store().list(stream.path() + Base.DIRECTORY + digits, grouping::add);
         grouping.endBase();
@@ -96,15 +83,6 @@ record BaseDirectory(StreamDirectory stream) {
         }
     }
 
-    FirstPage firstPage() throws IOException {
-        List<Files> page = new ArrayList<>();
-        forEach(files -> page.add(files) && page.size() < BASES_PER_PAGE);
-        return new FirstPage(
-                page.stream().filter(Files::isComplete).map(Files::base).toList(),
-                page.size() < BASES_PER_PAGE,
-                page.isEmpty() ? 0 : page.getLast().base().millis());
-    }
-
     /// Visits the bases between two times, and others near them.
     void forEachAround(long fromMillis, long toMillis, Predicate<Files> visitor) throws IOException {
         for (String digits : TimePrefixes.covering(fromMillis, toMillis)) {
@@ -112,10 +90,13 @@ record BaseDirectory(StreamDirectory stream) {
         }
     }
 
-    /// Lists the complete bases between two times, and others near them.
-    List<Base> around(long fromMillis, long toMillis) throws IOException {
+    /// Lists the complete bases that a caller wants, of those between two times and near them.
+    List<Base> around(long fromMillis, long toMillis, Predicate<Base> isWanted) throws IOException {
         List<Base> bases = new ArrayList<>();
-        forEachAround(fromMillis, toMillis, files -> !files.isComplete() || bases.add(files.base()));
+        forEachAround(
+                fromMillis,
+                toMillis,
+                files -> !files.isComplete() || !isWanted.test(files.base()) || bases.add(files.base()));
         return bases;
     }
 

@@ -4,11 +4,11 @@ import io.redisreplicaset.operator.archive.Cut;
 import io.redisreplicaset.operator.archive.CutTimeline;
 import io.redisreplicaset.operator.archive.Flush;
 import io.redisreplicaset.operator.archive.FlushGroup;
+import io.redisreplicaset.operator.archive.IdlePace;
 import io.redisreplicaset.operator.archive.Loss;
 import io.redisreplicaset.operator.archive.LossAdvice;
 import io.redisreplicaset.operator.archive.LossFinder;
 import io.redisreplicaset.operator.archive.Replay;
-import io.redisreplicaset.operator.archive.Segment;
 import io.redisreplicaset.operator.archive.StoredSegment;
 import io.redisreplicaset.operator.archive.StreamPosition;
 import io.redisreplicaset.operator.archive.Timeline;
@@ -17,16 +17,14 @@ import io.redisreplicaset.operator.archive.Windows;
 import io.redisreplicaset.operator.transfer.DamagedFileException;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Finds the archive and the files that restore one point. It never settles for another point: a target that cannot be
@@ -68,7 +66,7 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
 
     /// @param damaged the full paths of files that have proved unusable
     Plan plan(ArchiveDirectory path, Set<String> damaged) throws IOException {
-        ArchiveSelection selection = ArchiveSelection.of(path, point, damaged);
+        ArchiveSelection selection = ArchiveSelection.of(path, point, shard, damaged);
         ArchiveContents archive = selection.archive();
         String name = archive.directory().path();
         if (archive.cuts().isPresent() && shard.isEmpty()) {
@@ -81,54 +79,47 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
         Plan plan = shard.isPresent() ? ofShard(archive, shard.get()) : ofSet(archive);
         List<String> warnings = Stream.concat(plan.warnings.stream(), selection.warnings().stream())
                 .toList();
-        Optional<Replay> replay = plan.replay;
-        List<StoredSegment> segments = new ArrayList<>();
-        if (replay.isPresent()) {
-            Set<String> marked = plan.stream.marked();
-            plan.stream.forEachSegment(Segment.DIRECTORY, (segment, bytes) -> {
-                String file = plan.stream.path() + segment.path();
-                if (plan.replay.get().needs(segment) && !damaged.contains(file) && !marked.contains(file)) {
-                    segments.add(new StoredSegment(segment, bytes));
-                }
-            });
-            Replay shortened = replay.get();
-            for (StoredSegment stored : segments) {
-                shortened = shortened.before(stored.segment());
-            }
-            Replay needed = shortened;
-            segments.removeIf(stored -> !needed.needs(stored.segment()));
-            segments.sort(Comparator.comparingLong(stored -> stored.segment().firstOffset()));
-            replay = Optional.of(needed);
-        }
-        return new Plan(plan.stream, plan.millis, replay, segments, warnings);
+        return new Plan(plan.stream, plan.millis, plan.replay, plan.segments, warnings);
     }
 
     private Plan ofSet(ArchiveContents archive) throws IOException {
         Timeline timeline = archive.timeline(0);
         long millis;
-        Optional<Replay> replay;
+        Function<Timeline, Optional<Replay>> planner;
         switch (point) {
             case Point.At(Instant time) -> {
                 millis = time.toEpochMilli();
-                replay = timeline.at(millis);
+                planner = known -> known.at(time.toEpochMilli());
             }
             case Point.BeforeFlush(String id) -> {
                 Flush flush = flush(archive, id).first();
                 millis = flush.millis();
-                replay = timeline.to(flush.before());
+                planner = known -> known.to(flush.before());
             }
             case Point.Latest() -> {
                 millis = timeline.latestMillis().orElseThrow(() -> empty(archive));
-                replay = timeline.latest();
+                planner = Timeline::latest;
             }
         }
-        if (replay.isEmpty()) {
-            throw outside(archive, millis, timeline.hasSegmentAt(millis));
+        Optional<ReplayListing> files = archive.find(0, millis, planner);
+        if (isInDoubt(files, timeline, millis) && archive.listInFull(0)) {
+            return ofSet(archive);
         }
-        return new Plan(archive.stream(0), millis, replay, List.of(), lossWarnings(archive, Map.of(0, replay.get())));
+        ReplayListing found = files.orElseThrow(() -> outside(archive, millis, timeline.hasSegmentAt(millis)));
+        return new Plan(
+                archive.stream(0),
+                millis,
+                Optional.of(found.replay()),
+                found.segments(),
+                lossWarnings(archive, Map.of(0, found.replay())));
     }
 
-    /// Every shard comes to the same cut, and refuses it unless all can be restored.
+    /// Whether files may have been lost or put back since the index. Only the two ends of a stream are listed anyway.
+    private static boolean isInDoubt(Optional<ReplayListing> files, Timeline timeline, long millis) {
+        return files.map(found -> !found.isComplete()).orElseGet(() -> timeline.spans(millis));
+    }
+
+    /// Every shard comes to the same cut, and refuses it if any is known to lack its files.
     private Plan ofShard(ArchiveContents archive, int index) throws IOException {
         Cut cut = switch (point) {
             case Point.At(Instant time) -> cutAt(archive, time.toEpochMilli());
@@ -138,18 +129,53 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
         Map<Integer, StreamPosition> positions = positions(archive, cut);
         Map<Integer, Replay> replays = new HashMap<>();
         for (var each : positions.entrySet()) {
-            replays.put(
-                    each.getKey(),
-                    archive.timeline(each.getKey())
-                            .to(each.getValue())
-                            .orElseThrow(() -> outside(archive, cut.millis(), true)));
+            if (archive.knows(each.getKey(), cut)) {
+                replays.put(each.getKey(), replay(archive, each.getKey(), each.getValue(), cut));
+            }
+        }
+        Optional<ReplayListing> files = Optional.empty();
+        StreamPosition own = positions.get(index);
+        if (own != null) {
+            files = archive.find(index, cut.millis(), known -> known.to(own));
+            if (files.filter(ReplayListing::isComplete).isEmpty() && archive.listInFull(index)) {
+                return ofShard(archive, index);
+            }
+        }
+        List<String> warnings = new ArrayList<>(lossWarnings(archive, replays));
+        if (point instanceof Point.Latest) {
+            archive.archivedAfter(cut)
+                    .ifPresent(millis -> warnings.add("The last cut of all shards is of "
+                            + Instant.ofEpochMilli(cut.millis()) + ", but some shards were archived until "
+                            + Instant.ofEpochMilli(millis) + ". The writes in between are not restored."));
         }
         return new Plan(
                 archive.stream(index),
-                cut.millis(),
-                Optional.ofNullable(replays.get(index)),
-                List.of(),
-                lossWarnings(archive, replays));
+                restoredMillis(archive, cut),
+                files.map(ReplayListing::replay),
+                files.map(ReplayListing::segments).orElse(List.of()),
+                warnings);
+    }
+
+    /// Only a listing of all of a shard's files can refuse a cut.
+    private static Replay replay(ArchiveContents archive, int shard, StreamPosition position, Cut cut)
+            throws IOException {
+        if (archive.timeline(shard).to(position).isEmpty()) {
+            boolean _ = archive.listInFull(shard);
+        }
+        return archive.timeline(shard)
+                .to(position)
+                .orElseThrow(() -> new Blocked("shard " + shard + ": "
+                        + outside(archive, cut.millis(), true).getMessage()));
+    }
+
+    /// A cut has the data of the requested time if the next one has found no write since.
+    private long restoredMillis(ArchiveContents archive, Cut cut) throws IOException {
+        boolean isIdle = point instanceof Point.At
+                && archive.cutDirectory()
+                        .firstAfter(cut.millis())
+                        .filter(next -> next.isIdle() && next.sinceMillis() == cut.millis())
+                        .isPresent();
+        return isIdle && point instanceof Point.At(Instant time) ? time.toEpochMilli() : cut.millis();
     }
 
     /// The streams that are replayed decide whether a point is after a loss, whatever the clocks said.
@@ -172,8 +198,8 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
         } catch (DamagedFileException damaged) {
             List<Window> others = new ArrayList<>();
             Stream.concat(
-                            lastCuts(archive, cut.millis() - 1, 1).stream(),
-                            firstCutAfter(archive, cut.millis()).stream())
+                            archive.cutDirectory().lastUntil(cut.millis() - 1, 1).stream(),
+                            archive.cutDirectory().firstAfter(cut.millis()).stream())
                     .forEach(other -> others.add(new Window(other.millis(), other.millis())));
             throw new Blocked(damaged.getMessage() + ". " + new Windows(others).advice(cut.millis()));
         }
@@ -182,8 +208,8 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
     /// A cut stands for later times only if the next one came in time, as in the windows. That also refuses a time
     /// after the last cut, for which a later shard might find a newer one.
     private static Cut cutAt(ArchiveContents archive, long millis) throws IOException {
-        Optional<Cut> next = firstCutAfter(archive, millis);
-        return lastCuts(archive, millis, 1).stream()
+        Optional<Cut> next = archive.cutDirectory().firstAfter(millis);
+        return archive.cutDirectory().lastUntil(millis, 1).stream()
                 .filter(cut -> cut.millis() == millis
                         || next.filter(later -> CutTimeline.isContinued(cut, later))
                                 .isPresent())
@@ -194,7 +220,7 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
     /// The offsets decide, because the clocks of the shards and the archiver may differ.
     private static Cut cutBefore(ArchiveContents archive, FlushGroup flush) throws IOException {
         long millis = flush.first().millis();
-        for (Cut cut : lastCuts(archive, millis + Windows.PRECISION_MILLIS, MAX_CUTS_AROUND_FLUSH)) {
+        for (Cut cut : archive.cutDirectory().lastUntil(millis + Windows.PRECISION_MILLIS, MAX_CUTS_AROUND_FLUSH)) {
             Map<Integer, StreamPosition> positions = positions(archive, cut);
             boolean isBefore = flush.byShard().entrySet().stream()
                     .allMatch(each -> Optional.ofNullable(positions.get(each.getKey()))
@@ -209,39 +235,16 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
                 + ". " + archive.windows().advice(millis));
     }
 
-    /// The last cuts up to a time, the latest first.
-    private static List<Cut> lastCuts(ArchiveContents archive, long millis, int count) throws IOException {
-        Deque<Cut> cuts = new ArrayDeque<>();
-        archive.directory().forEachCut(cut -> {
-            if (cut.millis() <= millis) {
-                cuts.addFirst(cut);
-            }
-            if (cuts.size() > count) {
-                cuts.removeLast();
-            }
-        });
-        return List.copyOf(cuts);
-    }
-
-    private static Optional<Cut> firstCutAfter(ArchiveContents archive, long millis) throws IOException {
-        List<Cut> first = new ArrayList<>();
-        archive.directory().forEachCut(cut -> {
-            if (cut.millis() > millis && first.isEmpty()) {
-                first.add(cut);
-            }
-        });
-        return first.stream().findFirst();
-    }
-
     private static FlushGroup flush(ArchiveContents archive, String id) throws IOException {
+        Optional<FlushGroup> found = archive.flush(id);
+        if (found.isPresent()) {
+            return found.get();
+        }
         List<FlushGroup> flushes = archive.flushes();
-        return flushes.stream()
-                .filter(flush -> flush.hasId(id))
-                .findFirst()
-                .orElseThrow(() -> new Blocked(archive.directory().path() + " has no flush " + id
-                        + (flushes.isEmpty()
-                                ? ", nor any other"
-                                : ". Its latest is " + flushes.getLast().first().id())));
+        throw new Blocked(archive.directory().path() + " has no flush " + id
+                + (flushes.isEmpty()
+                        ? ", nor any other"
+                        : ". Its latest is " + flushes.getLast().first().id()));
     }
 
     private static Blocked empty(ArchiveContents archive) {
@@ -251,16 +254,23 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
     /// @param isArchived whether the log has that time, so that something before it must be missing
     private static Blocked outside(ArchiveContents archive, long millis, boolean isArchived) {
         Windows windows = archive.windows();
+        String advice = windows.advice(millis);
         String cause;
         if (isArchived) {
             cause = "has no base before it from which the log is complete";
         } else if (windows.endMillis().filter(end -> millis > end).isPresent()) {
             cause = "is after the end of the archive";
+            Instant idleEnd =
+                    Instant.ofEpochMilli(windows.endMillis().orElseThrow()).plus(IdlePace.MAX_PERIOD);
+            if (millis < idleEnd.toEpochMilli()) {
+                advice +=
+                        ". If the set has been idle since, the requested time can be restored from " + idleEnd + " on";
+            }
         } else if (windows.list().stream().anyMatch(window -> window.toMillis() < millis)) {
             cause = "is in a gap of the archive";
         } else {
             cause = "is before the beginning of the archive";
         }
-        return new Blocked(Instant.ofEpochMilli(millis) + " " + cause + ". " + windows.advice(millis));
+        return new Blocked(Instant.ofEpochMilli(millis) + " " + cause + ". " + advice);
     }
 }

@@ -1,10 +1,9 @@
 package io.redisreplicaset.operator.archiver;
 
 import io.redisreplicaset.operator.archive.Base;
-import io.redisreplicaset.operator.archive.Expiry;
 import io.redisreplicaset.operator.archive.Flush;
 import io.redisreplicaset.operator.archive.Segment;
-import io.redisreplicaset.operator.archive.SegmentSizes;
+import io.redisreplicaset.operator.archive.TimePrefixes;
 import io.redisreplicaset.operator.archive.Timeline;
 import io.redisreplicaset.operator.transfer.AgeKeys;
 import io.redisreplicaset.operator.transfer.BackupFiles;
@@ -14,41 +13,25 @@ import io.redisreplicaset.operator.transfer.Store;
 import io.redisreplicaset.operator.transfer.StoredFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// The files of one replication stream in a store.
 ///
 /// @param path ends with a slash
 /// @param keys encrypt and decrypt the bases and segments
 record StreamDirectory(Store store, String path, AgeKeys keys) {
-    /// The RDB, its checksum and its size.
-    static final int FILES_PER_BASE = 3;
+    /// Bounds the deletions of one kind in a round of retention.
+    private static final int MAX_DELETIONS = 10_000;
 
     /// Has an empty file for each damaged one, which a write-once bucket would not let the archiver delete.
     private static final String DAMAGED = "damaged/";
-
-    private static final String SIZE_SUFFIX = ".size";
-
-    /// The name of an RDB, and the suffix of a file that belongs to it.
-    private static final Pattern BASE_FILE =
-            Pattern.compile("(.+\\.rdb)((?:\\.sha256|\\.\\d+\\.size)?(?:\\.partial)?)");
-
-    /// Receives the segments of a listing, with their stored sizes.
-    interface SegmentVisitor {
-        void visit(Segment segment, long bytes);
-    }
 
     StreamDirectory(Store store, String path) {
         this(store, path, AgeKeys.NONE);
@@ -59,7 +42,18 @@ record StreamDirectory(Store store, String path, AgeKeys keys) {
         return new BackupFiles(store, keys);
     }
 
-    /// Lists the bases and segments.
+    /// Receives the segments of a listing, with their stored sizes.
+    interface SegmentVisitor {
+        void visit(Segment segment, long bytes);
+    }
+
+    /// Visits the files with a prefix, by their paths in this directory.
+    void list(String prefix, Store.Visitor visitor) throws IOException {
+        String directory = Store.directoryOf(prefix);
+        store.list(path + prefix, (name, bytes) -> visitor.visit(directory + name, bytes));
+    }
+
+    /// Lists all bases and segments.
     ///
     /// @param damaged the full paths of further files to leave out
     Timeline timeline(Set<String> damaged) throws IOException {
@@ -71,130 +65,63 @@ record StreamDirectory(Store store, String path, AgeKeys keys) {
     /// @param lastNumber later segments are ignored
     /// @param visitor also receives the damaged segments
     Timeline timeline(Set<String> damaged, long lastNumber, SegmentVisitor visitor) throws IOException {
-        Set<String> unusable = new HashSet<>(damaged);
-        unusable.addAll(marked());
-        Timeline timeline = new Timeline();
-        for (Base base : bases()) {
-            if (!unusable.contains(path + base.path())) {
-                timeline.add(base);
-            }
-        }
-        forEachSegment(Segment.DIRECTORY, (segment, bytes) -> {
-            if (segment.number() <= lastNumber) {
-                visitor.visit(segment, bytes);
-                if (!unusable.contains(path + segment.path())) {
-                    timeline.add(segment);
-                }
-            }
-        });
-        return timeline;
+        return StreamListing.ofAll(this, damaged, lastNumber, visitor).timeline();
     }
 
-    /// The full paths of the files that an archiver has found damaged.
+    /// The full paths of the files that have been found damaged.
     Set<String> marked() throws IOException {
-        Set<String> paths = new HashSet<>();
+        return markedNames().stream().map(name -> path + name).collect(Collectors.toSet());
+    }
+
+    /// Like [#marked], but relative to this directory.
+    Set<String> markedNames() throws IOException {
+        Set<String> names = new HashSet<>();
         store.list(path + DAMAGED, (name, _) -> {
-            paths.add(path + name);
-            return true;
-        });
-        return paths;
-    }
-
-    /// The files of one base.
-    ///
-    /// @param sizes by suffix; that of the RDB is empty
-    private record BaseFiles(Base base, Map<String, Long> sizes) {
-        /// A base of 0.4.0 has no file that names its size.
-        boolean isComplete() {
-            return base.bytes() > 0
-                    && sizes.getOrDefault(BackupFiles.CHECKSUM_SUFFIX, 0L) >= BackupFiles.CHECKSUM_CHARS
-                    && sizes.keySet().stream()
-                            .filter(suffix -> suffix.endsWith(SIZE_SUFFIX))
-                            .allMatch(sizeSuffix(base)::equals);
-        }
-    }
-
-    private static String sizeSuffix(Base base) {
-        return "." + base.bytes() + SIZE_SUFFIX;
-    }
-
-    private List<BaseFiles> baseFiles() throws IOException {
-        Map<String, Map<String, Long>> byName = new TreeMap<>();
-        store.list(path + Base.DIRECTORY, (name, bytes) -> {
-            Matcher parts = BASE_FILE.matcher(name);
-            if (parts.matches()) {
-                byName.computeIfAbsent(parts.group(1), _ -> new TreeMap<>()).put(parts.group(2), bytes);
+            if (Segment.parse(name).isPresent() || Base.parse(name, 0).isPresent()) {
+                names.add(name);
             }
             return true;
         });
-        return byName.entrySet().stream()
-                .flatMap(files -> Base.parse(
-                        Base.DIRECTORY + files.getKey(), files.getValue().getOrDefault("", 0L))
-                        .map(base -> new BaseFiles(base, files.getValue()))
-                        .stream())
-                .toList();
-    }
-
-    /// Lists the complete bases.
-    List<Base> bases() throws IOException {
-        return baseFiles().stream()
-                .filter(BaseFiles::isComplete)
-                .map(BaseFiles::base)
-                .toList();
-    }
-
-    /// Lets later listings notice that a saved base is truncated.
-    void recordSize(Base base) throws IOException {
-        writeEmpty(base.path() + sizeSuffix(base));
+        return names;
     }
 
     void forEachSegment(Consumer<Segment> action) throws IOException {
-        Set<String> unusable = marked();
+        Set<String> unusable = markedNames();
         forEachSegment(Segment.DIRECTORY, (segment, _) -> {
-            if (!unusable.contains(path + segment.path())) {
+            if (!unusable.contains(segment.path())) {
                 action.accept(segment);
             }
         });
     }
 
-    /// Visits the segments below a directory, including damaged ones.
-    void forEachSegment(String directory, SegmentVisitor visitor) throws IOException {
-        store.list(path + directory, (name, bytes) -> {
-            Segment.parse(directory + name).ifPresent(segment -> visitor.visit(segment, bytes));
+    /// Visits the segments with a prefix, including damaged ones.
+    void forEachSegment(String prefix, SegmentVisitor visitor) throws IOException {
+        list(prefix, (name, bytes) -> {
+            Segment.parse(name).ifPresent(segment -> visitor.visit(segment, bytes));
             return true;
         });
     }
 
     void forEachFlush(Consumer<Flush> action) throws IOException {
-        store.list(path + Flush.DIRECTORY, (name, _) -> {
-            Flush.parse(Flush.DIRECTORY + name).ifPresent(action);
-            return true;
-        });
+        forEachFlush(0, Long.MAX_VALUE, action);
     }
 
-    /// Reads the segments of blocks of [SegmentSizes], and marks those that do not match their checksum.
-    void markDamagedIn(Set<Long> blocks) throws IOException {
-        for (String directory :
-                blocks.stream().map(Segment::directory).distinct().toList()) {
-            List<Segment> segments = new ArrayList<>();
-            forEachSegment(directory, (segment, _) -> {
-                if (blocks.contains(SegmentSizes.block(segment.number()))) {
-                    segments.add(segment);
-                }
+    /// Visits the flushes between two times, and others near them.
+    void forEachFlush(long fromMillis, long toMillis, Consumer<Flush> action) throws IOException {
+        for (String digits : TimePrefixes.covering(fromMillis, toMillis)) {
+            list(Flush.DIRECTORY + digits, (name, _) -> {
+                Flush.parse(name).ifPresent(action);
+                return true;
             });
-            verify(segments);
         }
     }
 
-    private void verify(List<Segment> segments) throws IOException {
-        for (Segment segment : segments) {
-            if (file(segment.path())
-                    .sha256()
-                    .filter(sum -> !sum.startsWith(segment.checksum()))
-                    .isPresent()) {
-                markDamaged(segment.path());
-            }
-        }
+    /// Downloads a segment, and returns whether it is there with another checksum than its name has.
+    boolean isDamaged(Segment segment) throws IOException {
+        return file(segment.path())
+                .sha256()
+                .filter(sum -> !sum.startsWith(segment.checksum()))
+                .isPresent();
     }
 
     /// Makes all listings leave a base or a segment out.
@@ -228,71 +155,20 @@ record StreamDirectory(Store store, String path, AgeKeys keys) {
         return store.read(path + name).orElseThrow(() -> new DamagedFileException("the store has no " + path + name));
     }
 
-    /// Deletes expired files, and what interrupted writes have left. Segments go from the oldest on, so an interruption
-    /// leaves no gap.
-    void delete(Expiry expiry) throws IOException {
-        delete(expiry, (_, _) -> {});
+    void unmark(String name) throws IOException {
+        remove(DAMAGED + name);
     }
 
-    /// Like [#delete(Expiry)].
-    ///
-    /// @param deleted receives each deleted segment with its size
-    void delete(Expiry expiry, ObjLongConsumer<Segment> deleted) throws IOException {
-        deleteWhile(Flush.DIRECTORY, Flush::parse, flush -> flush.millis() < expiry.floorMillis());
-        List<BaseFiles> bases = baseFiles();
-        long newestMillis = bases.stream()
-                .filter(BaseFiles::isComplete)
-                .mapToLong(files -> files.base.millis())
-                .max()
-                .orElse(0);
-        for (BaseFiles files : bases) {
-            if (files.isComplete() ? expiry.includes(files.base) : files.base.millis() < newestMillis) {
-                remove(files);
-            }
-        }
-        deleteWhile(Segment.DIRECTORY, Segment::parse, expiry::includes, deleted);
-        removeObsoleteMarks();
-    }
-
-    private void removeObsoleteMarks() throws IOException {
-        for (String damaged : marked()) {
-            Optional<InputStream> file = store.read(damaged);
-            if (file.isPresent()) {
-                file.get().close();
-            } else {
-                remove(DAMAGED + damaged.substring(path.length()));
-            }
-        }
-    }
-
-    /// The checksum goes first, so that an interruption leaves no base that counts.
-    private void remove(BaseFiles files) throws IOException {
-        remove(files.base.path() + BackupFiles.CHECKSUM_SUFFIX);
-        remove(files.base.path());
-        for (String suffix : files.sizes.keySet()) {
-            if (intended(suffix).endsWith(SIZE_SUFFIX)) {
-                remove(files.base.path() + intended(suffix));
-            }
-        }
-    }
-
-    /// Deletes the files of one kind up to the first that has not expired. Files of no known kind stay.
-    <T> void deleteWhile(String directory, Function<String, Optional<T>> parser, Predicate<T> isExpired)
+    /// Deletes the files with a prefix up to the first that has not expired, and at most [#MAX_DELETIONS]. Files of no
+    /// known kind stay.
+    <T> void deleteWhile(String prefix, Function<String, Optional<T>> parser, Predicate<T> isExpired)
             throws IOException {
-        deleteWhile(directory, parser, isExpired, (_, _) -> {});
-    }
-
-    private <T> void deleteWhile(
-            String directory, Function<String, Optional<T>> parser, Predicate<T> isExpired, ObjLongConsumer<T> deleted)
-            throws IOException {
-        store.list(path + directory, (name, bytes) -> {
-            Optional<T> file = parser.apply(directory + intended(name));
+        AtomicLong deleted = new AtomicLong();
+        list(prefix, (name, _) -> {
+            Optional<T> file = parser.apply(intended(name));
             if (file.filter(isExpired).isPresent()) {
-                remove(directory + intended(name));
-                if (name.equals(intended(name))) {
-                    deleted.accept(file.get(), bytes);
-                }
-                return true;
+                remove(intended(name));
+                return deleted.incrementAndGet() < MAX_DELETIONS;
             }
             return file.isEmpty();
         });
@@ -300,7 +176,9 @@ record StreamDirectory(Store store, String path, AgeKeys keys) {
 
     /// The name of the file that an interrupted write was to become. Removing that removes both.
     static String intended(String name) {
-        return name.replaceFirst(Pattern.quote(DirectoryStore.PARTIAL_SUFFIX) + "$", "");
+        return name.endsWith(DirectoryStore.PARTIAL_SUFFIX)
+                ? name.substring(0, name.length() - DirectoryStore.PARTIAL_SUFFIX.length())
+                : name;
     }
 
     void remove(String name) throws IOException {

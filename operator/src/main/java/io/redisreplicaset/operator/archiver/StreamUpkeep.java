@@ -128,7 +128,7 @@ final class StreamUpkeep {
         });
         Base base = Objects.requireNonNull(named.get());
         Base complete = new Base(base.millis(), base.position(), saved.bytes());
-        stream.directory().recordSize(complete);
+        new BaseDirectory(stream.directory()).recordSize(complete);
         stream.add(complete);
         hasOwnKeys = Optional.of(true);
         return complete;

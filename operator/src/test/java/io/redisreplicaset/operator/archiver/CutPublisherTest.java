@@ -7,6 +7,7 @@ import io.redisreplicaset.operator.archive.Base;
 import io.redisreplicaset.operator.archive.Segment;
 import io.redisreplicaset.operator.archive.StreamPosition;
 import io.redisreplicaset.operator.archive.Window;
+import io.redisreplicaset.operator.archive.Windows;
 import io.redisreplicaset.operator.sharding.SlotRanges;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,9 +55,9 @@ final class CutPublisherTest {
         publish(cut(54, 6, 0));
 
         assertThat(store.paths(".*/cuts/.*")).hasSize(5).noneMatch(path -> path.contains("/51000-"));
-        assertThat(publisher.windows().list()).containsExactly(window(10, 12), window(50, 54));
-        publisher.expire(Optional.empty());
-        assertThat(publisher.windows().list()).containsExactly(window(10, 12), window(50, 54));
+        assertThat(publisher.windows(_ -> Windows.NONE).list()).containsExactly(window(10, 12), window(50, 54));
+        publisher.stored().reload();
+        assertThat(publisher.windows(_ -> Windows.NONE).list()).containsExactly(window(10, 12), window(50, 54));
     }
 
     @Test

@@ -23,6 +23,7 @@ public final class SimulatedArchiver {
     static final Duration RETENTION = Duration.ofHours(1);
 
     private static final Duration RETENTION_INTERVAL = Duration.ofHours(1);
+    private static final Duration INDEX_POLL = Duration.ofSeconds(15);
 
     private final Archiver archiver;
     private final ArchivedStream stream;
@@ -32,6 +33,7 @@ public final class SimulatedArchiver {
     private final SegmentUploader uploader;
     private final StreamUpkeep upkeep;
     private long retentionDueMillis;
+    private long indexDueMillis;
 
     SimulatedArchiver(ArchiveDirectory directory, String setId, Path spool, Supplier<ArchiveClock.Now> clocks)
             throws IOException, InterruptedException {
@@ -61,7 +63,8 @@ public final class SimulatedArchiver {
         }
         Archiver archiver = new Archiver(
                 directory, new Archiver.Settings(unused, shards > 0, spool, INTERVAL, RETENTION, false), clocks);
-        archiver.load();
+        archiver.open();
+        archiver.complete();
         return archiver;
     }
 
@@ -130,8 +133,12 @@ public final class SimulatedArchiver {
         archiver.probe().runIfDue();
         boolean _ = archiver.audit(shard).checkIfDue();
         if (stream.now().steadyMillis() >= retentionDueMillis) {
-            archiver.audit(shard).expire(archiver.floorMillis());
-            retentionDueMillis = stream.now().steadyMillis() + RETENTION_INTERVAL.toMillis();
+            boolean isDone = archiver.audit(shard).expire(archiver.floorMillis());
+            retentionDueMillis = stream.now().steadyMillis() + (isDone ? RETENTION_INTERVAL.toMillis() : 0);
+        }
+        if (stream.now().steadyMillis() >= indexDueMillis) {
+            indexDueMillis = stream.now().steadyMillis() + INDEX_POLL.toMillis();
+            archiver.stored().writeIndexIfDue();
         }
         return upkeep.isBaseDue();
     }

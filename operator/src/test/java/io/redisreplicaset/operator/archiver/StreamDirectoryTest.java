@@ -24,13 +24,11 @@ final class StreamDirectoryTest {
         StreamDirectory stream = new StreamDirectory(new DirectoryStore(recorded.store()), archive);
         Windows before = stream.timeline(Set.of()).windows();
 
-        stream.delete(stream.timeline(Set.of())
-                .expiry(recorded.point(RecordedArchives.SET, "flushed").millis()));
+        expire(stream, recorded.point(RecordedArchives.SET, "flushed").millis());
         assertThat(stream.timeline(Set.of()).windows()).isEqualTo(before);
         assertThat(abandoned).doesNotExist();
 
-        stream.delete(stream.timeline(Set.of())
-                .expiry(recorded.point(RecordedArchives.SET, "restarted").millis()));
+        expire(stream, recorded.point(RecordedArchives.SET, "restarted").millis());
         assertThat(stream.timeline(Set.of()).windows().list())
                 .containsExactly(before.list().getLast());
         assertThat(files.resolve("bases").toFile().list())
@@ -38,5 +36,10 @@ final class StreamDirectoryTest {
                 .contains(running.getFileName().toString());
         assertThat(files.resolve("flushes")).isEmptyDirectory();
         assertThat(foreign).exists();
+    }
+
+    private static void expire(StreamDirectory stream, long floorMillis) throws IOException {
+        StreamRetention retention = new StreamRetention(stream);
+        retention.delete(retention.plan(new StreamListing(stream.timeline(Set.of()), Set.of()), floorMillis));
     }
 }

@@ -179,7 +179,10 @@ record RevertedFix(String fault, Simulation simulation, String symptom, List<Sou
                     "a window is shown although one of its segments is truncated",
                     SETS,
                     "was shown, but cannot be restored: .* is damaged",
-                    new SourceEdit("operator.archiver.StreamAudit", "suspects.addAll(sizes.damaged());", "")));
+                    new SourceEdit(
+                            "operator.archiver.StreamAudit",
+                            "suspects = sizes.damaged(listed);",
+                            "suspects = Set.of();")));
 
     RevertedFix(String fault, Simulation simulation, String symptom, SourceEdit... edits) {
         this(fault, simulation, symptom, List.of(edits));
