@@ -210,6 +210,14 @@ bench-sync: build ## Measure how replicas catch up under load, as root, about ha
 bench-archive: build ## Measure what archiving costs a master, and an archiver's memory, about a quarter of an hour (ARGS=--help: options).
 	@config/bench/archive $(ARGS)
 
+.PHONY: bench-archive-restore
+bench-archive-restore: build ## Time a restore from a distant bucket against an earlier build, about two minutes (ARGS=its bin/rrs).
+	@config/bench/archive-restore $(ARGS)
+
+.PHONY: bench-archive-start
+bench-archive-start: build ## Measure the listings and memory of an archiver's start with 64 shards, about a minute (ARGS=--help: options).
+	@config/bench/archive-start $(ARGS)
+
 .PHONY: bench-sentinel
 bench-sentinel: build ## Measure our Sentinel against those of Valkey 9.1 and Redis 8.8: failovers, and 100 masters (ARGS=--help: options).
 	@config/bench/sentinel $(ARGS)
