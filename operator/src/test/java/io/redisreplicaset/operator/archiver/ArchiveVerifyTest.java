@@ -197,6 +197,12 @@ final class ArchiveVerifyTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"shop/cache/", "/" + PATH + "//", "PVC backups: " + PATH})
+    void a_pasted_path_gives_the_result_of_a_clean_one(String path) {
+        assertThat(verify(TestArchive.at(store, path, directory), 0)).isEqualTo(verify(0));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {".sha256", ".rdb", "000000000001-", "000000000007-"})
     void files_that_are_written_or_expire_meanwhile_are_no_damage(String trigger) throws IOException {
         Files.writeString(archive.base(30), "an RDB whose checksum file is not written yet");
