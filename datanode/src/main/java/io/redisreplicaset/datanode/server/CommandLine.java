@@ -35,33 +35,36 @@ record CommandLine(
     private static final long SENTINEL_PORT = 26_379;
 
     private static final String USAGE = """
-            Usage: rrs-node [redis.conf | -] [--directive value ...]
-                   rrs-node --sentinel sentinel.conf [--directive value ...]
-                   rrs-node --check dump.rdb | redis://host:port
-                   rrs-node -v | --version
-                   rrs-node -h | --help
+        Usage: rrs-node [redis.conf | -] [--directive value ...]
+               rrs-node --sentinel sentinel.conf [--directive value ...]
+               rrs-node --check dump.rdb | redis://host:port
+               rrs-node --restore-test id report-file --dir directory [--directive value ...]
+               rrs-node -v | --version
+               rrs-node -h | --help
 
-            Examples:
-                   rrs-node --port 7777 --dir /tmp/data --appendonly no
-                   rrs-node /etc/redis/redis.conf --loglevel verbose
-                   rrs-node --port 7778 --replicaof 127.0.0.1 7777
+        Examples:
+               rrs-node --port 7777 --dir /tmp/data --appendonly no
+               rrs-node /etc/redis/redis.conf --loglevel verbose
+               rrs-node --port 7778 --replicaof 127.0.0.1 7777
 
-            The directives are those of redis.conf; CONFIG GET * lists the ones that this server knows.
-            For replica set members and the replicaset-* directives, see docs/development/node-protocol.md.""";
+        The directives are those of redis.conf; CONFIG GET * lists the ones that this server knows.
+        For replica set members and the replicaset-* directives, see docs/development/node-protocol.md.\
+        """;
 
     private static final String SENTINEL_USAGE = """
-            Usage: rrs-sentinel sentinel.conf [--directive value ...]
-                   rrs-sentinel -v | --version
-                   rrs-sentinel -h | --help
+        Usage: rrs-sentinel sentinel.conf [--directive value ...]
+               rrs-sentinel -v | --version
+               rrs-sentinel -h | --help
 
-            Monitors masters and promotes a replica when enough Sentinels agree that one is down.
+        Monitors masters and promotes a replica when enough Sentinels agree that one is down.
 
-            The shortest sentinel.conf names a master, and how many Sentinels must agree:
-                   sentinel monitor mymaster 127.0.0.1 6379 2
+        The shortest sentinel.conf names a master, and how many Sentinels must agree:
+               sentinel monitor mymaster 127.0.0.1 6379 2
 
-            The Sentinel saves its state in that file, and must be allowed to replace it.
-            It listens on port 26379, where SENTINEL HELP lists its commands.
-            The directives are those of redis-sentinel 7.0: docs/sentinel.md.""";
+        The Sentinel saves its state in that file, and must be allowed to replace it.
+        It listens on port 26379, where SENTINEL HELP lists its commands.
+        The directives are those of redis-sentinel 7.0: docs/sentinel.md.\
+        """;
 
     /// Returns the program name to use in error messages.
     static String program(List<String> words) {

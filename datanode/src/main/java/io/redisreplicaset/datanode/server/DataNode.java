@@ -73,16 +73,22 @@ final class DataNode {
     private final ProcessFiles files;
     private final Watchdog watchdog;
     private final Optional<SentinelService> sentinel;
+    private final Optional<RestoreTest> restoreTest;
 
     /// Acquires the data directory and binds the ports. Clients are served once [#run] is called.
     ///
     /// @throws IOException a port is in use, or a directory or file is unusable; the message names it
     /// @throws ConfigException the settings conflict or can't be satisfied on this machine
     static DataNode open(CommandLine line) throws IOException, ConfigException {
-        return new DataNode(line);
+        return new DataNode(line, Optional.empty());
     }
 
-    private DataNode(CommandLine line) throws IOException, ConfigException {
+    /// Like [#open(CommandLine)], but binds no port. [#run] returns once the data is loaded.
+    static DataNode open(RestoreTest.Request test) throws IOException, ConfigException {
+        return new DataNode(test.line(), Optional.of(test));
+    }
+
+    private DataNode(CommandLine line, Optional<RestoreTest.Request> test) throws IOException, ConfigException {
         settings = line.settings();
         TerminationGrace grace = TerminationGrace.parse(System.getenv(TerminationGrace.VARIABLE));
         ProfileFiles profiles = new ProfileFiles(settings);
@@ -123,16 +129,20 @@ final class DataNode {
                         line.file().orElseThrow(),
                         line.sentinel().orElseThrow(),
                         files.directory()));
+        restoreTest = test.map(request -> new RestoreTest(request, core.env(), core.dataset(), wiring, exit));
         NodeWiring.ProcessParts parts = processParts(line, tls, List.of(score, watchCpu()));
         CommandTable commands =
                 rename(sentinel.map(SentinelService::commands).orElseGet(AllCommands::table), line.renamedCommands());
         listeners = wiring.connect(commands, profiles, parts);
-        listen(config, tls);
+        if (restoreTest.isEmpty()) {
+            listen(config, tls);
+        }
     }
 
     private NodeWiring.ProcessParts processParts(CommandLine line, TlsService tls, List<EventLoopTask> watches) {
         List<EventLoopTask> monitors = new ArrayList<>(watches);
         monitors.addAll(watchMemory());
+        restoreTest.ifPresent(monitors::add);
         List<InfoSource> info = List.of(new ServerInfoSection(transport, line.file(), systemd), tls);
         if (sentinel.isPresent()) {
             return new NodeWiring.ProcessParts(List.of(sentinel.get()), monitors, info, List.of());
@@ -253,7 +263,7 @@ final class DataNode {
 
         if (sentinel.isEmpty()) {
             byte[] _ = ScriptRehearsal.run();
-            wiring.load(() -> systemd.ready(settings, log));
+            wiring.load(() -> restoreTest.ifPresentOrElse(RestoreTest::loaded, () -> systemd.ready(settings, log)));
         } else {
             systemd.ready(settings, log);
         }

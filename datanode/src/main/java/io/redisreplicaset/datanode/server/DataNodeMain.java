@@ -66,17 +66,20 @@ public final class DataNodeMain {
         if (isCheck(arguments)) {
             return CheckCommand.run(arguments.subList(1, arguments.size()), System.getenv(), System.out, System.err);
         }
-        CommandLine line;
         DataNode node;
         try {
-            line = CommandLine.parse(arguments);
-            if (line.settings().isOn(Directives.DAEMONIZE)
-                    && !Daemon.isThisProcess()
-                    && !Systemd.of(line.settings()).supervises()) {
-                return Daemon.start(DataNodeMain.class, arguments) ? 0 : START_FAILED;
+            if (arguments.indexOf(RestoreTest.SWITCH) == 0) {
+                node = DataNode.open(RestoreTest.Request.parse(arguments.subList(1, arguments.size())));
+            } else {
+                CommandLine line = CommandLine.parse(arguments);
+                if (line.settings().isOn(Directives.DAEMONIZE)
+                        && !Daemon.isThisProcess()
+                        && !Systemd.of(line.settings()).supervises()) {
+                    return Daemon.start(DataNodeMain.class, arguments) ? 0 : START_FAILED;
+                }
+                PasswordFile.apply(System.getenv(PasswordFile.VARIABLE), line.settings());
+                node = DataNode.open(line);
             }
-            PasswordFile.apply(System.getenv(PasswordFile.VARIABLE), line.settings());
-            node = DataNode.open(line);
         } catch (ConfigException | IOException | IllegalArgumentException | MemoryRefusedException refused) {
             System.err.println(CommandLine.program(arguments) + ": " + refused.getMessage());
             return START_FAILED;

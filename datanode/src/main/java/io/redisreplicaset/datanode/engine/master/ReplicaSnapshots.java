@@ -229,6 +229,11 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
     // ---- Attaching replicas to a snapshot, and handling its result
 
     @Override
+    public boolean needsDigest() {
+        return present != null && backups(present).findAny().isPresent();
+    }
+
+    @Override
     public boolean joins(SharedSnapshotFile file) {
         List<ReplicaPeer> waiting = SnapshotSharing.mayJoin(groups.size()) ? waiting(false) : List.of();
         if (waiting.isEmpty()) {

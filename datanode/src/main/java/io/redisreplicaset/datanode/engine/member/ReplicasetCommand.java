@@ -357,7 +357,8 @@ final class ReplicasetCommand implements MembershipControl {
                 "    Return this node's role, epochs, replication state and health.",
                 "FENCE <setId> <epoch> <coordinator> [<limit> <durability> <voter> [<voter> ...]]",
                 "    Stop accepting writes, and promise to serve no lower epoch.",
-                "PROMOTE <setId> <epoch> <coordinator> <writeQuorum> <voter> [<voter> ...] [YIELDED|AWAITING] [UNPROVEN]",
+                "PROMOTE <setId> <epoch> <coordinator> <writeQuorum> <voter> [<voter> ...] [YIELDED|AWAITING]"
+                        + " [UNPROVEN]",
                 "    Become the master of the epoch that was promised.",
                 "FOLLOW <setId> <epoch> <host> <port>",
                 "    Become a replica of that address.",
@@ -371,7 +372,7 @@ final class ReplicasetCommand implements MembershipControl {
                 "    Let the voters of <epoch> elect a master in an epoch below <limit>, or stop voting.",
                 "STORAGE <setId> <bytes>",
                 "    Set dir-max-size to the space that the pod or its volume allows.",
-                "VERIFY <setId> PREPARE|BEGIN|RESULT <id>",
+                "VERIFY <setId> PREPARE|BEGIN|RESULT|RECORD <id>",
                 "    Compute a digest of the data at the same replication offset on every member.",
                 "PROFILE [TRY|KEEP <sealed>]",
                 "    Apply settings, users and passwords; return the serial of the active profile.",

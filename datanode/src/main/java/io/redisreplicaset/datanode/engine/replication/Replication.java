@@ -53,6 +53,7 @@ import io.redisreplicaset.datanode.text.Ascii;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Coordinates both sides of replication: this node's upstream, its replicas, and the stream that they share.
@@ -396,6 +397,11 @@ public final class Replication
     @Override
     public void verify(Invocation in) {
         verify.run(in);
+    }
+
+    /// See [VerifyCommand#onRecord].
+    public void onUpstreamRecord(BiConsumer<String, String> listener) {
+        verify.onRecord(listener);
     }
 
     @Override

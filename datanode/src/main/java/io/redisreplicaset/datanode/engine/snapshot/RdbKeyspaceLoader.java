@@ -11,6 +11,7 @@ import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.keyspace.StringBatchInserter;
+import io.redisreplicaset.datanode.persistence.digest.Digest;
 import io.redisreplicaset.datanode.persistence.rdb.CollectionBuilder;
 import io.redisreplicaset.datanode.persistence.rdb.IdempotencyRecord;
 import io.redisreplicaset.datanode.persistence.rdb.RdbFormatException;
@@ -25,6 +26,7 @@ import io.redisreplicaset.datanode.value.StreamValue;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Loads an RDB directly into a keyspace, without creating Java objects for keys or values.
@@ -60,6 +62,7 @@ final class RdbKeyspaceLoader implements RdbVisitor {
     /// The index of the next database whose hash table may need shrinking.
     private int trimmed;
 
+    private long keysAnnounced;
     private long keysLoaded;
     private long keysExpired;
     private long keysEmpty;
@@ -113,6 +116,14 @@ final class RdbKeyspaceLoader implements RdbVisitor {
 
     RuntimeState runtimeState() {
         return runtimeState;
+    }
+
+    long keysAnnounced() {
+        return keysAnnounced;
+    }
+
+    Optional<Digest> digest() {
+        return aux.digest();
     }
 
     long keysLoaded() {
@@ -227,6 +238,7 @@ final class RdbKeyspaceLoader implements RdbVisitor {
 
     @Override
     public void sizes(long keys, long expiring) {
+        keysAnnounced += keys;
         long believed = (budget.hardLimitBytes() - target.memory().usedBytes()) / FREE_BYTES_PER_KEY;
         if (mode.expectedBytes() != SnapshotLoad.Mode.UNKNOWN_SIZE) {
             believed = Math.min(believed, mode.expectedBytes() / MIN_BYTES_A_KEY);

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.snapshot;
 
 import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
+import io.redisreplicaset.datanode.persistence.digest.Digest;
 import io.redisreplicaset.datanode.persistence.rdb.RdbWriter;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.resp.ServerVersion;
@@ -51,6 +52,11 @@ public final class SnapshotAux {
     /// The RDB metadata read so far.
     public RdbMetadata metadata() {
         return new RdbMetadata(position(), marker(), release(), createdSeconds(), memoryBytes());
+    }
+
+    /// The digest that ends a backup.
+    Optional<Digest> digest() {
+        return Digest.parse(values.getOrDefault(Digest.FIELD, ""));
     }
 
     /// The RDB's replication position. Empty unless both ID and offset are present and valid: a full sync is safer than

@@ -209,6 +209,10 @@ final class SnapshotJob implements SnapshotExecutor.Job {
         while (!isLast && writer.size() < until && written < maxWritten) {
             if (writer.hasRest()) {
                 writer.writeRest(STRIDE_BYTES);
+                if (writer.hasRest()) {
+                    // That was the work of a stride, even if it was only hashing and added no output.
+                    break;
+                }
             } else if (writeNext()) {
                 written++;
                 if (keyDelayNanos > 0) {

@@ -10,10 +10,12 @@ import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
+import io.redisreplicaset.datanode.persistence.digest.Digest;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotBlocks;
 import io.redisreplicaset.datanode.persistence.rdb.RdbFormatException;
 import io.redisreplicaset.datanode.persistence.rdb.RdbReader;
 import io.redisreplicaset.datanode.script.FunctionLibraries;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Loads one RDB, from a file or a master, one time slice per event-loop iteration.
@@ -378,6 +380,16 @@ public final class SnapshotLoad {
 
     public long bytesLoaded() {
         return reader.offset();
+    }
+
+    /// The sum of the database sizes that precede the keys.
+    public long keysAnnounced() {
+        return filler.keysAnnounced();
+    }
+
+    /// The digest that ends the RDB of a backup.
+    public Optional<Digest> digest() {
+        return filler.digest();
     }
 
     public long keysLoaded() {

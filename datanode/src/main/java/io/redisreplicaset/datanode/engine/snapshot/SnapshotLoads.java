@@ -5,6 +5,7 @@ import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.state.ClientState;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotBlocks;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Tracks the current RDB load (at startup or in a full sync) and the INFO statistics of the last one.
@@ -17,6 +18,7 @@ public final class SnapshotLoads {
     private long lastLoadedKeys;
     private long lastExpiredKeys;
     private boolean lastLackedMemory;
+    private Consumer<SnapshotLoad> loadListener = _ -> {};
 
     public SnapshotLoads(Environment env, Dataset dataset, MemoryUse memoryUse, ClientState clientState) {
         this.env = env;
@@ -41,6 +43,14 @@ public final class SnapshotLoads {
         if (load == ended) {
             load = null;
         }
+        if (ended.state() == SnapshotLoad.State.LOADED) {
+            loadListener.accept(ended);
+        }
+    }
+
+    /// Calls the listener for each load that succeeds, before any command runs.
+    public void onLoaded(Consumer<SnapshotLoad> listener) {
+        loadListener = listener;
     }
 
     /// The snapshot that is being loaded; null if none is.

@@ -10,6 +10,8 @@ import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotDelays.Trigger;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
+import io.redisreplicaset.datanode.persistence.digest.DigestWriter;
+import io.redisreplicaset.datanode.persistence.digest.DigestedRdbWriter;
 import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotExecutor;
@@ -56,6 +58,11 @@ public final class SnapshotScheduler implements EventLoopTask {
         ///
         /// @return whether this consumer joins, and so is notified of the outcome
         boolean joins(SharedSnapshotFile file);
+
+        /// Whether the snapshot that it has just joined is a backup, and so must end with a digest.
+        default boolean needsDigest() {
+            return false;
+        }
 
         /// Called after FLUSHALL, so that a running snapshot of the deleted data can be abandoned.
         default void dataWasFlushed() {}
@@ -175,12 +182,21 @@ public final class SnapshotScheduler implements EventLoopTask {
         requireIdle();
         SharedSnapshotFile file = disk.share(env.settings().get(Directives.DIR));
         List<Listener> joined = new ArrayList<>();
+        boolean needsDigest = false;
         for (User user : users) {
             if (user.joins(file)) {
                 joined.add(user);
+                needsDigest |= user.needsDigest();
             }
         }
-        start(joined, SnapshotPriority.NORMAL, writer(env.settings(), env.clock(), dataset, facts), file);
+        RdbWriter rdb = writer(env.settings(), env.clock(), dataset, facts);
+        start(joined, SnapshotPriority.NORMAL, needsDigest ? withDigest(rdb) : rdb, file);
+    }
+
+    private KeyWriter withDigest(RdbWriter rdb) {
+        DigestWriter digest = new DigestWriter();
+        dataset.functions().write(digest);
+        return new DigestedRdbWriter(rdb, digest);
     }
 
     /// Starts a snapshot job for a single listener, with its own format and file. Call it between two commands, while

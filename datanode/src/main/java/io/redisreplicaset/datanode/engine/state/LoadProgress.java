@@ -1,5 +1,7 @@
 package io.redisreplicaset.datanode.engine.state;
 
+import java.util.Optional;
+
 /// The progress of the current RDB load, whether it replaces the data set directly or loads alongside it.
 public final class LoadProgress {
     private static final int ALL = 100;
@@ -46,6 +48,10 @@ public final class LoadProgress {
     public void blockedBy(String why) {
         percent = 0;
         blockReason = why;
+    }
+
+    public Optional<String> blockReason() {
+        return blockReason.isEmpty() ? Optional.empty() : Optional.of(blockReason);
     }
 
     /// Whether the load is short enough that clients wait for it instead of getting -LOADING.

@@ -4,8 +4,11 @@ import io.redisreplicaset.datanode.engine.snapshot.SnapshotFailure;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotPriority;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
 import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.persistence.digest.Digest;
+import io.redisreplicaset.datanode.persistence.digest.DigestWriter;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotTarget;
 import io.redisreplicaset.datanode.resp.MapWriter;
+import java.util.Optional;
 
 /// This member's digest for one verification. Main thread only.
 ///
@@ -19,7 +22,7 @@ final class DigestJob implements SnapshotScheduler.Listener {
 
         record Running() implements State {}
 
-        record Done(DigestWriter.Digest digest) implements State {}
+        record Done(Digest digest) implements State {}
 
         record Failed(String reason) implements State {}
     }
@@ -46,6 +49,10 @@ final class DigestJob implements SnapshotScheduler.Listener {
         return state instanceof State.Done || state instanceof State.Failed;
     }
 
+    Optional<Digest> digest() {
+        return state instanceof State.Done(Digest digest) ? Optional.of(digest) : Optional.empty();
+    }
+
     /// Takes the snapshot, which cannot wait: the next write changes the data. Call it between two commands.
     void start(Dataset dataset) {
         if (!scheduler.isIdle()) {
@@ -69,9 +76,9 @@ final class DigestJob implements SnapshotScheduler.Listener {
         switch (state) {
             case State.Waiting() -> fields.text("state", "waiting");
             case State.Running() -> fields.text("state", "running");
-            case State.Done(DigestWriter.Digest digest) -> {
+            case State.Done(Digest digest) -> {
                 fields.text("state", "done");
-                fields.integer("format", DigestWriter.FORMAT);
+                fields.integer("format", Digest.FORMAT);
                 fields.integer("keys", digest.keys());
                 fields.text("digest", digest.data());
                 fields.text("expiries", digest.expiries());

@@ -23,9 +23,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// `REPLICASET VERIFY` on a master and its replica. The replica has other encoding limits.
 final class VerifyTest {
     private static final String DATA = """
-            SET string a; SET expiring a PXAT 4000000000000; RPUSH list a b; SADD set a b; ZADD zset 1 a
-            HSET hash a b c d; HPEXPIREAT hash 4000000000000 FIELDS 1 c; XADD stream 1-1 a b; XADD stream 1-2 a b
-            XGROUP CREATE stream group 0; XREADGROUP GROUP group alice COUNT 1 STREAMS stream >""";
+        SET string a; SET expiring a PXAT 4000000000000; RPUSH list a b; SADD set a b; ZADD zset 1 a
+        HSET hash a b c d; HPEXPIREAT hash 4000000000000 FIELDS 1 c; XADD stream 1-1 a b; XADD stream 1-2 a b
+        XGROUP CREATE stream group 0; XREADGROUP GROUP group alice COUNT 1 STREAMS stream >\
+        """;
 
     private final WiredLinks links = new WiredLinks();
     private final Path directory;
@@ -99,25 +100,25 @@ final class VerifyTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            PING                                        | []
-            SET string b                                | [digest]
-            RENAME string other                         | [digest]
-            MOVE string 1                               | [digest]
-            DEL string                                  | [digest]
-            PERSIST expiring                            | [digest, expiries]
-            PEXPIREAT expiring 4000000000001            | [expiries]
-            LMOVE list list LEFT RIGHT                  | [digest]
-            SADD set c                                  | [digest]
-            ZINCRBY zset 0.001 a                        | [digest]
-            HSET hash a c                               | [digest]
-            HPERSIST hash FIELDS 1 c                    | [digest, expiries]
-            HPEXPIREAT hash 4000000000001 FIELDS 1 c    | [expiries]
-            XDEL stream 1-2                             | [digest]
-            XSETID stream 2-0                           | [digest]
-            XACK stream group 1-1                       | [digest]
-            XCLAIM stream group bob 0 1-1               | [digest]
-            XGROUP SETID stream group 1-2               | [digest]
-            """)
+        PING                                        | []
+        SET string b                                | [digest]
+        RENAME string other                         | [digest]
+        MOVE string 1                               | [digest]
+        DEL string                                  | [digest]
+        PERSIST expiring                            | [digest, expiries]
+        PEXPIREAT expiring 4000000000001            | [expiries]
+        LMOVE list list LEFT RIGHT                  | [digest]
+        SADD set c                                  | [digest]
+        ZINCRBY zset 0.001 a                        | [digest]
+        HSET hash a c                               | [digest]
+        HPERSIST hash FIELDS 1 c                    | [digest, expiries]
+        HPEXPIREAT hash 4000000000001 FIELDS 1 c    | [expiries]
+        XDEL stream 1-2                             | [digest]
+        XSETID stream 2-0                           | [digest]
+        XACK stream group 1-1                       | [digest]
+        XCLAIM stream group bob 0 1-1               | [digest]
+        XGROUP SETID stream group 1-2               | [digest]
+        """)
     void a_change_that_only_the_replica_has_is_found(String change, String expected) {
         writeData();
         replica.engine.fromUpstream(change.split(" ", -1));
@@ -300,10 +301,35 @@ final class VerifyTest {
 
     @Test
     void invalid_requests_are_refused() {
-        assertThat(verify(master, "REPAIR")).startsWith("-ERR expected PREPARE, BEGIN or RESULT");
+        assertThat(verify(master, "REPAIR")).startsWith("-ERR expected PREPARE, BEGIN, RESULT or RECORD");
         assertThat(master.coordinatorCommand("VERIFY set-1 PREPARE " + "x".repeat(65)))
                 .startsWith("-ERR id");
         assertThat(master.coordinatorCommand("VERIFY set-2 PREPARE x")).startsWith("-");
         assertThat(master.ask("REPLICASET VERIFY set-1 PREPARE x")).startsWith("-NOPERM");
+    }
+
+    @Test
+    void a_digest_for_a_restore_test_is_put_into_the_stream_once() {
+        writeData();
+        assertThat(verify(master, "RECORD")).contains("running");
+        finish();
+        String marked = result(master, "offset");
+
+        assertThat(verify(master, "RECORD")).contains("recorded", "time");
+        String recorded = result(master, "offset");
+        assertThat(verify(master, "RECORD")).contains("recorded");
+
+        assertThat(result(master, "offset")).isEqualTo(recorded).isNotEqualTo(marked);
+        assertThat(verify(replica, "RECORD")).startsWith("-NOTMASTER");
+    }
+
+    @Test
+    void a_digest_for_a_restore_test_waits_for_a_verification() {
+        writeData();
+        begin();
+
+        assertThat(verify(master, "RECORD")).contains("waiting");
+        assertThat(differences()).isEmpty();
+        assertThat(verify(master, "RECORD")).contains("running");
     }
 }

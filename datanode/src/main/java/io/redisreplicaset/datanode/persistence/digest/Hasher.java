@@ -1,4 +1,4 @@
-package io.redisreplicaset.datanode.engine.verify;
+package io.redisreplicaset.datanode.persistence.digest;
 
 import io.redisreplicaset.datanode.value.StoredBytes;
 import io.redisreplicaset.datanode.value.StreamId;

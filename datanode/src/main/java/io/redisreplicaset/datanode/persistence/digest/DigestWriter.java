@@ -1,7 +1,9 @@
-package io.redisreplicaset.datanode.engine.verify;
+package io.redisreplicaset.datanode.persistence.digest;
 
-import io.redisreplicaset.datanode.engine.verify.Hasher.Sum;
+import io.redisreplicaset.datanode.keyspace.DatabaseReader;
+import io.redisreplicaset.datanode.keyspace.KeyspaceReader;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.persistence.digest.Hasher.Sum;
 import io.redisreplicaset.datanode.persistence.rdb.KeyWriter;
 import io.redisreplicaset.datanode.value.ElementIterator;
 import io.redisreplicaset.datanode.value.GroupReader;
@@ -20,19 +22,11 @@ import java.util.function.Consumer;
 ///
 /// The result depends on neither encodings nor the order of hash tables. It reads no clock: an expired key or field
 /// counts until it is deleted, which happens at the same replication offset on every member.
-final class DigestWriter implements KeyWriter {
-    /// Increase it with any change to the result. Digests of different formats are not compared.
-    static final int FORMAT = 1;
-
+public final class DigestWriter implements KeyWriter {
     /// Limits [#size] after a huge string, so that the job can add to it.
     private static final int MAX_SIZE = 1 << 30;
 
     private static final byte[] NO_OUTPUT = new byte[0];
-
-    /// @param data covers everything but expiry times, of which it has only whether there is one
-    /// @param expiries covers the expiry times. They are separate because each member computes its own from the
-    ///     relative TTLs that a source older than Redis 7.0 replicates
-    record Digest(long keys, String data, String expiries) {}
 
     private final Hasher ofKey = new Hasher();
     private final Hasher ofElement = new Hasher();
@@ -48,8 +42,22 @@ final class DigestWriter implements KeyWriter {
     private long drainedBytes;
 
     /// The result, once the job has completed.
-    Digest digest() {
+    public Digest digest() {
         return new Digest(keys, data.hex(), expiries.hex());
+    }
+
+    /// Hashes all keys without a pause.
+    public void addAll(KeyspaceReader keyspace) {
+        for (int index = 0; index < keyspace.databases(); index++) {
+            database = index;
+            DatabaseReader reader = keyspace.database(index);
+            for (StoredKey key = reader.next(); key != null; key = reader.next()) {
+                entry(key);
+                while (hasRest()) {
+                    writeRest(MAX_SIZE);
+                }
+            }
+        }
     }
 
     @Override
