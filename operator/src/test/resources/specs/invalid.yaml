@@ -12,6 +12,14 @@
 - {case: a password in the proxy, field: spec.backup.store.s3.proxy, spec: {backup: {store: {s3: {bucket: b, secretName: k, proxy: "http://me:secret@proxy:3128"}}}}}
 - {case: a token service without a ServiceAccount, field: spec.backup.store.s3.stsEndpoint, spec: {backup: {store: {s3: {bucket: b, secretName: k, stsEndpoint: "https://sts"}}}}}
 - {case: an invalid ServiceAccount for backups, field: spec.backup.store.s3.serviceAccountName, spec: {backup: {store: {s3: {bucket: b, secretName: k, serviceAccountName: Backups}}}}}
+- {case: two kinds of bucket, field: spec.backup.store, spec: {backup: {store: {azure: {account: acct, container: backups, secretName: k}, gcs: {bucket: b, serviceAccountName: s}}}}}
+- {case: Azure without credentials, field: spec.backup.store.azure.secretName, spec: {backup: {store: {azure: {account: acct, container: backups}}}}}
+- {case: an Azure account in capitals, field: spec.backup.store.azure.account, spec: {backup: {store: {azure: {account: Acct, container: backups, secretName: k}}}}}
+- {case: no Azure container, field: spec.backup.store.azure.container, spec: {backup: {store: {azure: {account: acct, secretName: k}}}}}
+- {case: a container in the Azure endpoint, field: spec.backup.store.azure.endpoint, spec: {backup: {store: {azure: {account: acct, container: backups, secretName: k, endpoint: 'https://acct.blob.core.windows.net/backups'}}}}}
+- {case: a prefix out of its container, field: spec.backup.store.azure.prefix, spec: {backup: {store: {azure: {account: acct, container: backups, secretName: k, prefix: ../a}}}}}
+- {case: GCS without a ServiceAccount, field: spec.backup.store.gcs.serviceAccountName, spec: {backup: {store: {gcs: {bucket: b}}}}}
+- {case: a path that is only a bucket, field: spec.bootstrap.fromArchive.path, spec: {bootstrap: {fromArchive: {store: {s3: {bucket: backups, secretName: k}}, path: 's3://backups'}}}}
 - {case: an unknown encryption, field: spec.backup.store.s3.serverSideEncryption, spec: {backup: {store: {s3: {bucket: b, secretName: k, serverSideEncryption: rot13}}}}}
 - {case: a KMS key without KMS, field: spec.backup.store.s3.kmsKeyId, spec: {backup: {store: {s3: {bucket: b, secretName: k, serverSideEncryption: AES256, kmsKeyId: k}}}}}
 - {case: a Job label of the operator, field: spec.backup.jobMetadata.labels, spec: {backup: {store: {claimName: c}, jobMetadata: {labels: {redisreplicaset.io/set: x}}}}}

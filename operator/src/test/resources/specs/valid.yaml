@@ -14,6 +14,16 @@
              serverSideEncryption: "aws:kms", kmsKeyId: "arn:aws:kms:eu-central-1:123456789012:alias/backups"}
 - case: an impossible hour, which only the BackedUp condition reports
   spec: {backup: {schedule: "0 25 * * *", store: {claimName: backups}}}
+- case: backups to Azure with a key
+  spec: {backup: {store: {azure: {account: acct, container: backups, prefix: /prod/, secretName: k, endpoint: "http://azurite:10000/acct"}}}}
+- case: backups to Azure with a workload identity
+  spec: {backup: {store: {azure: {account: acct, container: backups, serviceAccountName: s}}}}
+- case: backups to Google Cloud Storage
+  spec: {backup: {store: {gcs: {bucket: b, prefix: "gs://b/prod/", serviceAccountName: s}}}}
+- case: an archive by a pasted URL
+  spec: {bootstrap: {fromArchive: {store: {s3: {bucket: b, secretName: k}}, path: " s3://b/prod/shop/carts/ "}}}
+- case: a backup by its location in a status
+  spec: {bootstrap: {fromBackup: {store: {claimName: c}, path: "PVC c: shop//a.rdb"}}}
 - case: a restore by a path
   spec: {bootstrap: {fromBackup: {store: {claimName: backups}, path: shop/cache/a.rdb}}}
 - case: a single node
