@@ -162,6 +162,89 @@ spec:
                         maxProperties: 16
                         type: object
                     type: object
+                  restoreTest:
+                    description: "Restores the newest backup or archived point in a Job, and compares the data with what was recorded. {} allows tests on request."
+                    properties:
+                      decryption:
+                        description: The private keys for encrypted backups.
+                        properties:
+                          secretName:
+                            description: "A Secret in the same namespace. Each of its entries is a file of age-keygen, with one or more private keys. Only the container that downloads the files mounts it."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                            type: string
+                        required:
+                        - secretName
+                        type: object
+                      parallelism:
+                        description: "How many shards are restored at a time. Default: 1."
+                        format: int32
+                        maximum: 64
+                        minimum: 1
+                        type: integer
+                      resources:
+                        description: "Requests and limits of each Job. Default: those of a data node."
+                        properties:
+                          limits:
+                            additionalProperties:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              maxLength: 32
+                              pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
+                              x-kubernetes-int-or-string: true
+                            description: "Resource limits of each data node. The memory limit must be 1.2 times the data plus 100 MiB, and at least 1.1 times the data plus 132 MiB. maxmemory defaults to what the limit holds, and a higher one is capped at that."
+                            maxProperties: 16
+                            type: object
+                          requests:
+                            additionalProperties:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              maxLength: 32
+                              pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
+                              x-kubernetes-int-or-string: true
+                            description: "Resource requests of each data node, for example cpu: 500m, memory: 1Gi."
+                            maxProperties: 16
+                            type: object
+                        type: object
+                      schedule:
+                        description: "A five-field cron expression in UTC, for example \"0 5 * * 0\". The first test starts once there is something to restore. Default: only on request, by the annotation restore-test."
+                        maxLength: 128
+                        pattern: "^[-0-9A-Za-z*,/]+( +[-0-9A-Za-z*,/]+){4}$"
+                        type: string
+                      source:
+                        description: "Backup restores the newest backup, and Archive the latest point of the archive. Default: Archive if the set has one."
+                        enum:
+                        - Archive
+                        - Backup
+                        type: string
+                      timeoutSeconds:
+                        description: "The timeout of one Job. A sharded set has a Job per shard. Default: 3600."
+                        format: int32
+                        maximum: 86400
+                        minimum: 30
+                        type: integer
+                      volume:
+                        description: "The PVC that a Job restores into, which is deleted with its pod. Default: one like a data node's, or an emptyDir for a set without persistence."
+                        properties:
+                          size:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: "Size of the volume, for example 10Gi."
+                            maxLength: 32
+                            pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
+                            x-kubernetes-int-or-string: true
+                          storageClassName:
+                            description: "StorageClass of the volume. Default: the cluster's default class."
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                        required:
+                        - size
+                        type: object
+                    type: object
                   schedule:
                     description: "The backup schedule: a five-field cron expression in UTC, for example \"0 3 * * *\". The first backup starts immediately. Default: on-demand backups only."
                     maxLength: 128
@@ -1632,6 +1715,89 @@ spec:
                               x-kubernetes-int-or-string: true
                             description: "Resource requests. Default: cpu: 100m and memory: 256Mi, each unless limits has it."
                             maxProperties: 16
+                            type: object
+                        type: object
+                      restoreTest:
+                        description: "Restores the newest backup or archived point in a Job, and compares the data with what was recorded. {} allows tests on request."
+                        properties:
+                          decryption:
+                            description: The private keys for encrypted backups.
+                            properties:
+                              secretName:
+                                description: "A Secret in the same namespace. Each of its entries is a file of age-keygen, with one or more private keys. Only the container that downloads the files mounts it."
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                                type: string
+                            required:
+                            - secretName
+                            type: object
+                          parallelism:
+                            description: "How many shards are restored at a time. Default: 1."
+                            format: int32
+                            maximum: 64
+                            minimum: 1
+                            type: integer
+                          resources:
+                            description: "Requests and limits of each Job. Default: those of a data node."
+                            properties:
+                              limits:
+                                additionalProperties:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  maxLength: 32
+                                  pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
+                                  x-kubernetes-int-or-string: true
+                                description: "Resource limits of each data node. The memory limit must be 1.2 times the data plus 100 MiB, and at least 1.1 times the data plus 132 MiB. maxmemory defaults to what the limit holds, and a higher one is capped at that."
+                                maxProperties: 16
+                                type: object
+                              requests:
+                                additionalProperties:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  maxLength: 32
+                                  pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
+                                  x-kubernetes-int-or-string: true
+                                description: "Resource requests of each data node, for example cpu: 500m, memory: 1Gi."
+                                maxProperties: 16
+                                type: object
+                            type: object
+                          schedule:
+                            description: "A five-field cron expression in UTC, for example \"0 5 * * 0\". The first test starts once there is something to restore. Default: only on request, by the annotation restore-test."
+                            maxLength: 128
+                            pattern: "^[-0-9A-Za-z*,/]+( +[-0-9A-Za-z*,/]+){4}$"
+                            type: string
+                          source:
+                            description: "Backup restores the newest backup, and Archive the latest point of the archive. Default: Archive if the set has one."
+                            enum:
+                            - Archive
+                            - Backup
+                            type: string
+                          timeoutSeconds:
+                            description: "The timeout of one Job. A sharded set has a Job per shard. Default: 3600."
+                            format: int32
+                            maximum: 86400
+                            minimum: 30
+                            type: integer
+                          volume:
+                            description: "The PVC that a Job restores into, which is deleted with its pod. Default: one like a data node's, or an emptyDir for a set without persistence."
+                            properties:
+                              size:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: "Size of the volume, for example 10Gi."
+                                maxLength: 32
+                                pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
+                                x-kubernetes-int-or-string: true
+                              storageClassName:
+                                description: "StorageClass of the volume. Default: the cluster's default class."
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                            required:
+                            - size
                             type: object
                         type: object
                       schedule:
@@ -4025,6 +4191,7 @@ spec:
                       - Reconciling
                       - ReplicationHealthy
                       - ResourcesRequested
+                      - RestoreTested
                       - Restored
                       - SourceLinked
                       - Stalled
@@ -4201,6 +4368,180 @@ spec:
                 description: Number of shards that are ready.
                 format: int32
                 type: integer
+              restoreTest:
+                description: The tests of spec.backup.restoreTest.
+                properties:
+                  current:
+                    description: The test that is running.
+                    properties:
+                      loaded:
+                        description: What the Jobs that have passed have reported.
+                        properties:
+                          compared:
+                            description: "What the data of every shard was compared with: KeyCount, SnapshotDigest and LogDigest."
+                            items:
+                              maxLength: 32
+                              type: string
+                            maxItems: 8
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          keys:
+                            description: "Number of keys, including those that have expired since."
+                            format: int64
+                            type: integer
+                          restoreSeconds:
+                            description: "The time to download and load the data; of a sharded set, the slowest shard's."
+                            format: int64
+                            type: integer
+                        type: object
+                      message:
+                        description: "What the test is doing, or what it has found."
+                        maxLength: 1024
+                        type: string
+                      remainingShards:
+                        description: The shards that have not passed. A RedisReplicaSet counts as shard 0.
+                        items:
+                          format: int32
+                          type: integer
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      result:
+                        description: "Passed, Failed or Inconclusive. Absent while the test runs."
+                        enum:
+                        - Failed
+                        - Inconclusive
+                        - Passed
+                        type: string
+                      startedAt:
+                        description: When the test began.
+                        format: date-time
+                        type: string
+                      target:
+                        description: What is restored.
+                        properties:
+                          backup:
+                            description: The RedisReplicaSetBackup. Absent for an archive.
+                            maxLength: 253
+                            type: string
+                          location:
+                            description: "The bucket or PVC, with the path of the backup or archive."
+                            maxLength: 2048
+                            type: string
+                          time:
+                            description: The time of the data. Absent until the point of an archive is chosen.
+                            format: date-time
+                            type: string
+                        required:
+                        - location
+                        type: object
+                      updatedAt:
+                        description: "When the test last took a step, or ended."
+                        format: date-time
+                        type: string
+                    required:
+                    - startedAt
+                    - target
+                    - updatedAt
+                    type: object
+                  failure:
+                    description: "The message of the last test that failed, until one passes."
+                    maxLength: 1024
+                    type: string
+                  last:
+                    description: The test that ended last.
+                    properties:
+                      loaded:
+                        description: What the Jobs that have passed have reported.
+                        properties:
+                          compared:
+                            description: "What the data of every shard was compared with: KeyCount, SnapshotDigest and LogDigest."
+                            items:
+                              maxLength: 32
+                              type: string
+                            maxItems: 8
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          keys:
+                            description: "Number of keys, including those that have expired since."
+                            format: int64
+                            type: integer
+                          restoreSeconds:
+                            description: "The time to download and load the data; of a sharded set, the slowest shard's."
+                            format: int64
+                            type: integer
+                        type: object
+                      message:
+                        description: "What the test is doing, or what it has found."
+                        maxLength: 1024
+                        type: string
+                      remainingShards:
+                        description: The shards that have not passed. A RedisReplicaSet counts as shard 0.
+                        items:
+                          format: int32
+                          type: integer
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      result:
+                        description: "Passed, Failed or Inconclusive. Absent while the test runs."
+                        enum:
+                        - Failed
+                        - Inconclusive
+                        - Passed
+                        type: string
+                      startedAt:
+                        description: When the test began.
+                        format: date-time
+                        type: string
+                      target:
+                        description: What is restored.
+                        properties:
+                          backup:
+                            description: The RedisReplicaSetBackup. Absent for an archive.
+                            maxLength: 253
+                            type: string
+                          location:
+                            description: "The bucket or PVC, with the path of the backup or archive."
+                            maxLength: 2048
+                            type: string
+                          time:
+                            description: The time of the data. Absent until the point of an archive is chosen.
+                            format: date-time
+                            type: string
+                        required:
+                        - location
+                        type: object
+                      updatedAt:
+                        description: "When the test last took a step, or ended."
+                        format: date-time
+                        type: string
+                    required:
+                    - startedAt
+                    - target
+                    - updatedAt
+                    type: object
+                  lastPassedAt:
+                    description: When a test last passed.
+                    format: date-time
+                    type: string
+                  request:
+                    description: A hash of the last value of the annotation restore-test that started a test.
+                    maxLength: 16
+                    type: string
+                  restoreSeconds:
+                    description: The restore time of the last test that passed.
+                    format: int64
+                    type: integer
+                  schedule:
+                    description: The schedule in effect. Absent while the set is hibernated.
+                    maxLength: 128
+                    type: string
+                  scheduledSince:
+                    description: When that schedule took effect. No test is overdue for an earlier time.
+                    format: date-time
+                    type: string
+                type: object
               restoredTo:
                 description: The time of the data that was restored from spec.bootstrap.fromArchive.
                 format: date-time

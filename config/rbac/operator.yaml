@@ -38,7 +38,7 @@ rules:
     verbs: [update]
   - apiGroups: [batch]
     resources: [jobs]
-    verbs: [create, get]
+    verbs: [create, delete, get, list]
   # Through which the master's Service leads.
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]

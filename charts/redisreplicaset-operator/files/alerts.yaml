@@ -50,6 +50,21 @@ groups:
         annotations:
           summary: "A backup, backup deletion or restore is failing. See the {{ $labels.reason }} Events."
           runbook_url: RUNBOOK.md#rrsbackuptrouble
+      - alert: RrsRestoreTestFailed
+        expr: rrs_operator_set_restore_test_failed == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "A test could not restore {{ $labels.namespace }}/{{ $labels.set }}, or the data differed."
+          runbook_url: RUNBOOK.md#rrsrestoretestfailed
+      - alert: RrsRestoreTestOverdue
+        expr: |
+          time() - rrs_operator_set_restore_test_overdue_timestamp_seconds > 0
+          unless on (namespace, set) rrs_operator_set_restore_test_failed == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The scheduled restore test of {{ $labels.namespace }}/{{ $labels.set }} is overdue."
+          runbook_url: RUNBOOK.md#rrsrestoretestoverdue
       - alert: RrsArchiveLagging
         expr: rrs_operator_set_archive_current == 0
         for: 5m

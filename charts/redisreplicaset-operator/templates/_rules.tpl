@@ -35,9 +35,10 @@ It deletes pods, PVCs, and disabled Services, PodDisruptionBudgets and NetworkPo
 - apiGroups: [redisreplicaset.io]
   resources: [redisreplicasetbackups/status]
   verbs: [update]
+# Runs backups and restore tests, and deletes the Jobs of finished tests.
 - apiGroups: [batch]
   resources: [jobs]
-  verbs: [create, get]
+  verbs: [create, delete, get, list]
 # Routes the master's Service to the current master.
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices]

@@ -157,7 +157,9 @@ spec:
           - jobs
           verbs:
           - create
+          - delete
           - get
+          - list
         - apiGroups:
           - discovery.k8s.io
           resources:

@@ -53,6 +53,7 @@ final class ArchitectureTest extends ArchitectureRules {
                             "topology",
                             "transfer")),
             Map.entry("verify", Set.of("api", "backup", "desired", "text", "topology")),
+            Map.entry("restoretest", Set.of("api", "backup", "desired", "text", "topology")),
             Map.entry("sharding", Set.of()),
             Map.entry("node", Set.of()),
             Map.entry("failure", Set.of()),
@@ -93,6 +94,7 @@ final class ArchitectureTest extends ArchitectureRules {
                             "backup",
                             "clusterimport",
                             "coordinator",
+                            "restoretest",
                             "text",
                             "verify")),
             Map.entry(
@@ -116,6 +118,7 @@ final class ArchitectureTest extends ArchitectureRules {
                             "shardcoordinator",
                             "node",
                             "coordinator",
+                            "restoretest",
                             "text",
                             "verify")),
             Map.entry(
@@ -190,6 +193,7 @@ final class ArchitectureTest extends ArchitectureRules {
         "backup",
         "archive",
         "placement",
+        "restoretest",
         "sharding",
         "verify"
     };

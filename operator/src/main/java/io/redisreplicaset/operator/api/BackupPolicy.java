@@ -61,7 +61,13 @@ public record BackupPolicy(
         @JsonPropertyDescription("Encrypts this set's backups and its archive in the age format, before they leave"
                 + " their pod. A change restarts the archiver. Default: no encryption.")
         @Nullable
-        EncryptionSpec encryption) {
+        EncryptionSpec encryption,
+
+        @JsonPropertyDescription(
+                "Restores the newest backup or archived point in a Job, and compares the data with what"
+                        + " was recorded. {} allows tests on request.")
+        @Nullable
+        RestoreTestSpec restoreTest) {
 
     private static final int DEFAULT_KEEP = 7;
     private static final Duration DEFAULT_TIMEOUT = Duration.ofHours(1);
@@ -116,6 +122,20 @@ public record BackupPolicy(
             @Nullable TransferResources resources,
             @Nullable Boolean confined) {
         this(store, schedule, keep, timeoutSeconds, jobMetadata, archive, resources, confined, null);
+    }
+
+    /// A policy without `restoreTest`.
+    public BackupPolicy(
+            BackupStore store,
+            @Nullable String schedule,
+            @Nullable Integer keep,
+            @Nullable Integer timeoutSeconds,
+            @Nullable MetadataSpec jobMetadata,
+            @Nullable ArchivePolicy archive,
+            @Nullable TransferResources resources,
+            @Nullable Boolean confined,
+            @Nullable EncryptionSpec encryption) {
+        this(store, schedule, keep, timeoutSeconds, jobMetadata, archive, resources, confined, encryption, null);
     }
 
     public int kept() {

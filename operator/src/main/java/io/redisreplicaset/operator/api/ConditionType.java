@@ -61,6 +61,12 @@ public enum ConditionType {
     /// The continuous archive is up to date. Present only with `spec.backup.archive`.
     @JsonProperty("Archiving")
     ARCHIVING("Archiving"),
+
+    /// A restore test has passed, none has failed since, and the next is not overdue. Present only with
+    /// `spec.backup.restoreTest`.
+    @JsonProperty("RestoreTested")
+    RESTORE_TESTED("RestoreTested"),
+
     /// The backup in `spec.bootstrap` has been restored. Present only for replica sets created from a backup.
     @JsonProperty("Restored")
     RESTORED("Restored"),

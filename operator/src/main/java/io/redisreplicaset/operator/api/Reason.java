@@ -118,6 +118,13 @@ public enum Reason {
     RESTORE_INCOMPLETE(
             "RestoreIncomplete", Severity.WARNING, "The restore gave less or older data than the set could have had."),
     RESTORE_REFUSED("RestoreRefused", Severity.WARNING, "A change of spec.bootstrap came too late to be carried out."),
+    RESTORE_TEST_STARTED("RestoreTestStarted", Severity.NORMAL, "A restore test has started."),
+    RESTORE_TEST_PASSED("RestoreTestPassed", Severity.NORMAL, "A test restored the data, and found it as recorded."),
+    RESTORE_TEST_FAILED("RestoreTestFailed", Severity.WARNING, "A test could not restore the data, or it differs."),
+    RESTORE_TEST_INCONCLUSIVE(
+            "RestoreTestInconclusive",
+            Severity.WARNING,
+            "A restore test ended without showing anything about the backup."),
     SOURCE_LINKED("SourceLinked", Severity.NORMAL, "The set is syncing or replicating from its source."),
     SOURCE_FAILING(
             "SourceFailing",

@@ -157,7 +157,10 @@ public record RedisReplicaSetStatus(
                 + " completes no later request.")
         @Size(max = MAX_CUTOVER_ID_CHARS)
         @Nullable
-        String lastCutoverId)
+        String lastCutoverId,
+
+        @JsonPropertyDescription("The tests of spec.backup.restoreTest.") @Nullable
+        RestoreTestStatus restoreTest)
         implements SetStatus {
 
     /// The limit of `status.nodes`: twice the maximum replica count, because nodes being removed are listed too.
@@ -453,6 +456,86 @@ public record RedisReplicaSetStatus(
                 unreplicatedWrites,
                 verification,
                 null,
+                null);
+    }
+
+    /// Convenience constructor for a status without `restoreTest`.
+    public RedisReplicaSetStatus(
+            long observedGeneration,
+            @Nullable Phase phase,
+            @Nullable String phaseReason,
+            int replicas,
+            int readyReplicas,
+            @Nullable String selector,
+            long epoch,
+            long targetedEpoch,
+            long rootEpoch,
+            @Nullable String master,
+            @Nullable String masterNodeId,
+            long masterEpoch,
+            @Nullable Instant masterSince,
+            @Nullable VoterGroupStatus voters,
+            @Nullable VoterGroupStatus unfinishedVoters,
+            @Nullable FailoverStatus failover,
+            @Nullable LastFailoverStatus lastFailover,
+            int failovers,
+            @Nullable LastDataLossStatus lastDataLoss,
+            @Nullable String image,
+            @Nullable String revision,
+            @Nullable String updatingTo,
+            int updatedReplicas,
+            @Nullable Durability durability,
+            @Nullable TlsStatus tls,
+            @Nullable SourceStatus source,
+            List<DataNodeStatus> nodes,
+            List<SetCondition> conditions,
+            @Nullable ResourcesSpec defaultResources,
+            @Nullable AcceptedSpecStatus acceptedSpec,
+            @Nullable Long permitLimit,
+            @Nullable ArchiveStatus archive,
+            @Nullable Instant restoredTo,
+            @Nullable UnreplicatedWritesStatus unreplicatedWrites,
+            @Nullable VerificationStatus verification,
+            @Nullable OriginStatus origin,
+            @Nullable String lastCutoverId) {
+        this(
+                observedGeneration,
+                phase,
+                phaseReason,
+                replicas,
+                readyReplicas,
+                selector,
+                epoch,
+                targetedEpoch,
+                rootEpoch,
+                master,
+                masterNodeId,
+                masterEpoch,
+                masterSince,
+                voters,
+                unfinishedVoters,
+                failover,
+                lastFailover,
+                failovers,
+                lastDataLoss,
+                image,
+                revision,
+                updatingTo,
+                updatedReplicas,
+                durability,
+                tls,
+                source,
+                nodes,
+                conditions,
+                defaultResources,
+                acceptedSpec,
+                permitLimit,
+                archive,
+                restoredTo,
+                unreplicatedWrites,
+                verification,
+                origin,
+                lastCutoverId,
                 null);
     }
 

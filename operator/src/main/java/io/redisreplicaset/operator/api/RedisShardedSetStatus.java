@@ -89,7 +89,10 @@ public record RedisShardedSetStatus(
         Instant restoredTo,
 
         @JsonPropertyDescription("The last restore, import or cut-over that gave the set its data.") @Nullable
-        OriginStatus origin)
+        OriginStatus origin,
+
+        @JsonPropertyDescription("The tests of spec.backup.restoreTest.") @Nullable
+        RestoreTestStatus restoreTest)
         implements SetStatus {
 
     /// Enough for a separate entry for every slot.
@@ -194,6 +197,54 @@ public record RedisShardedSetStatus(
                 null);
     }
 
+    /// Creates a status without `restoreTest`.
+    public RedisShardedSetStatus(
+            long observedGeneration,
+            @Nullable Phase phase,
+            String phaseReason,
+            int shardCount,
+            int readyShards,
+            @Nullable String selector,
+            long term,
+            String slotState,
+            int servedSlots,
+            int slotsToMove,
+            List<ShardStatus> shards,
+            List<MigrationStatus> migrations,
+            @Nullable ClusterSourceStatus source,
+            List<SetCondition> conditions,
+            @Nullable LastDataLossStatus lastDataLoss,
+            boolean spreadsMastersByDefault,
+            @Nullable ExternalStatus external,
+            @Nullable AnnotationsStatus annotations,
+            @Nullable ArchiveStatus archive,
+            @Nullable Instant restoredTo,
+            @Nullable OriginStatus origin) {
+        this(
+                observedGeneration,
+                phase,
+                phaseReason,
+                shardCount,
+                readyShards,
+                selector,
+                term,
+                slotState,
+                servedSlots,
+                slotsToMove,
+                shards,
+                migrations,
+                source,
+                conditions,
+                lastDataLoss,
+                spreadsMastersByDefault,
+                external,
+                annotations,
+                archive,
+                restoredTo,
+                origin,
+                null);
+    }
+
     /// Returns a copy with another phase and other conditions.
     public RedisShardedSetStatus withSummary(long generation, Phase next, String reason, List<SetCondition> latest) {
         return new RedisShardedSetStatus(
@@ -217,7 +268,8 @@ public record RedisShardedSetStatus(
                 annotations,
                 archive,
                 restoredTo,
-                origin);
+                origin,
+                restoreTest);
     }
 
     public RedisShardedSetStatus withExternal(@Nullable ExternalStatus latest) {
@@ -242,6 +294,33 @@ public record RedisShardedSetStatus(
                 annotations,
                 archive,
                 restoredTo,
-                origin);
+                origin,
+                restoreTest);
+    }
+
+    public RedisShardedSetStatus withRestoreTest(@Nullable RestoreTestStatus latest) {
+        return new RedisShardedSetStatus(
+                observedGeneration,
+                phase,
+                phaseReason,
+                shardCount,
+                readyShards,
+                selector,
+                term,
+                slotState,
+                servedSlots,
+                slotsToMove,
+                shards,
+                migrations,
+                source,
+                conditions,
+                lastDataLoss,
+                spreadsMastersByDefault,
+                external,
+                annotations,
+                archive,
+                restoredTo,
+                origin,
+                latest);
     }
 }

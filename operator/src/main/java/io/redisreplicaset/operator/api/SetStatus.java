@@ -16,6 +16,11 @@ public interface SetStatus {
         return null;
     }
 
+    /// Has a default for the same reason.
+    default @Nullable RestoreTestStatus restoreTest() {
+        return null;
+    }
+
     default Optional<SetCondition> condition(ConditionType type) {
         return conditions().stream().filter(each -> each.type() == type).findFirst();
     }

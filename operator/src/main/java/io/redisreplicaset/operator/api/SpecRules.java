@@ -29,6 +29,9 @@ public final class SpecRules {
         boolean hasStarted = set.getStatus().epoch() > 0;
         List<Problem> all = new ArrayList<>(hasStarted ? existingNameProblems(name) : nameProblems(name));
         all.addAll(problems(set.getSpec(), old));
+        if (!hasStarted) {
+            RestoreTimeRules.weekdayProblem(set.getSpec().bootstrap()).ifPresent(all::add);
+        }
         if (set.getStatus().conditions().stream().anyMatch(each -> each.reason().equals(Reason.VOLUME_ADDING.word()))) {
             all.remove(VOLUMES_REMOVED);
         }
@@ -60,6 +63,7 @@ public final class SpecRules {
         rules.shard(spec.shard());
         new BackupRules(rules).check(spec, old);
         new EncryptionRules(rules).check(spec.backup(), spec.bootstrap());
+        new RestoreTestRules(rules).check(spec.backup());
         if (spec.verification() != null) {
             new BackupRules(rules)
                     .schedule("spec.verification.schedule", spec.verification().schedule());
@@ -96,6 +100,7 @@ public final class SpecRules {
         SpecRules rules = new SpecRules();
         new BackupRules(rules).check(spec);
         new EncryptionRules(rules).check(spec.backup(), spec.bootstrap());
+        new RestoreTestRules(rules).check(spec.backup());
         return List.copyOf(rules.problems);
     }
 

@@ -39,6 +39,7 @@ public final class StatusBuilder {
     private @Nullable Instant restoredTo;
     private @Nullable OriginStatus origin;
     private @Nullable String lastCutoverId;
+    private @Nullable RestoreTestStatus restoreTest;
     private @Nullable VerificationStatus verification;
     private int updatedReplicas;
     private List<DataNodeStatus> nodes = List.of();
@@ -80,6 +81,7 @@ public final class StatusBuilder {
         restoredTo = from.restoredTo();
         origin = from.origin();
         lastCutoverId = from.lastCutoverId();
+        restoreTest = from.restoreTest();
         verification = from.verification();
         updatedReplicas = from.updatedReplicas();
         nodes = from.nodes();
@@ -123,6 +125,11 @@ public final class StatusBuilder {
 
     public StatusBuilder archive(@Nullable ArchiveStatus value) {
         archive = value;
+        return this;
+    }
+
+    public StatusBuilder restoreTest(@Nullable RestoreTestStatus value) {
+        restoreTest = value;
         return this;
     }
 
@@ -320,6 +327,7 @@ public final class StatusBuilder {
                 unreplicatedWrites,
                 verification,
                 origin,
-                lastCutoverId);
+                lastCutoverId,
+                restoreTest);
     }
 }

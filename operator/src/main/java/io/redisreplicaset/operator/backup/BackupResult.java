@@ -47,7 +47,7 @@ public record BackupResult(
 
     /// Whether this backup resource was re-created, for example by Velero. Its result annotation then holds the
     /// original resource's UID, not its own.
-    static boolean isRestored(RedisReplicaSetBackup backup) {
+    public static boolean isRestored(RedisReplicaSetBackup backup) {
         return on(backup)
                 .filter(result -> !backup.getMetadata().getUid().equals(result.uid()))
                 .isPresent();

@@ -3,7 +3,10 @@ package io.redisreplicaset.operator.backup;
 import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.BackupSubject;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.RestoreTestStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,9 +44,22 @@ public final class Retention {
                 .sorted(NEWEST_FIRST)
                 .toList();
         return Stream.concat(
-                        expired(in(BackupPhase.COMPLETED, own).toList(), policy.kept()),
+                        expired(in(BackupPhase.COMPLETED, own).toList(), policy.kept())
+                                .filter(backup -> !isUnderTest(set, backup)),
                         in(BackupPhase.FAILED, own).skip(FAILED_KEPT))
                 .toList();
+    }
+
+    private static boolean isUnderTest(BackupSubject set, RedisReplicaSetBackup backup) {
+        RestoreTestStatus tests = switch (set) {
+            case RedisReplicaSet single -> single.getStatus().restoreTest();
+            case RedisShardedSet sharded -> sharded.getStatus().restoreTest();
+        };
+        return tests != null
+                && tests.current() != null
+                && backup.getMetadata()
+                        .getName()
+                        .equals(tests.current().target().backup());
     }
 
     private static Stream<RedisReplicaSetBackup> expired(List<RedisReplicaSetBackup> newestFirst, int kept) {

@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.KeyToPathBuilder;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.SecurityContext;
@@ -21,6 +20,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.ResourcesSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The container of a pod that runs the data node.
@@ -91,12 +91,11 @@ public final class NodeContainer {
         return new KeyToPathBuilder().withKey(key).withPath(PASSWORD_PATH).build();
     }
 
-    private static ImagePullPolicy pullPolicy(@Nullable ImagePullPolicy written) {
+    static ImagePullPolicy pullPolicy(@Nullable ImagePullPolicy written) {
         return written == null ? ImagePullPolicy.IF_NOT_PRESENT : written;
     }
 
     private static List<EnvVar> environment(RedisReplicaSetSpec spec) {
-        ResourcesSpec resources = spec.resources();
         List<EnvVar> variables = new ArrayList<>();
         variables.add(variable(PASSWORD_FILE_VARIABLE, PASSWORD_DIRECTORY + "/" + PASSWORD_PATH));
         // A drain may grant less than the spec. A master with a volume must not risk its final save for a handover.
@@ -104,18 +103,22 @@ public final class NodeContainer {
             variables.add(variable(GRACE_PERIOD_VARIABLE, String.valueOf(spec.terminationGracePeriodSeconds())));
         }
         variables.add(InternalPasswordFile.variable());
-        Quantity limit = resources == null ? null : resources.limits().get(MEMORY);
         List<String> options = new ArrayList<>(ScratchSpace.of(spec).javaOptions());
-        if (limit != null) {
-            options.add(NodeMemory.of(limit).javaOptions());
-        }
+        memoryOptions(spec.resources()).ifPresent(options::add);
         if (!options.isEmpty()) {
             variables.add(variable(JAVA_OPTIONS_VARIABLE, String.join(" ", options)));
         }
         return variables;
     }
 
-    private static ResourceRequirements resources(@Nullable ResourcesSpec resources) {
+    /// The JVM's options for the memory limit, if there is one.
+    static Optional<String> memoryOptions(@Nullable ResourcesSpec resources) {
+        return Optional.ofNullable(resources)
+                .map(given -> given.limits().get(MEMORY))
+                .map(limit -> NodeMemory.of(limit).javaOptions());
+    }
+
+    static ResourceRequirements resources(@Nullable ResourcesSpec resources) {
         ResourceRequirementsBuilder builder = new ResourceRequirementsBuilder();
         return resources == null
                 ? builder.build()

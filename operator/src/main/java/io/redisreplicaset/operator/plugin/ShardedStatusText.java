@@ -33,6 +33,7 @@ final class ShardedStatusText {
         lines.add(name + " is " + status.phase().word() + ": " + status.phaseReason());
         lines.addAll(StatusText.conditions(status));
         lines.addAll(StatusText.origin(status));
+        lines.addAll(StatusText.restoreTests(status));
         LastDataLossStatus loss = status.lastDataLoss();
         if (loss != null) {
             lines.add(StatusText.lastLoss(loss));

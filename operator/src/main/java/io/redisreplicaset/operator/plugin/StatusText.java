@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.api.OriginStatus;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.RestoreTestStatus;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.api.SetStatus;
 import io.redisreplicaset.operator.api.VerificationStatus;
@@ -23,7 +24,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Formats a replica set for `kubectl rrs status`: its phase, topology, and the conditions that need attention. Pure.
 final class StatusText {
@@ -60,6 +63,7 @@ final class StatusText {
         Optional.ofNullable(status.verification())
                 .map(StatusText::lastVerification)
                 .ifPresent(notes::add);
+        notes.addAll(restoreTests(status));
         notes.addAll(ReplicationText.lines(status));
         if (!notes.isEmpty()) {
             lines.add("");
@@ -80,6 +84,16 @@ final class StatusText {
             lines.add("Warning: " + origin.warning());
         }
         return lines;
+    }
+
+    static List<String> restoreTests(SetStatus status) {
+        RestoreTestStatus tests = Objects.requireNonNullElse(status.restoreTest(), RestoreTestStatus.EMPTY);
+        return Stream.concat(
+                        Stream.ofNullable(tests.last())
+                                .map(last -> "Last restore test, at " + last.updatedAt() + ": " + last.message()),
+                        Stream.ofNullable(tests.current())
+                                .map(run -> "Restore test since " + run.startedAt() + ": " + run.message()))
+                .toList();
     }
 
     static String lastChange(LastFailoverStatus last) {

@@ -174,6 +174,7 @@ final class ReconcileSteps {
         }
         Optional<String> warning = suspendSelfElection();
         parts.archive.observe(set, set.getStatus());
+        parts.restoreTests.observe(set, set.getStatus(), parts.backups.backupsOf(set));
         if (parts.archive.status().isPresent()) {
             wait = Collections.min(List.of(wait, Deadlines.RESYNC_INTERVAL));
         }

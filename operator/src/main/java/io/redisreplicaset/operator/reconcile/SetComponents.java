@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.reconcile.annotation.VerifyCommand;
 import io.redisreplicaset.operator.reconcile.backup.ArchiveReconciler;
 import io.redisreplicaset.operator.reconcile.backup.BackupScheduleReconciler;
 import io.redisreplicaset.operator.reconcile.backup.RestoreReconciler;
+import io.redisreplicaset.operator.reconcile.backup.RestoreTestReconciler;
 import io.redisreplicaset.operator.reconcile.kube.BackgroundApiWrite;
 import io.redisreplicaset.operator.reconcile.kube.Obstacles;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
@@ -42,6 +43,7 @@ final class SetComponents {
     final BackgroundApiWrite podWrites;
     final BackgroundApiWrite podEventReads;
     final BackgroundApiWrite adoptionWrites;
+    final SetRuntime runtime;
     final AnnotationCommands commands;
     final SetSecrets secrets;
     final TlsReconciler tls;
@@ -57,6 +59,7 @@ final class SetComponents {
     final BackupScheduleReconciler<RedisReplicaSet> backups;
     final ArchiveReconciler<RedisReplicaSet> archive;
     final RestoreReconciler restore;
+    final RestoreTestReconciler<RedisReplicaSet> restoreTests;
     final RuntimeConfigSync profiles;
     final StorageLimitSync storageLimits;
     final SourceReconciler source;
@@ -66,6 +69,7 @@ final class SetComponents {
     final List<UnaryOperator<Instant>> timers = new ArrayList<>();
 
     SetComponents(RedisReplicaSet set, ReconcileContext cluster, SetRuntime runtime, Runnable wake) {
+        this.runtime = runtime;
         OperatorEnvironment env = cluster.env();
         InstantSource clock = env.steadyClock();
         status = new SetStatusWriter(set, env, wake);
@@ -107,6 +111,7 @@ final class SetComponents {
         backups = new BackupScheduleReconciler<>(env, cluster.backups().cache());
         archive = new ArchiveReconciler<>(env, cluster.backups().image(), wake);
         restore = new RestoreReconciler(env, cluster.pods(), cluster.backups(), wake);
+        restoreTests = new RestoreTestReconciler<>(env, cluster.backups().image(), wake);
         profiles = new RuntimeConfigSync(runtime, secrets, clock);
         storageLimits = new StorageLimitSync(runtime);
         source = new SourceReconciler(runtime, env);
@@ -122,6 +127,7 @@ final class SetComponents {
                 source::nextReconcileAt,
                 archive::nextReconcileAt,
                 restore::nextReconcileAt,
+                restoreTests::nextReconcileAt,
                 profiles::nextReconcile,
                 latest -> stuckPods.nextReconcileAt(clock.instant(), latest)));
     }

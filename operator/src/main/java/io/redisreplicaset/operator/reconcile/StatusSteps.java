@@ -9,14 +9,17 @@ import io.redisreplicaset.operator.coordinator.SourceSync;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.NodeImage;
 import io.redisreplicaset.operator.failover.FailoverStep;
+import io.redisreplicaset.operator.reconcile.backup.RestoreTestReconciler.Member;
 import io.redisreplicaset.operator.reconcile.kube.Obstacles;
 import io.redisreplicaset.operator.resource.SizeEvents;
 import io.redisreplicaset.operator.resource.StatusReport;
+import io.redisreplicaset.operator.shardcoordinator.RuntimeShard.Monitor;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +63,9 @@ final class StatusSteps {
         parts.placement.reconcile(set, view, step.maintenancePhase(view));
         parts.archive.reconcile(
                 set, before.getStatus(), before.getStatus().rootEpoch() > 0 ? List.of(before) : List.of());
+        Member self = new Member(set, Optional.of(new Monitor(view, parts.runtime)));
+        parts.restoreTests.reconcile(set, before.getStatus(), parts.backups.backupsOf(set), Map.of(0, self));
+        parts.obstacles.source("testing restores").record(parts.restoreTests.obstacles());
         parts.obstacles.source("verifying the replicas").record(parts.verify.reconcile(set, before.getStatus(), view));
         parts.status.report(set, step.phase(), stored -> describe(set, view, step, stored));
         RedisReplicaSetStatus after = parts.status.stored().getStatus();
@@ -84,6 +90,7 @@ final class StatusSteps {
         status = parts.restore.describe(set, view, status);
         status = parts.backups.describe(set, status);
         status = LossAdvice.inStatus(parts.archive.describe(set, status));
+        status = parts.restoreTests.describe(status);
         status = parts.requests.describe(set, status);
         status = parts.placement.describe(status);
         status = parts.verify.describe(status, view);

@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.desired.ShardSets;
 import io.redisreplicaset.operator.profile.Revocations;
 import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.resource.MaintenanceIntentReader;
+import io.redisreplicaset.operator.restoretest.TestedSet;
 import io.redisreplicaset.operator.source.DesiredSource;
 import io.redisreplicaset.operator.verify.VerifyRequest;
 import java.util.List;
@@ -61,7 +62,8 @@ record RequestRules(ShardedSetSnapshot set, boolean isFile) {
                 .map(RuntimeShard::name)
                 .findFirst()
                 .orElse("<shard>");
-        return "expected the term that status.phaseReason asks for, if it does. A blocked shard needs its own approval: "
+        return "expected the term that status.phaseReason asks for, if it does. A blocked shard needs its own"
+                + " approval: "
                 + onShard(shard, IntentReader.ALLOW_DATA_LOSS, "<epoch>");
     }
 
@@ -99,7 +101,7 @@ record RequestRules(ShardedSetSnapshot set, boolean isFile) {
                     + set.resource().getMetadata().getNamespace() + " rrsharded/"
                     + set.resource().getMetadata().getName());
         }
-        if (key.equals(Annotations.REVOKED_AT)) {
+        if (key.equals(Annotations.REVOKED_AT) || (key.equals(TestedSet.ANNOTATION) && !isFile)) {
             return Optional.empty();
         }
         if (key.equals(Revocations.ANNOTATION) && !isFile) {

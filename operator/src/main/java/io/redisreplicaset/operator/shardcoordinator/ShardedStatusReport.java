@@ -64,7 +64,8 @@ record ShardedStatusReport(
                 set.requests().next(set.restart().indexes()),
                 archive.orElse(null),
                 set.restore().restoredTo().orElse(null),
-                importing.flatMap(ImportPlan::origin).orElse(origin(state)));
+                importing.flatMap(ImportPlan::origin).orElse(origin(state)),
+                set.resource().getStatus().restoreTest());
     }
 
     private @Nullable OriginStatus origin(ShardingState state) {

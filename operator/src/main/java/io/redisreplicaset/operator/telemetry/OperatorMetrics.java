@@ -67,6 +67,7 @@ public final class OperatorMetrics {
     private final SetGauges<ArchiveFigures> archives;
     private final SetGauges<BackupFigures> backups;
     private final ShardedSetGauges shardedSets;
+    private final RestoreTestGauges restoreTests;
     private final SetGauges<SetFigures> sets;
     private final SetGauges<Instant> certificates;
     private final Map<Boolean, Timer> probes = new ConcurrentHashMap<>();
@@ -79,6 +80,7 @@ public final class OperatorMetrics {
         this.backups = new SetGauges<>(registry, "rrs.operator.set.backup.");
         this.archives = new SetGauges<>(registry, "rrs.operator.set.archive.");
         this.shardedSets = new ShardedSetGauges(registry);
+        this.restoreTests = new RestoreTestGauges(registry);
         for (Phase phase : Phase.values()) {
             // Exported to Prometheus as rrs_operator_sets{phase}.
             Gauge.builder("rrs.operator.sets", sets, known -> known.count(set -> set.phase() == phase))
@@ -119,6 +121,10 @@ public final class OperatorMetrics {
         end.ifPresentOrElse(at -> certificates.update(set, at), () -> certificates.forget(set));
     }
 
+    public RestoreTestGauges restoreTests() {
+        return restoreTests;
+    }
+
     public ShardedSetGauges shardedSets() {
         return shardedSets;
     }
@@ -148,6 +154,7 @@ public final class OperatorMetrics {
     public void forget(SetReference set) {
         backups.forget(set);
         archives.forget(set);
+        restoreTests.forget(set);
         certificates.forget(set);
         sets.forget(set);
     }

@@ -50,10 +50,10 @@ final class FakeClusterServices implements AutoCloseable {
         forwarder = new FakePortForwarder(client, namespace);
         Path program = Files.writeString(
                 directory.resolve("node-with-hosts"), """
-                #!/bin/sh
-                export RRS_NODE_JAVA_OPTS="$RRS_NODE_JAVA_OPTS -Djdk.net.hosts.file=%s -Dsun.net.inetaddr.negative.ttl=0"
-                exec '%s' "$@"
-                """.formatted(directory.resolve("hosts"), RealNode.PROGRAM));
+                    #!/bin/sh
+                    export RRS_NODE_JAVA_OPTS="$RRS_NODE_JAVA_OPTS -Djdk.net.hosts.file=%s -Dsun.net.inetaddr.negative.ttl=0"
+                    exec '%s' "$@"
+                    """.formatted(directory.resolve("hosts"), RealNode.PROGRAM));
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
         here.kubelet().useProgram(program);
         thread = Thread.ofPlatform().name("cluster-services").start(this::run);
@@ -106,8 +106,8 @@ final class FakeClusterServices implements AutoCloseable {
         String name = pod.getMetadata().getName();
         if (set(pod) != null && pod.getSpec().getNodeName() == null) {
             client.raw("/api/v1/namespaces/" + namespace + "/bindings", "POST", """
-                    {"metadata": {"name": "%s"}, "target": {"name": "%s"}}
-                    """.formatted(name, namespace));
+                {"metadata": {"name": "%s"}, "target": {"name": "%s"}}
+                """.formatted(name, namespace));
         }
         boolean allRun = running(pods).count()
                 == pods.stream().filter(each -> set(each) != null).count();
@@ -172,6 +172,7 @@ final class FakeClusterServices implements AutoCloseable {
                 .inNamespace(namespace)
                 .list()
                 .getItems());
+        owners.addAll(client.batch().v1().jobs().inNamespace(namespace).list().getItems());
         dependents.stream()
                 .filter(each -> Ownership.hasController(each) && !each.isMarkedForDeletion())
                 .filter(each -> owners.stream().noneMatch(each::hasOwnerReferenceFor))

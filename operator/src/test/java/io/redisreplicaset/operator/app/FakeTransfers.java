@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.KeyToPath;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -12,7 +13,10 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redisreplicaset.operator.RealNode;
+import io.redisreplicaset.operator.ShortLivedJvm;
 import io.redisreplicaset.operator.desired.Labels;
+import io.redisreplicaset.operator.desired.NodeContainer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +26,8 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /// Stands in for the kubelet and the Job controller for containers of the operator image. Runs the real command in this
-/// process, with Secrets written to directories and host names replaced by pod IPs.
+/// process, with Secrets written to directories and host names replaced by pod IPs. The data node of a restore test is
+/// a child process.
 @NullMarked
 record FakeTransfers(KubernetesClient client, String namespace, Path directory) {
     /// Runs the init container of a pod, if it has one. One that has failed is not run again.
@@ -54,7 +59,7 @@ record FakeTransfers(KubernetesClient client, String namespace, Path directory) 
     }
 
     /// Runs each Job that has no pod yet to completion.
-    void runJobs() throws IOException {
+    synchronized void runJobs() throws IOException {
         for (Job job : client.batch().v1().jobs().inNamespace(namespace).list().getItems()) {
             var template = job.getSpec().getTemplate();
             var pod = client.resource(new PodBuilder()
@@ -62,16 +67,31 @@ record FakeTransfers(KubernetesClient client, String namespace, Path directory) 
                             .edit()
                             .withName(job.getMetadata().getName())
                             .withNamespace(namespace)
+                            .withOwnerReferences(new OwnerReference(
+                                    job.getApiVersion(),
+                                    null,
+                                    true,
+                                    job.getKind(),
+                                    job.getMetadata().getName(),
+                                    job.getMetadata().getUid()))
                             .build())
                     .withSpec(template.getSpec())
                     .build());
             if (pod.get() == null) {
                 pod.create();
-                ContainerStatus end = run(
-                        template.getSpec(), template.getSpec().getContainers().getFirst(), directory);
+                PodSpec spec = template.getSpec();
+                Path scratch = Files.createTempDirectory(directory, "job");
+                List<ContainerStatus> inits = new ArrayList<>();
+                for (Container init : spec.getInitContainers()) {
+                    inits.add(run(spec, init, scratch));
+                }
+                List<ContainerStatus> ends = inits.stream().allMatch(ContainerStatus::getReady)
+                        ? List.of(run(spec, spec.getContainers().getFirst(), scratch))
+                        : List.of();
                 pod.editStatus(now -> now.edit()
                         .editStatus()
-                        .withContainerStatuses(end)
+                        .withInitContainerStatuses(inits)
+                        .withContainerStatuses(ends)
                         .endStatus()
                         .build());
             }
@@ -110,7 +130,9 @@ record FakeTransfers(KubernetesClient client, String namespace, Path directory) 
                         .require();
                 mount(secret, volume.getSecret().getItems(), mountDirectory);
             }
-            args.replaceAll(word -> word.replace("=" + mount.getMountPath(), "=" + mountDirectory));
+            args.replaceAll(word -> word.equals(mount.getMountPath())
+                    ? mountDirectory.toString()
+                    : word.replace("=" + mount.getMountPath(), "=" + mountDirectory));
         }
         for (Pod node : client.pods()
                 .inNamespace(namespace)
@@ -130,7 +152,9 @@ record FakeTransfers(KubernetesClient client, String namespace, Path directory) 
         args.removeIf(word -> word.startsWith("--listen="));
         Path report = root.resolve("report");
         args.replaceAll(word -> word.replace(container.getTerminationMessagePath(), report.toString()));
-        int code = RrsMain.line().execute(args.toArray(String[]::new));
+        int code = container.getName().equals(NodeContainer.NAME)
+                ? runDataNode(args, report)
+                : RrsMain.line().execute(args.toArray(String[]::new));
         return new ContainerStatusBuilder()
                 .withName(container.getName())
                 .withImage(container.getImage())
@@ -144,5 +168,19 @@ record FakeTransfers(KubernetesClient client, String namespace, Path directory) 
                 .endTerminated()
                 .endState()
                 .build();
+    }
+
+    /// Reports the log if the process writes no report, as `FallbackToLogsOnError` does.
+    private static int runDataNode(List<String> args, Path report) throws IOException {
+        args.addFirst(RealNode.PROGRAM.toString());
+        Path log = report.resolveSibling("log");
+        ProcessBuilder builder =
+                new ProcessBuilder(args).redirectErrorStream(true).redirectOutput(log.toFile());
+        builder.environment().put("RRS_NODE_JAVA_OPTS", ShortLivedJvm.OPTIONS);
+        int code = builder.start().onExit().join().exitValue();
+        if (!Files.exists(report)) {
+            Files.copy(log, report);
+        }
+        return code;
     }
 }

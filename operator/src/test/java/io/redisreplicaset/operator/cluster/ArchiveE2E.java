@@ -75,12 +75,32 @@ final class ArchiveE2E {
 
     @Test
     @Tag("long")
+    void a_restore_test_passes_on_an_ephemeral_volume_and_leaves_nothing_behind()
+            throws IOException, InterruptedException {
+        applyKeys(Minio.KEYS);
+        UserSet set = CLUSTER.set("tested")
+                .apply("{replicas: 1, tls: {}, networkPolicy: {enabled: true}, persistence: {enabled: true, size: 1Gi},"
+                        + " backup: {archive: {intervalSeconds: 2}, restoreTest: {}, " + store() + "}}");
+        await().atMost(UserSet.TIMEOUT).until(() -> set.status().holds(ConditionType.ARCHIVING));
+        CLUSTER.plugin("cli", "tested", "SET", "balance", "1");
+
+        CLUSTER.kubectl("annotate", "rrs", "tested", "redisreplicaset.io/restore-test=1");
+        await().atMost(UserSet.TIMEOUT)
+                .untilAsserted(() -> assertThat(CLUSTER.plugin("status", "tested"))
+                        .contains("1 keys, compared by KeyCount, SnapshotDigest, LogDigest"));
+
+        await().atMost(UserSet.TIMEOUT)
+                .until(() -> CLUSTER.kubectl("get", "jobs,pods,pvc"), left -> !left.contains("-restore-test-"));
+    }
+
+    @Test
+    @Tag("long")
     void an_archive_survives_its_archiver_and_outlives_its_set(@TempDir Path directory)
             throws IOException, InterruptedException {
         UserSet set = CLUSTER.set("ledger")
-                .apply(
-                        "{replicas: 2, tls: {}, networkPolicy: {enabled: true}, persistence: {enabled: true, size: 1Gi}, "
-                                + backup() + "}");
+                .apply("{replicas: 2, tls: {}, networkPolicy: {enabled: true}, persistence: {enabled: true, size:"
+                        + " 1Gi}, "
+                        + backup() + "}");
         await().atMost(UserSet.TIMEOUT).until(() -> archiving(set).contains("AWS_ACCESS_KEY_ID"));
         applyKeys(Map.of("AWS_ACCESS_KEY_ID", "tester", "AWS_SECRET_ACCESS_KEY", "revoked"));
         await().atMost(UserSet.TIMEOUT)
@@ -110,13 +130,12 @@ final class ArchiveE2E {
                 .apply("{replicas: 1, " + bootstrap("ledger", "{time: '2020-01-01 12:00 Europe/Berlin'}") + "}");
         UserSet latest = CLUSTER.set("latest").apply("{replicas: 1, " + bootstrap("ledger", "{latest: true}") + "}");
         await().atMost(UserSet.TIMEOUT)
-                .untilAsserted(
-                        () -> assertThat(early.status()
-                                        .condition(ConditionType.RESTORED)
-                                        .map(SetCondition::message)
-                                        .orElse(""))
-                                .contains(
-                                        "2020-01-01T11:00:00Z is before the beginning of the archive. The nearest valid time is"));
+                .untilAsserted(() -> assertThat(early.status()
+                                .condition(ConditionType.RESTORED)
+                                .map(SetCondition::message)
+                                .orElse(""))
+                        .contains("2020-01-01T11:00:00Z is before the beginning of the archive. The nearest"
+                                + " valid time is"));
         Path bundle = directory.resolve("bundle.zip");
         CLUSTER.plugin("support-bundle", "early", "-o", bundle.toString());
         try (FileSystem zip = FileSystems.newFileSystem(bundle)) {

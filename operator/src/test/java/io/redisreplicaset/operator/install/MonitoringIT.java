@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.FreePorts;
 import io.redisreplicaset.operator.RealNode;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.RestoreTestStatus;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics.SetFigures;
@@ -42,10 +43,10 @@ final class MonitoringIT {
     @BeforeAll
     static void scrape(@TempDir Path directory) throws IOException {
         chart = Manifests.ofChart("""
-                podMonitor: {enabled: true}
-                prometheusRule: {enabled: true, runbookUrl: "https://wiki.example.com/rrs"}
-                dashboard: {enabled: true}
-                """);
+            podMonitor: {enabled: true}
+            prometheusRule: {enabled: true, runbookUrl: "https://wiki.example.com/rrs"}
+            dashboard: {enabled: true}
+            """);
         Set<String> ofEveryPod = Set.of("namespace", "pod");
         Set<String> ofNodes = new HashSet<>(ofEveryPod);
         chart.one("PodMonitor", NAME + "-nodes")
@@ -86,6 +87,7 @@ final class MonitoringIT {
         metrics.shardedSets().update(SpecYaml.shardedSet("orders", "shards: 3"));
         metrics.updateBackups(cache, Optional.empty(), Optional.empty());
         metrics.updateArchive(cache, false, Optional.empty());
+        metrics.restoreTests().update(cache, RestoreTestStatus.EMPTY, Optional.empty());
         metrics.probed(true, Duration.ofMillis(1));
         return registry.scrape();
     }

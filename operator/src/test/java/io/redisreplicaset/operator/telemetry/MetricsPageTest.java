@@ -9,6 +9,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.RestoreTestStatus;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics.FailoverFigures;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics.SetFigures;
@@ -38,6 +39,7 @@ final class MetricsPageTest {
         metrics.shardedSets().update(SpecYaml.shardedSet("orders", "shards: 3"));
         metrics.updateBackups(set, Optional.of(Instant.EPOCH), Optional.empty());
         metrics.updateArchive(set, true, Optional.of(Instant.EPOCH));
+        metrics.restoreTests().update(set, RestoreTestStatus.EMPTY, Optional.empty());
         metrics.attemptEnded(new FailoverFigures("failover", "completed", some, some));
         metrics.reconciled("done", some);
         metrics.probed(true, some);

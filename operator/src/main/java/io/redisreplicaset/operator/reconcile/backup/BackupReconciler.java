@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.reconcile.backup;
 
-import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -31,7 +30,6 @@ import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.StatusWriter;
-import io.redisreplicaset.operator.reconcile.kube.Warnings;
 import io.redisreplicaset.operator.reconcile.pod.PodSecurityIds;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import java.net.HttpURLConnection;
@@ -208,18 +206,13 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
         return JobOutcome.of(job, pods, refusal);
     }
 
-    /// Returns why the Job's pod could not be created. The Job controller reports this only in a `FailedCreate` Event.
     private Optional<String> refusalOfPod(RedisReplicaSetBackup backup, Job job) {
         // Neither a backup's spec nor a Job's template can be changed. A deleted Job is created again.
         String resize = backup.getSpec().resources() == null
                 ? "change spec.backup.resources of the set and delete the Job "
                         + job.getMetadata().getName()
                 : "create another backup with other spec.resources";
-        return Warnings.latest(Warnings.in(env.client(), job.getMetadata().getNamespace())
-                        .about(job)
-                        .filter(event -> "FailedCreate".equals(event.getReason())))
-                .map(Event::getMessage)
-                .map(message -> Obstacle.of(message).messageForPod(resize));
+        return PodRefusal.of(env.client(), job, resize);
     }
 
     private void create(Job job) {

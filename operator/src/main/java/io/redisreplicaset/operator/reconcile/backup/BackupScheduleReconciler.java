@@ -17,6 +17,7 @@ import io.redisreplicaset.operator.backup.BackupHealth;
 import io.redisreplicaset.operator.backup.RestorePlan;
 import io.redisreplicaset.operator.backup.Retention;
 import io.redisreplicaset.operator.backup.Schedule;
+import io.redisreplicaset.operator.backup.ScheduleCache;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.StatusWriter;
@@ -25,10 +26,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// Applies one set's backup schedule and retention, and reports its backup health. Confined to the reconcile
 /// thread.
@@ -36,10 +35,7 @@ public final class BackupScheduleReconciler<S extends HasMetadata & BackupSubjec
     private final OperatorEnvironment env;
     private final InformerEventSource<RedisReplicaSetBackup, S> backupCache;
     private final StatusWriter<BackupSpec, BackupStatus, RedisReplicaSetBackup> statuses;
-
-    // The last parsed cron expression. Cached because parsing costs more than an entire idle reconcile.
-    private @Nullable String cron;
-    private Optional<Schedule> schedule = Optional.empty();
+    private final ScheduleCache schedules = new ScheduleCache();
 
     public BackupScheduleReconciler(
             OperatorEnvironment env, InformerEventSource<RedisReplicaSetBackup, S> backupCache) {
@@ -124,10 +120,6 @@ public final class BackupScheduleReconciler<S extends HasMetadata & BackupSubjec
     }
 
     private Optional<Schedule> schedule(BackupPolicy policy) {
-        if (!Objects.equals(policy.schedule(), cron)) {
-            cron = policy.schedule();
-            schedule = Optional.ofNullable(cron).flatMap(Schedule::of);
-        }
-        return schedule;
+        return schedules.of(policy.schedule());
     }
 }

@@ -19,6 +19,8 @@ import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.page.SetJournal;
 import io.redisreplicaset.operator.reconcile.backup.ArchiveReconciler;
 import io.redisreplicaset.operator.reconcile.backup.BackupScheduleReconciler;
+import io.redisreplicaset.operator.reconcile.backup.RestoreTestReconciler;
+import io.redisreplicaset.operator.reconcile.backup.RestoreTestReconciler.Member;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.SetStore;
 import io.redisreplicaset.operator.reconcile.secret.NamedSecrets;
@@ -34,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -48,6 +51,7 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
     private final BackupScheduleReconciler<RedisShardedSet> backups;
     private final SetStore<RedisShardedSetSpec, RedisShardedSetStatus, RedisShardedSet> store;
     private final ArchiveReconciler<RedisShardedSet> archive;
+    private final RestoreTestReconciler<RedisShardedSet> restoreTests;
     private final SetJournal journal = new SetJournal();
     private Optional<Refusal> refusal = Optional.empty();
     private List<Obstacle> backupFailures = List.of();
@@ -59,6 +63,7 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
         this.shared = shared;
         this.backups = new BackupScheduleReconciler<>(env, cluster.backups());
         this.archive = new ArchiveReconciler<>(env, cluster.operatorImage(), wake);
+        this.restoreTests = new RestoreTestReconciler<>(env, cluster.operatorImage(), wake);
         this.store = new SetStore<>(env, set, RedisShardedSet::new, RedisShardedSetStatus.class);
     }
 
@@ -102,6 +107,22 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
         return archive.nextReconcileAt(latest);
     }
 
+    /// Advances the restore test, unless the set is paused or invalid. Returns when to call it again, by `latest`.
+    Instant testRestores(boolean isValid, Instant latest) {
+        RedisShardedSet set = resource();
+        if (!isValid || set.getSpec().template().paused()) {
+            restoreTests.observe(set, set.getStatus(), backups.backupsOf(set));
+            return latest;
+        }
+        Map<Integer, Member> members = new TreeMap<>();
+        shards().forEach(shard -> members.put(shard.index(), new Member(shard.resource(), shard.monitor())));
+        restoreTests.reconcile(set, set.getStatus(), backups.backupsOf(set), members);
+        if (!Objects.equals(restoreTests.status(), set.getStatus().restoreTest())) {
+            boolean _ = saveStatus(set, set.getStatus().withRestoreTest(restoreTests.status()));
+        }
+        return restoreTests.nextReconcileAt(latest);
+    }
+
     /// Stores the external Service's addresses in the status, from which the coordinator takes them.
     ///
     /// @return whether they have changed
@@ -138,7 +159,11 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
 
     @Override
     public List<Obstacle> failures() {
-        return Stream.of(shared.failures(), backupFailures, ExternalAccess.obstacles(resource()))
+        return Stream.of(
+                        shared.failures(),
+                        backupFailures,
+                        restoreTests.obstacles(),
+                        ExternalAccess.obstacles(resource()))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -150,7 +175,8 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
 
     @Override
     public List<SetCondition> conditions() {
-        return Stream.concat(backups.condition(resource()).stream(), archive.condition(resource()).stream())
+        return Stream.of(backups.condition(resource()), archive.condition(resource()), restoreTests.condition())
+                .flatMap(Optional::stream)
                 .toList();
     }
 

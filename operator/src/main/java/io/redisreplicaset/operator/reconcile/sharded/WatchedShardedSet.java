@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.ShardedSetRules;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.page.DashboardShardedSet;
+import io.redisreplicaset.operator.reconcile.kube.EmptyFieldEvents;
 import io.redisreplicaset.operator.shardcoordinator.ShardedSetCoordinator;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import java.time.Instant;
@@ -20,6 +21,7 @@ final class WatchedShardedSet implements AutoCloseable {
     private final Runnable wake;
     private final SharedObjects shared;
     private final KubernetesShardedRuntime runtime;
+    private final EmptyFieldEvents emptyFields;
     private volatile @Nullable ShardedSetCoordinator coordinator;
 
     WatchedShardedSet(RedisShardedSet set, ShardedContext cluster, Runnable wake) {
@@ -28,6 +30,7 @@ final class WatchedShardedSet implements AutoCloseable {
         this.wake = wake;
         this.shared = new SharedObjects(cluster);
         this.runtime = new KubernetesShardedRuntime(set, cluster, shared, wake);
+        this.emptyFields = new EmptyFieldEvents(cluster.env());
     }
 
     boolean isFor(RedisShardedSet set) {
@@ -43,6 +46,7 @@ final class WatchedShardedSet implements AutoCloseable {
         if (set.isMarkedForDeletion()) {
             throw new IllegalStateException("the RedisShardedSet was deleted");
         }
+        emptyFields.observe(set);
         List<Problem> problems = ShardedSetRules.problems(set, null);
         Instant next = shared.reconcile(set, problems.isEmpty());
         next = Collections.min(List.of(next, runtime.scheduleBackups(set, problems.isEmpty())));
@@ -54,6 +58,7 @@ final class WatchedShardedSet implements AutoCloseable {
             if (problems.isEmpty() && runtime.recordExternalAddresses()) {
                 wake.run(); // for the connection Secret
             }
+            next = runtime.testRestores(problems.isEmpty(), next);
             next = Collections.min(List.of(next, coordinator().reconcile()));
         } else if (!runtime.saveStatus(set, set.getStatus())) {
             wake.run();
@@ -89,5 +94,6 @@ final class WatchedShardedSet implements AutoCloseable {
         cluster.env().metrics().shardedSets().forget(reference);
         cluster.env().metrics().forgetBackups(reference);
         cluster.env().metrics().forgetArchive(reference);
+        cluster.env().metrics().restoreTests().forget(reference);
     }
 }
