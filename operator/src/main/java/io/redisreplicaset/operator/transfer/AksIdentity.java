@@ -4,9 +4,13 @@ import com.azure.core.credential.AccessToken;
 import com.azure.core.credential.TokenCredential;
 import com.azure.core.credential.TokenRequestContext;
 import com.azure.core.http.HttpClient;
+import com.azure.core.http.policy.FixedDelayOptions;
+import com.azure.core.http.policy.RetryOptions;
 import com.azure.identity.WorkloadIdentityCredentialBuilder;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
+import reactor.core.Exceptions;
 import reactor.core.publisher.Mono;
 
 /// Exchanges the pod's ServiceAccount token for one of Microsoft Entra ID. Unlike the SDK's default chain, this never
@@ -14,8 +18,9 @@ import reactor.core.publisher.Mono;
 ///
 /// The storage client caches the token. Each renewal builds a new credential, which reads the rotated token file.
 record AksIdentity(WorkloadIdentityCredentialBuilder credentials) implements TokenCredential {
-    /// A failure to get a token, as opposed to one of the storage service.
-    static final class NoToken extends RuntimeException {
+    /// A failure to get a token, as opposed to one of the storage service. It is checked, because the SDK
+    /// drops an unchecked exception that has an unchecked cause.
+    static final class NoToken extends Exception {
         private static final long serialVersionUID = 1;
 
         NoToken(Throwable cause) {
@@ -32,7 +37,7 @@ record AksIdentity(WorkloadIdentityCredentialBuilder credentials) implements Tok
                 // Discovery would ask the public cloud about the authority, whichever cloud the cluster is in.
                 .disableInstanceDiscovery()
                 // The storage client retries the whole request.
-                .maxRetry(0)
+                .retryOptions(new RetryOptions(new FixedDelayOptions(0, Duration.ZERO)))
                 .httpClient(http));
     }
 
@@ -62,7 +67,7 @@ record AksIdentity(WorkloadIdentityCredentialBuilder credentials) implements Tok
         try {
             return credentials.build().getTokenSync(storage());
         } catch (RuntimeException failed) {
-            throw new NoToken(failed);
+            throw Exceptions.propagate(new NoToken(failed));
         }
     }
 }

@@ -6,7 +6,6 @@ import com.azure.core.http.HttpRequest;
 import com.azure.core.http.HttpResponse;
 import com.azure.core.http.rest.PagedIterable;
 import com.azure.core.http.rest.PagedResponse;
-import com.azure.core.util.BinaryData;
 import com.azure.core.util.Context;
 import com.azure.storage.blob.BlobContainerClient;
 import com.azure.storage.blob.models.BlobItem;
@@ -55,10 +54,10 @@ record AzureStore(AzureClients clients) implements Store {
     @Override
     public void write(String path, InputStream content, long bytes) throws IOException {
         if (bytes <= UploadPart.HEAP_BYTES) {
-            UploadPart.OnHeap whole = block(content, 0, bytes);
-            var upload =
-                    new BlockBlobSimpleUploadOptions(BinaryData.fromBytes(whole.array())).setContentMd5(whole.md5());
-            call(path, container -> blob(container, path).uploadWithResponse(upload, null, Context.NONE));
+            try (AzureBlock whole = AzureBlock.read(content, 0, bytes)) {
+                var upload = new BlockBlobSimpleUploadOptions(whole.body()).setContentMd5(whole.md5());
+                call(path, container -> blob(container, path).uploadWithResponse(upload, null, Context.NONE));
+            }
             return;
         }
         // Two writers of one blob share its staged blocks, so each has its own ids. All ids must have one length.
@@ -68,17 +67,13 @@ record AzureStore(AzureClients clients) implements Store {
             String id = Base64.getEncoder()
                     .encodeToString(String.format(Locale.ROOT, "%s-%05d", writer, ids.size())
                             .getBytes(StandardCharsets.US_ASCII));
-            UploadPart.OnHeap block = block(content, sent, bytes);
-            var stage =
-                    new BlockBlobStageBlockOptions(id, BinaryData.fromBytes(block.array())).setContentMd5(block.md5());
-            call(path, container -> blob(container, path).stageBlockWithResponse(stage, null, Context.NONE));
+            try (AzureBlock block = AzureBlock.read(content, sent, bytes)) {
+                var stage = new BlockBlobStageBlockOptions(id, block.body()).setContentMd5(block.md5());
+                call(path, container -> blob(container, path).stageBlockWithResponse(stage, null, Context.NONE));
+            }
             ids.add(id);
         }
         call(path, container -> blob(container, path).commitBlockList(ids, true));
-    }
-
-    private static UploadPart.OnHeap block(InputStream content, long from, long bytes) throws IOException {
-        return UploadPart.OnHeap.read(content, UploadPart.Range.of(from, UploadPart.HEAP_BYTES, bytes));
     }
 
     @Override

@@ -55,6 +55,12 @@ public final class TestArchive implements AutoCloseable {
                 List.of(NEW_ARCHIVE, "--bucket=" + Minio.BUCKET, "--endpoint=" + minio.endpoint(), "--keys=" + keys));
     }
 
+    /// @param store the options of `rrs` that select a store
+    public static TestArchive in(List<String> store, Path directory) {
+        return new TestArchive(
+                directory, Stream.concat(Stream.of(NEW_ARCHIVE), store.stream()).toList());
+    }
+
     /// Opens a path in a directory store.
     public static TestArchive at(Path store, String path, Path directory) {
         return new TestArchive(directory, List.of("--path=" + path, "--folder=" + store));

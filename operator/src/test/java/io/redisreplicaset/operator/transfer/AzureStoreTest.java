@@ -248,6 +248,17 @@ final class AzureStoreTest {
     }
 
     @Test
+    void a_token_request_that_fails_is_retried_only_with_its_storage_request() throws Exception {
+        try (MockService azure = MockService.withTls(secret, _ -> new MockService.Response(200, "{", 1, Map.of()))) {
+            Store store = withIdentity(azure, injected(azure));
+
+            assertThatThrownBy(() -> store.remove("a")).hasMessageContaining("Microsoft Entra ID gave no token");
+
+            assertThat(azure.requests()).hasSizeBetween(2, RequestLimits.MAX_ATTEMPTS);
+        }
+    }
+
+    @Test
     void a_pod_without_an_azure_identity_fails_and_uses_no_other_credentials() throws Exception {
         Files.writeString(secret.resolve("AZURE_STORAGE_KEY"), "a2V5");
         try (MockService azure = MockService.withTls(secret, _ -> error(500, ""))) {
