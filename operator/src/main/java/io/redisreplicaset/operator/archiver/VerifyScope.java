@@ -7,6 +7,9 @@ import io.redisreplicaset.operator.archive.Timeline;
 import io.redisreplicaset.operator.archive.Window;
 import io.redisreplicaset.operator.archive.Windows;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -16,13 +19,33 @@ import java.util.Set;
 /// @param earlier the files that only earlier times need, which retention would delete
 /// @param lastNumber the first segment after the range, so that one missing before it shows; or else the last segment
 record VerifyScope(Windows windows, Optional<Expiry> earlier, long toMillis, long lastNumber) {
+    /// A stream gets a base at least once a day.
+    private static final Duration BASES_WITHIN = Duration.ofHours(25);
+
     static VerifyScope list(StreamDirectory stream, Window range) throws IOException {
         End end = new End(range.toMillis());
         Timeline timeline = stream.timeline(Set.of(), Long.MAX_VALUE, end);
         Windows windows = timeline.windows();
         // A range that begins in a gap includes the files that should have filled it.
         Optional<Long> floorMillis = windows.until(range.fromMillis()).endMillis();
-        return new VerifyScope(windows, floorMillis.map(timeline::expiry), range.toMillis(), end.number);
+        Optional<Expiry> earlier =
+                floorMillis.isEmpty() ? Optional.empty() : Optional.of(expiry(stream, timeline, floorMillis.get()));
+        return new VerifyScope(windows, earlier, range.toMillis(), end.number);
+    }
+
+    /// A timeline holds only some of many bases, so this adds those just before the floor.
+    private static Expiry expiry(StreamDirectory stream, Timeline timeline, long floorMillis) throws IOException {
+        Set<String> marked = stream.marked();
+        Set<Base> bases = new HashSet<>(timeline.bases());
+        new BaseDirectory(stream).forEachAround(floorMillis - BASES_WITHIN.toMillis(), floorMillis, files -> {
+            if (files.isComplete()
+                    && files.base().millis() <= floorMillis
+                    && !marked.contains(stream.path() + files.base().path())) {
+                bases.add(files.base());
+            }
+            return true;
+        });
+        return Timeline.of(timeline.outline().withBases(List.copyOf(bases))).expiry(floorMillis);
     }
 
     private static final class End implements StreamDirectory.SegmentVisitor {
@@ -50,7 +73,7 @@ record VerifyScope(Windows windows, Optional<Expiry> earlier, long toMillis, lon
                 && earlier.filter(all -> isBefore(base, all)).isEmpty();
     }
 
-    /// A timeline holds only some of many bases, so a restore may choose a later one than it names.
+    /// If the timeline lacks a base, a restore may choose a later one than the expiry names.
     private static boolean isBefore(Base base, Expiry earlier) {
         return earlier.includes(base) && earlier.needed().stream().allMatch(needed -> needed.millis() > base.millis());
     }

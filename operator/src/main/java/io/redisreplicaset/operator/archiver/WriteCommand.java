@@ -94,7 +94,7 @@ final class WriteCommand extends ArchiveSubcommand {
         try (ReportServer _ = listen == null
                 ? null
                 : new ReportServer(listen, ArchiveReport.URL_PATH, query -> report(archiver, query))) {
-            archiver.start(Optional.ofNullable(restoredFrom));
+            archiver.start(restoredFrom == null ? Optional.empty() : Optional.of(storePath(restoredFrom)));
             new CountDownLatch(1).await();
         }
         return "";
