@@ -46,7 +46,6 @@ final class StreamVerifier {
         Set<String> marked = stream.marked();
         BaseVerifier bases = new BaseVerifier(stream, report);
         List<Base> intact = bases.check(scope, marked);
-        intact.forEach(timeline::add);
         try (FetchAhead files = new FetchAhead(stream)) {
             stream.store().list(stream.path() + Segment.DIRECTORY, (name, bytes) -> {
                 Optional<Segment> segment = Segment.parse(Segment.DIRECTORY + name);
@@ -58,6 +57,8 @@ final class StreamVerifier {
             });
             files.finish();
         }
+        // A timeline keeps the bases of the runs that it knows, so they follow the segments.
+        intact.forEach(timeline::add);
         Optional<Base> stranded = intact.stream()
                 .min(Comparator.comparingLong(Base::millis))
                 .filter(oldest -> scope.includes(oldest) && isBeforeLog(oldest));

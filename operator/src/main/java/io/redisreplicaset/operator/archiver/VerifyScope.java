@@ -37,14 +37,11 @@ record VerifyScope(Windows windows, Optional<Expiry> earlier, long toMillis, lon
     private static Expiry expiry(StreamDirectory stream, Timeline timeline, long floorMillis) throws IOException {
         Set<String> marked = stream.marked();
         Set<Base> bases = new HashSet<>(timeline.bases());
-        new BaseDirectory(stream).forEachAround(floorMillis - BASES_WITHIN.toMillis(), floorMillis, files -> {
-            if (files.isComplete()
-                    && files.base().millis() <= floorMillis
-                    && !marked.contains(stream.path() + files.base().path())) {
-                bases.add(files.base());
-            }
-            return true;
-        });
+        bases.addAll(new BaseDirectory(stream)
+                .around(
+                        floorMillis - BASES_WITHIN.toMillis(),
+                        floorMillis,
+                        base -> base.millis() <= floorMillis && !marked.contains(stream.path() + base.path())));
         return Timeline.of(timeline.outline().withBases(List.copyOf(bases))).expiry(floorMillis);
     }
 

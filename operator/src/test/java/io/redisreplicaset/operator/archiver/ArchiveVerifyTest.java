@@ -227,6 +227,21 @@ final class ArchiveVerifyTest {
     }
 
     @Test
+    void among_many_bases_a_range_and_a_gap_end_at_the_nearest() throws IOException {
+        for (int i = 0; i < 200; i++) {
+            archive.addBase().addSegments(2);
+        }
+        String[] range = {"--from=" + time(101), "--to=" + time(101)};
+        flip(archive.base(98));
+        verify(0, range);
+
+        flip(archive.base(100));
+        assertThat(verify(1, range)).contains(archive.base(100).getFileName() + " is damaged");
+        flip(archive.segment(51));
+        assertThat(verify(1)).contains(gap(50, 52));
+    }
+
+    @Test
     void an_interrupted_retention_is_no_damage() throws IOException {
         Files.delete(Path.of(archive.base(0) + ".sha256"));
         verify(0);
