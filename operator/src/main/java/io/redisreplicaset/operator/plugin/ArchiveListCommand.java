@@ -41,6 +41,8 @@ final class ArchiveListCommand extends PluginCommand {
         }
         List<String> lines = new ArrayList<>(List.of("Archive:  " + archive.location()));
         Optional.ofNullable(archive.lagSeconds()).ifPresent(lag -> lines.add("Lag:      " + lag + " s"));
+        Optional.ofNullable(archive.idleUntil())
+                .ifPresent(until -> lines.add("Idle:     no write from the end of the last window to " + until));
         status.problem(ConditionType.ARCHIVING).ifPresent(problem -> lines.add("Problem:  " + problem.message()));
         lines.add("");
         lines.addAll(ArchiveText.lines(archive.windows(), archive.flushes(), archive.losses()));

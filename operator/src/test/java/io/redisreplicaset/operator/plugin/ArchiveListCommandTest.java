@@ -15,37 +15,46 @@ final class ArchiveListCommandTest {
 
     private static final String BACKUP = "backup: {archive: {}, store: {claimName: store}}";
     private static final String WINDOWS = """
-            path: shop/carts/archive-1, windows: [{from: "2027-01-02T08:00:00Z", to: "2027-01-02T10:00:00Z"},
-              {from: "2027-01-02T10:00:30Z", to: "2027-01-02T12:00:00Z"}]""";
+        path: shop/carts/archive-1, windows: [{from: "2027-01-02T08:00:00Z", to: "2027-01-02T10:00:00Z"},
+          {from: "2027-01-02T10:00:30Z", to: "2027-01-02T12:00:00Z"}]\
+        """;
     private static final String LOSS = ", losses: [{restoreTo: '2027-01-02T10:00:00Z', kind: Reset}]";
 
     @Test
     void after_a_loss_the_manifest_restores_the_time_before_it_into_a_set_like_the_original() throws PluginException {
         String spec = """
-                replicas: 2, paused: true, config: {maxmemory-policy: allkeys-lru}, resources: {limits: {memory: 2Gi}},
-                  persistence: {enabled: true, size: 8Gi, fromVolumeSnapshot: old}, services: {type: LoadBalancer},
-                  tls: {secretName: carts-tls, clientAuth: Required}, source: {host: old},""";
+            replicas: 2, paused: true, config: {maxmemory-policy: allkeys-lru}, resources: {limits: {memory: 2Gi}},
+              persistence: {enabled: true, size: 8Gi, fromVolumeSnapshot: old}, services: {type: LoadBalancer},
+              tls: {secretName: carts-tls, clientAuth: Required}, source: {host: old},\
+            """;
 
         String manifest = manifest(lines(spec, "archive: {" + WINDOWS + LOSS + "}"));
 
         assertThat(manifest).isEqualTo("""
-                apiVersion: redisreplicaset.io/v1alpha1
-                kind: RedisReplicaSet
-                metadata: {name: carts-restored, namespace: shop}
-                spec:
-                  replicas: 2
-                  persistence: {"enabled":true,"size":"8Gi","reclaimPolicy":"Retain"}
-                  config: {"maxmemory-policy":"allkeys-lru"}
-                  tls: {"allowPlain":false}
-                  resources: {"limits":{"memory":"2Gi"}}
-                  bootstrap:
-                    fromArchive:
-                      store: {"claimName":"store"}
-                      path: shop/carts/archive-1
-                      until: {time: "2027-01-02T10:00:00Z"}  # before the loss; check its time
-                      # or {time: "2027-01-02T12:00:00Z"}, the latest time""");
+            apiVersion: redisreplicaset.io/v1alpha1
+            kind: RedisReplicaSet
+            metadata: {name: carts-restored, namespace: shop}
+            spec:
+              replicas: 2
+              persistence: {"enabled":true,"size":"8Gi","reclaimPolicy":"Retain"}
+              config: {"maxmemory-policy":"allkeys-lru"}
+              tls: {"allowPlain":false}
+              resources: {"limits":{"memory":"2Gi"}}
+              bootstrap:
+                fromArchive:
+                  store: {"claimName":"store"}
+                  path: shop/carts/archive-1
+                  until: {time: "2027-01-02T10:00:00Z"}  # before the loss; check its time
+                  # or {time: "2027-01-02T12:00:00Z"}, the latest time\
+            """);
         assertThat(SpecRules.problems(YAML.unmarshal(manifest, RedisReplicaSet.class), null))
                 .isEmpty();
+    }
+
+    @Test
+    void an_idle_set_shows_until_when_its_last_window_is_current() throws PluginException {
+        assertThat(lines("", "archive: {" + WINDOWS + ", idleUntil: '2027-01-02T12:09:00Z'}"))
+                .contains("Idle:     no write from the end of the last window to 2027-01-02T12:09:00Z");
     }
 
     @Test
@@ -126,12 +135,12 @@ final class ArchiveListCommandTest {
 
     private static String resource(String kind, String name, String spec, String status) {
         return """
-                apiVersion: redisreplicaset.io/v1alpha1
-                kind: %s
-                metadata: {name: %s, namespace: shop}
-                spec: {%s %s}
-                status: {%s}
-                """.formatted(kind, name, spec, BACKUP, status);
+            apiVersion: redisreplicaset.io/v1alpha1
+            kind: %s
+            metadata: {name: %s, namespace: shop}
+            spec: {%s %s}
+            status: {%s}
+            """.formatted(kind, name, spec, BACKUP, status);
     }
 
     private static String manifest(List<String> lines) {
