@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +14,13 @@ import java.util.Set;
 public final class EmptyFields {
     /// The paths under `spec` of the blocks that turn a feature on, even as `{}`.
     static final Set<String> SWITCHES = Set.of(
-            "tls", "external", "source.tls", "services.allNodes", "backup.archive", "backup.archive.spoolVolume");
+            "tls",
+            "external",
+            "source.tls",
+            "services.allNodes",
+            "backup.archive",
+            "backup.archive.spoolVolume",
+            "backup.restoreTest");
 
     /// The paths of the blocks that turn a feature on, or choose the data, with their fields.
     static final Set<String> BLOCKS = Set.of(
@@ -41,14 +46,19 @@ public final class EmptyFields {
     private EmptyFields() {}
 
     /// Returns a warning for each empty field in the manifest of the last `kubectl apply` that is still absent.
-    public static List<String> warnings(HasMetadata set) {
+    public static List<String> warnings(BackupSubject set) {
         JsonNode applied = Optional.ofNullable(set.getMetadata().getAnnotations())
                 .map(annotations -> annotations.get(LAST_APPLIED))
                 .map(EmptyFields::spec)
                 .orElse(MissingNode.getInstance());
-        return warnings(applied, MissingNode.getInstance()).isEmpty()
-                ? List.of()
-                : warnings(applied, JSON.valueToTree(set).path("spec"));
+        return warnings(applied, MissingNode.getInstance()).isEmpty() ? List.of() : warnings(applied, liveSpec(set));
+    }
+
+    private static JsonNode liveSpec(BackupSubject set) {
+        return switch (set) {
+            case RedisReplicaSet single -> JSON.valueToTree(single.getSpec());
+            case RedisShardedSet sharded -> JSON.valueToTree(sharded.getSpec());
+        };
     }
 
     /// Returns a warning for each empty field in the spec of either kind of set.

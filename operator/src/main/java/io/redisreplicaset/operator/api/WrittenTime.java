@@ -39,8 +39,7 @@ final class WrittenTime {
             DAYS_OF_YEAR.getLast() + "[-/ ]" + YEAR);
 
     /// The first match counts: the year at the end, as `date` prints it; the usual order; the year before the zone, as
-    /// in
-    /// git; the time before the date; a date alone; no year, as in syslog; a time alone.
+    /// in git; the time before the date; a date alone; no year, as in syslog; a time alone.
     private static final List<Pattern> LAYOUTS = Stream.of(
                     layouts(DAYS_OF_YEAR, WEEKDAY, " (?!\\d{4} \\d)" + CLOCK + ZONE + " (?<year>\\d{4})"),
                     layouts(DATES, WEEKDAY, AT + CLOCK + ZONE),

@@ -59,7 +59,7 @@ abstract class PluginCommand implements Callable<Integer> {
                 .orElse("default");
         try (KubernetesClient client = open(config)) {
             TargetSet target = SetLookup.resolve(client, place, name, this::warn);
-            EmptyFields.warnings(target.resource()).forEach(warning -> warn("Warning: " + warning));
+            EmptyFields.warnings(target.subject()).forEach(warning -> warn("Warning: " + warning));
             return run(target);
         } catch (KubernetesClientException failed) {
             if (failed.getStatus() != null || failed.getCause() == null) {

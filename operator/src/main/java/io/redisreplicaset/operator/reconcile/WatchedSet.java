@@ -59,6 +59,7 @@ final class WatchedSet implements AutoCloseable {
         this.emptyFields = new EmptyFieldEvents(env);
     }
 
+    /// For the leader only, so that a standby operator repeats no Event.
     EmptyFieldEvents emptyFields() {
         return emptyFields;
     }

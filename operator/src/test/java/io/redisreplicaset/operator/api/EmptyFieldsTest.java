@@ -80,6 +80,7 @@ final class EmptyFieldsTest {
                 .addToAnnotations("kubectl.kubernetes.io/last-applied-configuration", annotation)
                 .build());
         set.setSpec(SpecYaml.spec(spec));
+        set.setStatus(StatusTest.full());
         return set;
     }
 }

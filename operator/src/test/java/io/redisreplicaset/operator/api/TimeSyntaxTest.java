@@ -10,6 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -150,6 +151,43 @@ final class TimeSyntaxTest {
     void a_wrong_weekday_that_an_earlier_release_accepted_keeps_its_meaning() {
         assertThat(TimeSyntax.tryParse("Mon, 29 Dec 2026 10:41:07 GMT"))
                 .contains(Instant.parse("2026-12-29T10:41:07Z"));
+    }
+
+    @Test
+    void a_wrong_weekday_makes_only_a_set_invalid_that_has_not_started() {
+        RedisReplicaSet set = new RedisReplicaSet();
+        set.getMetadata().setName("cache");
+        set.setSpec(SpecYaml.spec("bootstrap: {fromArchive: {store: {claimName: c}, path: a/b,"
+                + " until: {time: 'Mon, 29 Dec 2026 10:41:07 GMT'}}}"));
+        assertThat(Problem.sentences(SpecRules.problems(set, null))).contains("names a Monday");
+
+        set.setStatus(set.getStatus().toBuilder().epoch(1).build());
+        assertThat(SpecRules.problems(set, null)).isEmpty();
+    }
+
+    @Test
+    void the_examples_of_the_reference_are_accepted_and_refused_as_it_says() {
+        String page = new CommittedFile("docs/reference/point-in-time-recovery.md").text();
+
+        assertThat(examples(page, "| source | example |"))
+                .isNotEmpty()
+                .allSatisfy(text ->
+                        assertThat(parse(text)).isBetween(parse("2026-12-29T10:41Z"), parse("2026-12-29T10:41:08Z")));
+        assertThat(examples(page, "| refused | example |"))
+                .isNotEmpty()
+                .allMatch(text -> TimeSyntax.problem("--time", text).isPresent());
+    }
+
+    /// Returns the code spans in the second column of a table.
+    private static List<String> examples(String page, String header) {
+        return page.substring(page.indexOf(header))
+                .lines()
+                .takeWhile(row -> !row.isEmpty())
+                .flatMap(row -> Pattern.compile("`(.*?)`")
+                        .matcher(row.split("\\|", -1)[2])
+                        .results())
+                .map(span -> span.group(1))
+                .toList();
     }
 
     @Test

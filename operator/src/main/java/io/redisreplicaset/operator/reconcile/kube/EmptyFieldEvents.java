@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.reconcile.kube;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.EmptyFields;
 import io.redisreplicaset.operator.api.Reason;
@@ -16,7 +15,7 @@ public final class EmptyFieldEvents {
         this.env = env;
     }
 
-    public <S extends HasMetadata & BackupSubject> void observe(S set) {
+    public void observe(BackupSubject set) {
         List<String> warnings = EmptyFields.warnings(set);
         long current = set.getMetadata().getGeneration();
         if (!warnings.isEmpty() && (current != generation || !warnings.equals(reported))) {
