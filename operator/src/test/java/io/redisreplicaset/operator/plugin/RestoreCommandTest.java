@@ -52,33 +52,35 @@ final class RestoreCommandTest {
     private static final InPlaceRecord RECORD = new InPlaceRecord("carts-tmp-1", "", List.of("first"));
 
     private static final String ARCHIVE = """
-            archive:
-              path: shop/carts/archive-1
-              windows: [{from: '2027-01-02T09:00:00Z', to: '2027-01-02T10:00:00Z'},
-                        {from: '2027-01-02T10:05:00Z', to: '2027-01-02T12:00:00Z'}]
-              flushes: [{id: 20270102T093000Z-7, time: '2027-01-02T09:30:00Z', command: FLUSHDB},
-                        {id: 20270102T110000Z-9, time: '2027-01-02T11:00:00Z', command: FLUSHALL, shards: [0, 1]}]
-              losses: [{restoreTo: '2027-01-02T10:00:00Z', kind: Reset}]
-            """;
+        archive:
+          path: shop/carts/archive-1
+          windows: [{from: '2027-01-02T09:00:00Z', to: '2027-01-02T10:00:00Z'},
+                    {from: '2027-01-02T10:05:00Z', to: '2027-01-02T12:00:00Z'}]
+          flushes: [{id: 20270102T093000Z-7, time: '2027-01-02T09:30:00Z', command: FLUSHDB},
+                    {id: 20270102T110000Z-9, time: '2027-01-02T11:00:00Z', command: FLUSHALL, shards: [0, 1]}]
+          losses: [{restoreTo: '2027-01-02T10:00:00Z', kind: Reset}]
+          idleUntil: '2027-01-02T12:10:00Z'
+        """;
 
     private static final String SPEC = """
-            {replicas: 5, durability: QuorumFsync, persistence: {enabled: true, size: 8Gi}, tls: {secretName: own},
-             resources: {limits: {memory: 2Gi}}, config: {maxmemory-policy: allkeys-lru, min-replicas-to-write: '1'},
-             auth: {secretRef: {name: password}}, networkPolicy: {enabled: true, clientNamespaces: [web]}}""";
+        {replicas: 5, durability: QuorumFsync, persistence: {enabled: true, size: 8Gi}, tls: {secretName: own},
+         resources: {limits: {memory: 2Gi}}, config: {maxmemory-policy: allkeys-lru, min-replicas-to-write: '1'},
+         auth: {secretRef: {name: password}}, networkPolicy: {enabled: true, clientNamespaces: [web]}}\
+        """;
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            --dry-run                              | expected one of --backup, --time
-            --latest --before-flush                | got 2
-            --time=2027-01-02T10:00:00             | --time: expected a time with a zone
-            --latest --keys=* --in-place           | at most one of --into, --keys and --in-place
-            --latest --keys=                       | --keys: expected a pattern
-            --latest --replace                     | --replace needs --keys
-            --latest --keys=* --no-backup          | --no-backup needs --in-place
-            --latest --keys=* --allow-empty        | --allow-empty needs --in-place
-            --latest --allow-evictions             | --allow-evictions needs --keys or --in-place
-            --latest --timeout=0                   | --timeout: expected 1 or more
-            """)
+        --dry-run                              | expected one of --backup, --time
+        --latest --before-flush                | got 2
+        --time=2027-01-02T10:00:00             | --time: expected a time with a zone
+        --latest --keys=* --in-place           | at most one of --into, --keys and --in-place
+        --latest --keys=                       | --keys: expected a pattern
+        --latest --replace                     | --replace needs --keys
+        --latest --keys=* --no-backup          | --no-backup needs --in-place
+        --latest --keys=* --allow-empty        | --allow-empty needs --in-place
+        --latest --allow-evictions             | --allow-evictions needs --keys or --in-place
+        --latest --timeout=0                   | --timeout: expected 1 or more
+        """)
     void contradictory_or_invalid_options_are_refused(String options, String error) {
         RestoreCommand command = CommandLine.populateCommand(new RestoreCommand(), ("carts " + options).split(" ", -1));
 
@@ -90,6 +92,16 @@ final class RestoreCommandTest {
         assertThat(points().beforeLastFlush().bootstrap().request()).endsWith("before the flush 20270102T110000Z-9");
         assertThat(points().beforeLastLoss().bootstrap().request()).endsWith("at 2027-01-02T10:00:00Z");
         assertThat(points().latest().bootstrap().request()).endsWith("at 2027-01-02T12:00:00Z");
+    }
+
+    @Test
+    void a_time_at_which_the_set_was_still_idle_restores_the_end_of_the_archive_without_waiting()
+            throws PluginException {
+        Instant idleUntil = Instant.parse("2027-01-02T12:10:00Z");
+
+        assertThat(points().reaches(idleUntil)).isTrue();
+        assertThat(points().at(idleUntil).bootstrap().request()).endsWith("at 2027-01-02T12:00:00Z");
+        assertThatThrownBy(() -> points().at(idleUntil.plusMillis(1))).hasMessageContaining("cannot restore");
     }
 
     @Test
@@ -198,8 +210,8 @@ final class RestoreCommandTest {
     @Test
     void the_way_back_repeats_the_options_of_the_connection() {
         assertThat(RECORD.wayBackText(unfinished(""), List.of("--context=Jo's cluster", "--user=admin")))
-                .endsWith(
-                        "restore '--context=Jo'\\''s cluster' --user=admin -n shop rrs/carts --in-place --backup first");
+                .endsWith("restore '--context=Jo'\\''s cluster' --user=admin -n shop rrs/carts --in-place --backup"
+                        + " first");
     }
 
     @Test
