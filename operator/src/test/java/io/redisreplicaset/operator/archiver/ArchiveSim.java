@@ -22,7 +22,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 
-/// One seed: a set is archived through twenty minutes of faults, and then for two days. See `development/archive.md`.
+/// One seed: a set is archived through twenty minutes of faults, an idle time that ends in faults, and two more days.
+/// See `development/archive.md`.
 final class ArchiveSim {
     private static final long SECOND = 1_000;
     private static final long MINUTE = 60 * SECOND;
@@ -60,6 +61,7 @@ final class ArchiveSim {
     private long blindMillis;
 
     private boolean hasMasterJumped;
+    private boolean isIdle;
     private RedisReplicaSetStatus status = RedisReplicaSetStatus.empty();
     private final List<String> events = new ArrayList<>();
     private final List<Long> shownTimes = new ArrayList<>();
@@ -95,7 +97,34 @@ final class ArchiveSim {
         if (random.nextBoolean()) {
             bucket.loseReplies(0.05);
         }
-        runFor(20 * MINUTE, true);
+        runFaults(20 * MINUTE);
+        if (hasMasterJumped && !hasKills) {
+            assertThat(events).as("a jump is reported").anyMatch(message -> message.contains("clock"));
+        }
+        runIdle();
+        checkRetention();
+    }
+
+    /// Lets the segments grow long, and then injects faults before or after the next write.
+    private void runIdle() throws IOException, InterruptedException {
+        isIdle = true;
+        // Retention may delete the earlier times.
+        shownTimes.clear();
+        for (long left = random.nextLong(20 * MINUTE, 90 * MINUTE); left > 0; left -= 10 * SECOND) {
+            set.send("PING");
+            tick(10 * SECOND, false);
+            poll(false);
+        }
+        assertThat(status.holds(ConditionType.ARCHIVING))
+                .as("archiving while idle: %s", status.conditions())
+                .isTrue();
+        isIdle = random.nextBoolean();
+        runFaults(3 * MINUTE);
+        isIdle = false;
+    }
+
+    private void runFaults(long forMillis) throws IOException, InterruptedException {
+        runFor(forMillis, true);
         // The other clocks may still be wrong.
         archiverClock.jump(0, 0);
         runFor(6 * MINUTE, false);
@@ -104,10 +133,6 @@ final class ArchiveSim {
                 .isTrue();
         SimulatedRestore restore = restore();
         shownTimes.forEach(millis -> checkOnceShown(restore, millis));
-        if (hasMasterJumped && !hasKills) {
-            assertThat(events).as("a jump is reported").anyMatch(message -> message.contains("clock"));
-        }
-        checkRetention();
     }
 
     private void runFor(long millis, boolean hasFaults) throws IOException, InterruptedException {
@@ -121,7 +146,7 @@ final class ArchiveSim {
 
     private void tick(long millis, boolean hasFaults) throws IOException, InterruptedException {
         nowMillis += millis / 2;
-        boolean writes = random.nextInt(3) == 0;
+        boolean writes = !isIdle && random.nextInt(3) == 0;
         if (writes) {
             set.write(nowMillis, masterClock.millis());
         }
@@ -245,6 +270,7 @@ final class ArchiveSim {
         assertThat(windows).as("no window is in the future").allMatch(window -> window.toMillis() <= nowMillis);
         if (restores && !windows.isEmpty()) {
             checkShown(windows);
+            checkIdleUntil(health.status());
         }
     }
 
@@ -263,6 +289,17 @@ final class ArchiveSim {
                     .isTrue();
         }
         checkOnceShown(restore, shownTimes.get(random.nextInt(shownTimes.size())));
+    }
+
+    /// A time after the end of the windows is refused, or has its own data. Up to `idleUntil`, the end has that too.
+    private void checkIdleUntil(ArchiveStatus shown) throws IOException {
+        SimulatedRestore restore = restore();
+        boolean _ = restores(restore, nowMillis - SECOND);
+        long untilMillis = shown.currentUntil().orElseThrow().toEpochMilli();
+        restore.at(shown.end().orElseThrow().toEpochMilli())
+                .ifPresent(data -> assertThat(set.had(data, untilMillis - MAX_MISSING, untilMillis))
+                        .as("the set was not idle until %s", time(untilMillis))
+                        .isTrue());
     }
 
     private void checkOnceShown(SimulatedRestore restore, long millis) {
