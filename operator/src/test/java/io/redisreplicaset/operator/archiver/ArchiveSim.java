@@ -212,10 +212,12 @@ final class ArchiveSim {
         return (random.nextBoolean() ? 1 : -1) * random.nextLong(size, 2 * size);
     }
 
-    /// Two clocks that agree on a wrong time for long cannot be told from right ones.
+    /// Two clocks that agree on a wrong time for long cannot be told from right ones. Nor is a step within the
+    /// tolerance a jump, as from one wrong time to another.
     private void jumpMaster(long forMillis) {
         long byMillis = jumpMillis();
-        if (Math.abs(nowMillis + byMillis - archiverClock.millis()) > 2 * ArchiveClock.TOLERANCE_MILLIS) {
+        if (Math.abs(nowMillis + byMillis - archiverClock.millis()) > 2 * ArchiveClock.TOLERANCE_MILLIS
+                && Math.abs(nowMillis + byMillis - masterClock.millis()) > ArchiveClock.TOLERANCE_MILLIS) {
             masterClock.jump(byMillis, forMillis + SECOND);
             hasMasterJumped = true;
         }
