@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.BackupStore;
 import io.redisreplicaset.operator.api.BackupSubject;
+import io.redisreplicaset.operator.api.EncryptionSpec;
 import io.redisreplicaset.operator.api.MetadataSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
@@ -42,7 +43,7 @@ public final class BackupJobs {
     /// @param backup the backup resource, whose status already names the node and the number of this try
     /// @param image the operator's image
     public static Job saving(RedisReplicaSetBackup backup, RedisReplicaSet set, String image) {
-        ContainerBuilder container = saveContainer(backup, image);
+        ContainerBuilder container = saveContainer(backup, set, image);
         String node = Objects.requireNonNull(backup.getStatus().node());
         List<Volume> volumes = new ArrayList<>(List.of(addSource(container, set, node, "")));
         TransferPod.addTls(container, List.of(set)).ifPresent(volumes::add);
@@ -55,7 +56,7 @@ public final class BackupJobs {
     /// @param shards the replica set of each of the backup's `status.shardNodes`, in the same order
     public static Job savingShards(
             RedisReplicaSetBackup backup, RedisShardedSet set, List<RedisReplicaSet> shards, String image) {
-        ContainerBuilder container = saveContainer(backup, image);
+        ContainerBuilder container = saveContainer(backup, set, image);
         List<String> nodes = backup.getStatus().shardNodes();
         List<Volume> volumes = new ArrayList<>();
         for (int i = 0; i < shards.size(); i++) {
@@ -66,12 +67,14 @@ public final class BackupJobs {
         return job(backup, Optional.of(set), container, volumes);
     }
 
-    private static ContainerBuilder saveContainer(RedisReplicaSetBackup backup, String image) {
+    private static ContainerBuilder saveContainer(RedisReplicaSetBackup backup, BackupSubject set, String image) {
         int attempts = backup.getStatus().attempts();
         ContainerBuilder container = TransferContainer.of(List.of("transfer", "save"), store(backup), false, image)
                 .addToArgs("--path=" + BackupNames.path(backup, attempts))
                 .addAllToArgs(paths("--discard=", backup, attempts - 1));
-        TransferKeys.encrypt(container, backup.getStatus().recipients());
+        // An outdated CRD drops the recipients from the status, which must not turn encryption off.
+        List<String> recorded = backup.getStatus().recipients();
+        TransferKeys.encrypt(container, recorded.isEmpty() ? EncryptionSpec.keys(set.backupPolicy()) : recorded);
         return container;
     }
 

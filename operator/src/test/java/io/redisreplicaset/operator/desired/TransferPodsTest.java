@@ -378,7 +378,13 @@ final class TransferPodsTest {
         backup.setStatus(backup.getStatus().encryptedFor(List.of(key)));
         PodSpec job = jobs(backup, "{}").getFirst().getSpec().getTemplate().getSpec();
 
-        assertThat(List.of(archiver.getSpec(), job))
+        PodSpec unrecorded = jobs(backup("{claimName: c}"), spec.formatted(key))
+                .getFirst()
+                .getSpec()
+                .getTemplate()
+                .getSpec();
+
+        assertThat(List.of(archiver.getSpec(), job, unrecorded))
                 .allSatisfy(pod ->
                         assertThat(pod.getContainers().getFirst().getArgs()).containsOnlyOnce("--recipient=" + key));
         assertThat(archiver(spec.formatted("'Public key: " + key + "', " + key)))
