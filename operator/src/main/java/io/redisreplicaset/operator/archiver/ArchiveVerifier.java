@@ -1,9 +1,14 @@
 package io.redisreplicaset.operator.archiver;
 
+import io.redisreplicaset.operator.archive.ArchiveIndex;
+import io.redisreplicaset.operator.archive.Cut;
 import io.redisreplicaset.operator.archive.CutTimeline;
 import io.redisreplicaset.operator.archive.Expiry;
+import io.redisreplicaset.operator.archive.LastCut;
+import io.redisreplicaset.operator.archive.Timeline;
 import io.redisreplicaset.operator.archive.Window;
 import io.redisreplicaset.operator.archive.Windows;
+import io.redisreplicaset.operator.transfer.DamagedFileException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +26,8 @@ record ArchiveVerifier(Window range, Optional<Integer> onlyShard, boolean marksD
     static final Window ALL_TIMES = new Window(0, Long.MAX_VALUE / 2);
 
     VerifyReport verify(ArchiveDirectory archive) throws IOException {
-        // Cuts come first, so that each one's segments are listed too.
+        // The index comes first and the cuts next, so that the later listings have what each of them names.
+        ArchiveIndex index = new IndexDirectory(archive).read();
         CutTimeline cuts = new CutTimeline();
         archive.forEachCut(cuts::add);
         Set<Integer> shards = new TreeSet<>(archive.shards());
@@ -32,25 +38,27 @@ record ArchiveVerifier(Window range, Optional<Integer> onlyShard, boolean marksD
                     + " for the archive " + archive.path() + ", got " + onlyShard.get());
         }
         return shards.isEmpty()
-                ? verifySet(archive)
-                : verifyShards(archive, cuts, onlyShard.map(Set::of).orElse(shards));
+                ? verifySet(archive, index)
+                : verifyShards(archive, index, cuts, onlyShard.map(Set::of).orElse(shards));
     }
 
-    private VerifyReport verifySet(ArchiveDirectory archive) throws IOException {
-        VerifyScope scope = VerifyScope.list(archive.root(), range);
+    private VerifyReport verifySet(ArchiveDirectory archive, ArchiveIndex index) throws IOException {
+        VerifyScope scope = VerifyScope.list(archive.root(), range, Timeline::windows);
         VerifyReport report = newReport(archive, scope.windows());
-        record(archive.root(), new StreamVerifier(archive.root(), scope, report).run(), report);
+        record(archive.root(), new StreamVerifier(archive.root(), scope, report).run(index.stream(0)), report);
         return report;
     }
 
-    private VerifyReport verifyShards(ArchiveDirectory archive, CutTimeline cuts, Set<Integer> shards)
-            throws IOException {
+    private VerifyReport verifyShards(
+            ArchiveDirectory archive, ArchiveIndex index, CutTimeline cuts, Set<Integer> shards) throws IOException {
         // A cut has the archiver's time and a segment its master's, so this allows the difference that retention does.
         long slackMillis = Expiry.GRACE.toMillis();
         Window ofShards = new Window(range.fromMillis() - slackMillis, range.toMillis() + slackMillis);
+        LastCut last = lastCut(archive, cuts);
         Map<Integer, VerifyScope> scopes = new TreeMap<>();
         for (int shard : shards) {
-            scopes.put(shard, VerifyScope.list(archive.shard(shard), ofShards));
+            scopes.put(
+                    shard, VerifyScope.list(archive.shard(shard), ofShards, timeline -> last.windows(shard, timeline)));
         }
         Windows windows = cuts.windows(shard -> Optional.ofNullable(scopes.get(shard))
                 .map(VerifyScope::windows)
@@ -58,9 +66,12 @@ record ArchiveVerifier(Window range, Optional<Integer> onlyShard, boolean marksD
         VerifyReport report = newReport(archive, windows);
         CutVerifier ofCuts = new CutVerifier(archive, report);
         ofCuts.check(range);
+        ofCuts.reportMissing(
+                CutTimeline.of(index.cuts()).times().since(range.fromMillis()).until(range.toMillis()), cuts.times());
         for (var scope : scopes.entrySet()) {
             StreamDirectory stream = archive.shard(scope.getKey());
-            StreamVerifier.Result result = new StreamVerifier(stream, scope.getValue(), report).run();
+            StreamVerifier.Result result =
+                    new StreamVerifier(stream, scope.getValue(), report).run(index.stream(scope.getKey()));
             if (result.damage().isEmpty()) {
                 Optional<Damage> unreached = ofCuts.unreached(scope.getKey(), result.timeline(), windows);
                 result = new StreamVerifier.Result(
@@ -69,6 +80,19 @@ record ArchiveVerifier(Window range, Optional<Integer> onlyShard, boolean marksD
             record(stream, result, report);
         }
         return report;
+    }
+
+    private static LastCut lastCut(ArchiveDirectory archive, CutTimeline cuts) throws IOException {
+        if (cuts.stretches().isEmpty()) {
+            return LastCut.NONE;
+        }
+        Cut last = cuts.stretches().getLast().last();
+        try {
+            return new LastCut(last.millis(), archive.positions(last));
+        } catch (DamagedFileException _) {
+            // It proves nothing about idle shards, and the check of the cuts names it.
+            return LastCut.NONE;
+        }
     }
 
     private VerifyReport newReport(ArchiveDirectory archive, Windows listed) {

@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,9 @@ final class BaseVerifier {
     private final List<Base> intact = new ArrayList<>();
     private final Map<String, Damage> suspects = new LinkedHashMap<>();
 
+    /// The paths of the bases that have any file.
+    private final Set<String> present = new HashSet<>();
+
     /// The content of the checksum file that was read last.
     private String checksum = "";
 
@@ -41,6 +45,7 @@ final class BaseVerifier {
         try (FetchAhead files = new FetchAhead(stream)) {
             for (BaseDirectory.Files listed : list()) {
                 Base base = listed.base();
+                present.add(base.path());
                 boolean isMarked = marked.contains(stream.path() + base.path());
                 if (!scope.includes(base)) {
                     if (listed.isComplete() && !isMarked) {
@@ -106,6 +111,11 @@ final class BaseVerifier {
         } catch (DamagedFileException damage) {
             suspect(base, String.valueOf(damage.getMessage()), true);
         }
+    }
+
+    /// Whether [#check] has seen no file of a base.
+    boolean isGone(Base base) {
+        return !present.contains(base.path());
     }
 
     /// Notes damage that counts only if retention keeps this base.

@@ -1,7 +1,6 @@
 package io.redisreplicaset.operator.archiver;
 
 import io.redisreplicaset.operator.archive.Cut;
-import io.redisreplicaset.operator.archive.IdlePace;
 import io.redisreplicaset.operator.archive.StreamPosition;
 import io.redisreplicaset.operator.archive.Timeline;
 import io.redisreplicaset.operator.archive.Window;
@@ -36,10 +35,12 @@ final class CutVerifier {
         this.report = report;
     }
 
-    /// Reads the cuts in a range and those that may stand for its beginning, and reports the damaged ones.
+    /// Reads the cuts in a range and the one that stands for its beginning, and reports the damaged ones.
     void check(Window range) throws IOException {
-        // An idle set takes a cut after a segment of each shard.
-        long fromMillis = range.fromMillis() - 2 * IdlePace.MAX_PERIOD.toMillis();
+        long fromMillis = CutDirectory.open(archive).lastUntil(range.fromMillis(), 1).stream()
+                .mapToLong(Cut::millis)
+                .findFirst()
+                .orElse(range.fromMillis());
         try (RequestPipeline requests = new RequestPipeline()) {
             archive.store().list(archive.path() + "/" + Cut.DIRECTORY, (name, bytes) -> {
                 Optional<Cut> listed = Cut.parse(Cut.DIRECTORY + name).filter(cut -> cut.millis() >= fromMillis);
@@ -93,6 +94,22 @@ final class CutVerifier {
                         suspect.problem + ". No time from " + Instant.ofEpochMilli(millis) + until
                                 + " can be restored.");
             }
+        }
+    }
+
+    /// Reports the times that had cuts when the index was written and have none now, unless they have expired.
+    void reportMissing(Windows indexed, Windows listed) throws IOException {
+        if (indexed.firstMissingIn(listed).isEmpty()) {
+            return;
+        }
+        Optional<Long> lost = indexed.since(firstMillis()).firstMissingIn(listed);
+        while (lost.isPresent()) {
+            long millis = lost.get();
+            String problem = archive.path() + "/" + Cut.DIRECTORY + " lacks cuts that the index names";
+            report.damaged(millis, new Damage(problem, new Window(millis, millis), Optional.empty()).describe(listed));
+            lost = listed.since(millis).list().stream()
+                    .findFirst()
+                    .flatMap(next -> indexed.since(next.fromMillis()).firstMissingIn(listed));
         }
     }
 

@@ -1,9 +1,12 @@
 package io.redisreplicaset.operator.archiver;
 
+import io.redisreplicaset.operator.archive.ArchiveIndex;
 import io.redisreplicaset.operator.archive.Base;
 import io.redisreplicaset.operator.archive.Segment;
+import io.redisreplicaset.operator.archive.StreamOutline;
 import io.redisreplicaset.operator.archive.Timeline;
 import io.redisreplicaset.operator.archive.Window;
+import io.redisreplicaset.operator.archive.Windows;
 import io.redisreplicaset.operator.transfer.DamagedFileException;
 import io.redisreplicaset.operator.transfer.MissingKeyException;
 import java.io.IOException;
@@ -42,7 +45,8 @@ final class StreamVerifier {
         this.report = report;
     }
 
-    Result run() throws IOException {
+    /// @param indexed from before any listing; it shows losses that leave no trace in one
+    Result run(Optional<ArchiveIndex.Entry> indexed) throws IOException {
         Set<String> marked = stream.marked();
         BaseVerifier bases = new BaseVerifier(stream, report);
         List<Base> intact = bases.check(scope, marked);
@@ -69,9 +73,35 @@ final class StreamVerifier {
                     false);
         }
         List<Damage> damage = new ArrayList<>(bases.confirm());
+        if (indexed.isPresent()) {
+            StreamOutline outline = indexed.get().outline();
+            suspectEnd(outline.log().lastNumber());
+            outline.bases().stream()
+                    .filter(base -> bases.isGone(base) && scope.includes(base) && wouldEndGap(base))
+                    .map(base -> new Damage(
+                            "the store has no " + stream.path() + base.path(),
+                            new Window(base.millis(), base.millis()),
+                            Optional.empty()))
+                    .forEach(damage::add);
+        }
         damage.addAll(confirm());
         damage.sort(Comparator.comparingLong(each -> each.times().fromMillis()));
         return new Result(timeline, damage);
+    }
+
+    /// Suspects the segments after the last that was listed, up to one that is known to have been written.
+    private void suspectEnd(long writtenNumber) throws IOException {
+        if (first.isPresent() && previousNumber < writtenNumber && millis < scope.toMillis()) {
+            suspect(writtenNumber, new Damage(missing(writtenNumber), after(millis, Long.MAX_VALUE), Optional.empty()));
+        }
+    }
+
+    /// Whether the log has a base's time but cannot restore it, although an earlier time has not expired.
+    private boolean wouldEndGap(Base base) {
+        Windows windows = timeline.windows();
+        return timeline.hasSegmentAt(base.millis())
+                && !windows.contains(base.millis())
+                && windows.until(base.millis()).endMillis().isPresent();
     }
 
     /// Retention deletes a base before its segments, so something else has deleted the beginning of the log.

@@ -12,25 +12,27 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /// The files of one stream that a range of times needs, as of one listing. What an archiver adds later is not checked.
 ///
-/// @param windows all that the listing shows
+/// @param windows all that the listing shows, and those that the last cut proves idle
 /// @param earlier the files that only earlier times need, which retention would delete
 /// @param lastNumber the first segment after the range, so that one missing before it shows; or else the last segment
 record VerifyScope(Windows windows, Optional<Expiry> earlier, long toMillis, long lastNumber) {
     /// A stream gets a base at least once a day.
     private static final Duration BASES_WITHIN = Duration.ofHours(25);
 
-    static VerifyScope list(StreamDirectory stream, Window range) throws IOException {
+    static VerifyScope list(StreamDirectory stream, Window range, Function<Timeline, Windows> windowsOf)
+            throws IOException {
         End end = new End(range.toMillis());
         Timeline timeline = stream.timeline(Set.of(), Long.MAX_VALUE, end);
-        Windows windows = timeline.windows();
         // A range that begins in a gap includes the files that should have filled it.
-        Optional<Long> floorMillis = windows.until(range.fromMillis()).endMillis();
+        Optional<Long> floorMillis =
+                timeline.windows().until(range.fromMillis()).endMillis();
         Optional<Expiry> earlier =
                 floorMillis.isEmpty() ? Optional.empty() : Optional.of(expiry(stream, timeline, floorMillis.get()));
-        return new VerifyScope(windows, earlier, range.toMillis(), end.number);
+        return new VerifyScope(windowsOf.apply(timeline), earlier, range.toMillis(), end.number);
     }
 
     /// A timeline holds only some of many bases, so this adds those just before the floor.

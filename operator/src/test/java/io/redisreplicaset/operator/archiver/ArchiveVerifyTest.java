@@ -21,7 +21,6 @@ import java.security.KeyPair;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,16 +69,6 @@ final class ArchiveVerifyTest {
 
     private static String gap(int after, int before) {
         return "No time after " + time(after) + " and before " + time(before) + " can be restored.";
-    }
-
-    private void deleteBase(int number) throws IOException {
-        try (Stream<Path> files = Files.list(archive.base(number).getParent())) {
-            for (Path file : files.toList()) {
-                if (file.toString().startsWith(archive.base(number).toString())) {
-                    Files.delete(file);
-                }
-            }
-        }
     }
 
     @Test
@@ -165,7 +154,7 @@ final class ArchiveVerifyTest {
     @Test
     void an_archive_without_a_base_fails() throws IOException {
         for (int number : List.of(0, 10, 20)) {
-            deleteBase(number);
+            archive.deleteBase(number);
         }
 
         assertThat(verify(1)).endsWith("has no time to restore");
@@ -211,7 +200,7 @@ final class ArchiveVerifyTest {
                 (_, path) -> {
                     synchronized (this) {
                         if (path.contains(trigger) && Files.exists(archive.segment(10))) {
-                            deleteBase(0);
+                            archive.deleteBase(0);
                             for (int number = 1; number <= 10; number++) {
                                 Files.delete(archive.segment(number));
                             }

@@ -20,6 +20,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
 /// Writes a replica set's archive to a directory. Segment `n` has the write `SET k <n>`, and ends at [#time] `n`.
@@ -91,6 +92,16 @@ final class NumberedArchive {
     /// The RDB of the base after a segment.
     Path base(int number) {
         return store.resolve(PATH).resolve(baseAt(number));
+    }
+
+    void deleteBase(int number) throws IOException {
+        try (Stream<Path> files = Files.list(base(number).getParent())) {
+            for (Path file : files.toList()) {
+                if (file.toString().startsWith(base(number).toString())) {
+                    Files.delete(file);
+                }
+            }
+        }
     }
 
     private static String baseAt(int number) {
