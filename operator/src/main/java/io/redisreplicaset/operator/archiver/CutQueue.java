@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.archive.Cut;
 import io.redisreplicaset.operator.archive.CutTimeline;
 import io.redisreplicaset.operator.archive.IdlePace;
 import io.redisreplicaset.operator.archive.LastCut;
+import io.redisreplicaset.operator.archive.Segment;
 import io.redisreplicaset.operator.archive.StreamPosition;
 import io.redisreplicaset.operator.archive.Timeline;
 import io.redisreplicaset.operator.archive.Window;
@@ -41,6 +42,9 @@ final class CutQueue {
     /// The latest label of any shard's segments when the last cut was stored.
     private long followedMillis;
 
+    /// Whether the last stored cut is an earlier archiver's, and no later one has been handled.
+    private boolean isResuming;
+
     private boolean isStopping;
 
     CutQueue(Map<Integer, ArchivedStream> streams, Duration interval) {
@@ -54,6 +58,7 @@ final class CutQueue {
         positions.keySet().forEach(shard -> changes.put(shard, 0L));
         stored(new Ready(cut, positions, changes));
         changedMillis = cut.millis();
+        isResuming = streams.keySet().containsAll(positions.keySet());
     }
 
     void add(CutTaker.Positions cut) {
@@ -72,14 +77,63 @@ final class CutQueue {
         for (CutTaker.Positions taken : List.copyOf(pending)) {
             Ready ready = isCovered.test(taken.millis()) ? null : ready(taken).orElse(null);
             if (ready != null && !ready.cut.isIdle()) {
-                return idle.or(() -> Optional.of(ready));
+                return idle.or(() -> missedIdleCut(ready).filter(missed -> !isCovered.test(missed.cut.millis())))
+                        .or(() -> Optional.of(ready));
             }
             if (ready != null) {
                 drop(ready);
                 idle = Optional.of(ready);
             }
         }
-        return idle.filter(this::isDue);
+        return idle.map(this::atStoredEnds).filter(this::isDue);
+    }
+
+    /// The idle cut that a killed predecessor still had in memory: the data of its last stored cut, up to the first
+    /// write that any shard's backlog has.
+    private Optional<Ready> missedIdleCut(Ready next) {
+        Ready last = stored.filter(_ -> isResuming).orElse(null);
+        if (last == null || CutTimeline.standsFor(last.cut, next.cut.millis())) {
+            return Optional.empty();
+        }
+        long millis = next.cut.millis() - 1;
+        for (var shard : last.positions.entrySet()) {
+            if (!shard.getValue().equals(next.positions.get(shard.getKey()))) {
+                millis = Math.min(millis, keptUntilMillis(stream(shard.getKey()), shard.getValue()));
+            }
+        }
+        Cut cut = Cut.of(millis, last.positions, interval).idleSince(last.cut.millis());
+        return Optional.of(new Ready(cut, last.positions, last.changes)).filter(_ -> cut.isIdle());
+    }
+
+    /// Converts the shard's label to the clock of the cuts, which is that of the first shard.
+    private long keptUntilMillis(ArchivedStream stream, StreamPosition position) {
+        long label = stream.canRestore(position) ? stream.tail().keptUntilMillis(position) : 0;
+        return label == 0
+                ? 0
+                : label
+                        - stream.presentMillis()
+                        + streams.values().iterator().next().presentMillis();
+    }
+
+    /// Lets an idle cut name the ends of the idle segments that all shards have stored since it was taken.
+    private Ready atStoredEnds(Ready ready) {
+        Map<Integer, StreamPosition> ends = new HashMap<>();
+        for (int shard : ready.positions.keySet()) {
+            stream(shard)
+                    .read(Timeline::lastSegment)
+                    .filter(last -> last.times()
+                            .filter(times -> times.toMillis() >= ready.cut.millis())
+                            .isPresent())
+                    .map(Segment::end)
+                    .filter(stream(shard)::canRestore)
+                    .ifPresent(end -> ends.put(shard, end));
+        }
+        return hasSameData(ready, ends)
+                ? new Ready(
+                        Cut.of(ready.cut.millis(), ends, interval).idleSince(ready.cut.sinceMillis()),
+                        ends,
+                        ready.changes)
+                : ready;
     }
 
     private Optional<Ready> ready(CutTaker.Positions taken) {
@@ -114,7 +168,7 @@ final class CutQueue {
     private boolean isDue(Ready ready) {
         Cut last = stored.orElseThrow().cut;
         long latestMillis = latestSegmentMillis();
-        // The cut is taken after those segments, so that a successor finds the streams where it left them.
+        // The cut names the ends of those segments, so that a successor finds the streams where it left them.
         boolean followsSegments = latestMillis != followedMillis
                 && latestMillis > last.millis()
                 && !CutTimeline.standsFor(last, latestMillis)
@@ -153,6 +207,7 @@ final class CutQueue {
     /// Forgets a cut, and those that were taken before it.
     void drop(Ready ready) {
         idle = Optional.empty();
+        isResuming = false;
         while (pending.stream().anyMatch(taken -> taken.millis() == ready.cut.millis())) {
             pending.removeFirst();
         }
@@ -171,10 +226,6 @@ final class CutQueue {
     /// From the last stored cut to the idle one that waits.
     Optional<Window> idleTime() {
         return idle.map(ready -> new Window(ready.cut.sinceMillis(), ready.cut.millis()));
-    }
-
-    long idleUntilMillis() {
-        return idleTime().map(Window::toMillis).orElse(0L);
     }
 
     private StreamTail.LastChange lastChange(int shard) {

@@ -193,7 +193,7 @@ final class SegmentWriter {
             case EXEC -> isInTransaction = false;
             case STATE, TRANSIENT -> {}
         }
-        if (!hasChanges && kind != CommandScanner.Kind.TRANSIENT && kind != CommandScanner.Kind.TIME_RECORD) {
+        if (!hasChanges && isReplayed(kind)) {
             hasChanges = true;
             listener.changed();
         }
@@ -203,6 +203,13 @@ final class SegmentWriter {
         if (bytes > MAX_UNMARKED_BYTES && !isInTransaction) {
             finishUnmarked();
         }
+    }
+
+    private static boolean isReplayed(CommandScanner.Kind kind) {
+        return switch (kind) {
+            case WRITE, FLUSHALL, FLUSHDB, MULTI, EXEC, STATE -> true;
+            case TRANSIENT, EPOCH_MARKER, TIME_RECORD, TIME_NOTICE, MARK, END -> false;
+        };
     }
 
     private void takeRecord(long masterMillis) throws IOException {

@@ -23,10 +23,6 @@ final class StreamTail {
 
     /// A part of the stream without writes, from the end of a segment to a mark.
     record IdleSpan(StreamPosition from, long toOffset, Window times) {
-        long toMillis() {
-            return times.toMillis();
-        }
-
         boolean contains(StreamPosition position) {
             return position.id().equals(from.id())
                     && position.offset() >= from.offset()
@@ -49,6 +45,10 @@ final class StreamTail {
     private Optional<StreamPosition> storedCutPosition = Optional.empty();
     private long storedCutMillis;
 
+    // Where this archiver began, and its last mark before the first change.
+    private Optional<StreamPosition> start = Optional.empty();
+    private long startLastedUntilMillis;
+
     // The open segment.
     private boolean hasChanges;
     private boolean isInIdleSpan;
@@ -67,6 +67,7 @@ final class StreamTail {
     /// Continues an archive. Its files do not show which of them have writes.
     synchronized void continueAfter(Optional<Segment> last) {
         last.ifPresent(segment -> lastChange = new LastChange(0, segment.lastOffset()));
+        start = last.map(Segment::end);
     }
 
     /// A connection's first segment ends at once, so that a gap gets its base without delay.
@@ -98,6 +99,9 @@ final class StreamTail {
 
     /// Notes a mark, and returns whether the segment should end there.
     synchronized boolean marked(StreamPosition position, long millis, long steadyMillis) {
+        if (lastChange.count == 0 && !hasChanges) {
+            startLastedUntilMillis = millis;
+        }
         boolean isWanted = position.offset() >= wantedOffset || (position.offset() >= cutOffset && !isInIdleSpan);
         wantedOffset = position.offset() >= wantedOffset ? NO_OFFSET : wantedOffset;
         cutOffset = position.offset() >= cutOffset ? NO_OFFSET : cutOffset;
@@ -147,6 +151,11 @@ final class StreamTail {
 
     synchronized LastChange lastChange() {
         return lastChange;
+    }
+
+    /// The time until which the stream kept the data of a position, if this archiver began there; otherwise 0.
+    synchronized long keptUntilMillis(StreamPosition position) {
+        return start.filter(position::equals).isPresent() ? startLastedUntilMillis : 0;
     }
 
     /// Notes a stored cut.

@@ -337,13 +337,18 @@ final class ArchiveSim {
                     .orElse(0L));
         }
         assertThat(times).as("retention goes on").allMatch(millis -> millis > oldestMillis && millis <= nowMillis);
-        assertThat(restore().timeline().latest().orElseThrow().base().millis())
+        assertThat(restore()
+                        .plan(new RestoreTarget.Point.Latest())
+                        .replay()
+                        .orElseThrow()
+                        .base()
+                        .millis())
                 .as("bases go on")
                 .isBetween(nowMillis - DAY - HOUR, nowMillis);
     }
 
-    private SimulatedRestore restore() throws IOException {
-        return new SimulatedRestore(bucket.forReader().root());
+    private SimulatedRestore restore() {
+        return new SimulatedRestore(bucket.forReader(), Optional.empty());
     }
 
     private static Instant time(long millis) {

@@ -154,6 +154,51 @@ final class IdleArchiveTest {
         assertThat(unprovenMillis(cluster)).isLessThan(20_000);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_flush_while_the_archiver_of_idle_shards_restarts_leaves_no_gap_and_can_be_undone(boolean failsOver)
+            throws Exception {
+        ModelCluster cluster = idle(2, LONG_IDLE);
+        long shownMillis = cluster.archive().currentUntil().orElseThrow().toEpochMilli();
+        List<Long> before = cluster.data();
+
+        cluster.kill();
+        cluster.run(ofSeconds(5));
+        if (failsOver) {
+            cluster.shard(1).failOver(cluster.nowMillis(), false);
+            cluster.shard(1).send("PUBLISH", "__replicaset__:epoch", "2");
+        }
+        cluster.shard(1)
+                .send("REPLCONF", "GETACK", "*", "replicaset-time", cluster.nowMillis() + " " + SimulatedSet.ID);
+        cluster.shard(1).send("FLUSHALL");
+        cluster.run(ofSeconds(10), 1);
+        cluster.start();
+        cluster.run(ofSeconds(20));
+
+        assertThat(cluster.windows()).hasSize(1);
+        assertThat(cluster.events).containsExactly(Reason.ARCHIVE_CURRENT);
+        assertThat(cluster.restore(shownMillis)).contains(before);
+        assertThat(cluster.restore(new RestoreTarget.Point.BeforeFlush(
+                        cluster.archive().flushes().getFirst().id())))
+                .contains(before);
+    }
+
+    @Test
+    void a_kill_just_after_the_segments_of_idle_shards_leaves_no_gap() throws Exception {
+        ModelCluster cluster = idle(2, LONG_IDLE);
+        int segments = cluster.store.paths(".*/log/.*").size();
+        while (cluster.store.paths(".*/log/.*").size() == segments) {
+            cluster.run(ModelCluster.TICK);
+        }
+
+        cluster.kill();
+        cluster.run(ofMinutes(1));
+        cluster.start();
+        cluster.run(ofSeconds(20));
+
+        assertThat(cluster.windows()).hasSize(1);
+    }
+
     @Test
     void an_idle_cut_does_not_stand_for_writes_that_no_cut_has() throws Exception {
         ModelCluster cluster = idle(2, LONG_IDLE);

@@ -41,7 +41,7 @@ final class ModelCluster {
     private final List<ModelFeed> feeds = new ArrayList<>();
     private Optional<Archiver> archiver = Optional.empty();
     private RedisReplicaSetStatus status = RedisReplicaSetStatus.empty();
-    private long nowMillis = Instant.parse("2027-01-01T00:03:10Z").toEpochMilli();
+    private long nowMillis = Instant.parse("2027-01-01T00:03:15Z").toEpochMilli();
     private boolean isCutOff;
 
     /// @param shards 0 for a replica set
@@ -110,7 +110,8 @@ final class ModelCluster {
 
     private void tick() throws IOException, InterruptedException {
         nowMillis += TICK.toMillis();
-        boolean endsInterval = nowMillis % SimulatedArchiver.INTERVAL.toMillis() == 0;
+        // The cuts fall between the ends of the idle periods.
+        boolean endsInterval = nowMillis % SimulatedArchiver.INTERVAL.toMillis() == TICK.toMillis();
         if (endsInterval) {
             sets.forEach(set -> set.send("PING"));
             cuts().filter(_ -> !isCutOff).ifPresent(this::takeCut);
@@ -188,20 +189,18 @@ final class ModelCluster {
     }
 
     /// Restores each shard by the production plan; empty if the time is refused.
-    Optional<List<Long>> restore(long millis) throws IOException {
+    Optional<List<Long>> restore(long millis) {
+        return restore(new RestoreTarget.Point.At(Instant.ofEpochMilli(millis)));
+    }
+
+    Optional<List<Long>> restore(RestoreTarget.Point point) {
         List<Long> data = new ArrayList<>();
         for (int shard = 0; shard < sets.size(); shard++) {
-            var target = new RestoreTarget(
-                    new RestoreTarget.Point.At(Instant.ofEpochMilli(millis)),
-                    Optional.of(shard).filter(_ -> shards > 0));
-            try {
-                RestoreTarget.Plan plan = target.plan(forReader(), Set.of());
-                data.add(new SimulatedRestore(plan.stream()).run(plan.replay().orElseThrow()));
-            } catch (RestoreTarget.Blocked _) {
-                return Optional.empty();
-            }
+            new SimulatedRestore(forReader(), Optional.of(shard).filter(_ -> shards > 0))
+                    .to(point)
+                    .ifPresent(data::add);
         }
-        return Optional.of(data);
+        return Optional.of(data).filter(_ -> data.size() == sets.size());
     }
 
     /// The present data of each shard.

@@ -4,48 +4,52 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.redisreplicaset.operator.archive.Replay;
 import io.redisreplicaset.operator.archive.Segment;
-import io.redisreplicaset.operator.archive.Timeline;
+import io.redisreplicaset.operator.archive.StoredSegment;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
 
-/// Restores the data of a [SimulatedSet] from one listing, by the plans of the production [Timeline].
+/// Restores the data of a [SimulatedSet] by the plans of the production [RestoreTarget].
 final class SimulatedRestore {
-    private final StreamDirectory directory;
-    private final Timeline timeline;
-    private final List<Segment> segments = new ArrayList<>();
+    private final ArchiveDirectory archive;
+    private final Optional<Integer> shard;
 
-    SimulatedRestore(StreamDirectory directory) throws IOException {
-        this.directory = directory;
-        this.timeline = directory.timeline(Set.of());
-        directory.forEachSegment(segments::add);
+    /// @param shard empty for a replica set
+    SimulatedRestore(ArchiveDirectory archive, Optional<Integer> shard) {
+        this.archive = archive;
+        this.shard = shard;
     }
 
-    Timeline timeline() {
-        return timeline;
+    RestoreTarget.Plan plan(RestoreTarget.Point point) throws IOException {
+        return new RestoreTarget(point, shard).plan(archive, Set.of());
+    }
+
+    Optional<Long> at(long millis) {
+        return to(new RestoreTarget.Point.At(Instant.ofEpochMilli(millis)));
     }
 
     /// Empty if the restore is refused, or meets a damaged file.
-    Optional<Long> at(long millis) {
-        return timeline.at(millis).flatMap(replay -> {
-            try {
-                return Optional.of(run(replay));
-            } catch (IOException _) {
-                return Optional.empty();
-            }
-        });
+    Optional<Long> to(RestoreTarget.Point point) {
+        try {
+            return Optional.of(run(plan(point)));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
     }
 
-    /// The data at the last mark of a replay.
-    long run(Replay replay) throws IOException {
+    /// The data at the last mark of a plan's replay.
+    private static long run(RestoreTarget.Plan plan) throws IOException {
+        Replay replay = plan.replay().orElseThrow();
+        List<Segment> segments =
+                plan.segments().stream().map(StoredSegment::segment).toList();
         long untilMillis = replay.untilMillis().orElse(Long.MAX_VALUE);
-        long data = base(replay);
+        long data = base(plan.stream(), replay);
         long marked = data;
         for (Replay.Part part : replay.parts()) {
             boolean isLast = part.equals(replay.parts().getLast());
@@ -57,7 +61,7 @@ final class SimulatedRestore {
                 if (!replay.before(segment).equals(replay)) {
                     return marked;
                 }
-                CommandScanner scanner = scanner(segment);
+                CommandScanner scanner = scanner(plan.stream(), segment);
                 long offset = segment.firstOffset() - 1;
                 for (var kind = scanner.next(); kind != CommandScanner.Kind.END; kind = scanner.next()) {
                     ByteArrayOutputStream command = new ByteArrayOutputStream();
@@ -81,7 +85,7 @@ final class SimulatedRestore {
         return marked;
     }
 
-    private long base(Replay replay) throws IOException {
+    private static long base(StreamDirectory directory, Replay replay) throws IOException {
         try (InputStream in = directory.read(replay.base().path())) {
             String text = new String(in.readAllBytes(), US_ASCII);
             if (!text.endsWith("\n")) {
@@ -91,7 +95,7 @@ final class SimulatedRestore {
         }
     }
 
-    private CommandScanner scanner(Segment segment) throws IOException {
+    private static CommandScanner scanner(StreamDirectory directory, Segment segment) throws IOException {
         try (InputStream in = new GZIPInputStream(directory.read(segment.path()))) {
             return new CommandScanner(new ByteArrayInputStream(in.readAllBytes()));
         }
