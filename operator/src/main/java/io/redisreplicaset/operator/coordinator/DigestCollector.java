@@ -54,7 +54,11 @@ public final class DigestCollector {
     /// @param view the set when the verification begins; the caller must discard the result if the master changes
     public static Measurement collect(SetRuntime runtime, ClusterView view, InstantSource clock)
             throws InterruptedException {
-        Io io = new Io() {
+        return new DigestCollector(view, clock, io(runtime)).collect();
+    }
+
+    static Io io(SetRuntime runtime) {
+        return new Io() {
             @Override
             public RespReply send(ObservedNode node, String step, String id) throws IOException {
                 Address address = node.address().orElseThrow(() -> new IOException("it has no address"));
@@ -68,7 +72,6 @@ public final class DigestCollector {
                 Thread.sleep(time);
             }
         };
-        return new DigestCollector(view, clock, io).collect();
     }
 
     Measurement collect() throws InterruptedException {
@@ -178,8 +181,10 @@ public final class DigestCollector {
     private static Missing refusal(String error) {
         return error.startsWith("ERR unknown subcommand")
                 ? Missing.lasting("its release cannot compute digests. Update its image to one after 0.4.0")
-                : new Missing(
-                        error,
-                        error.startsWith("BUSY") || error.startsWith("LOADING") || error.startsWith("NOTMASTER"));
+                : new Missing(error, isTransient(error));
+    }
+
+    static boolean isTransient(String error) {
+        return error.startsWith("BUSY") || error.startsWith("LOADING") || error.startsWith("NOTMASTER");
     }
 }

@@ -4,8 +4,10 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -20,6 +22,7 @@ import io.redisreplicaset.operator.api.RestoreTestSpec;
 import io.redisreplicaset.operator.api.RestoreTestSpec.ScratchVolume;
 import io.redisreplicaset.operator.text.Digests;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,7 +66,9 @@ public record RestoreTestJob(HasMetadata owner, BackupPolicy policy, RestoreTest
 
     /// @param like the replica set whose data nodes the pod resembles: the owner, or one of its shards
     /// @param nodeImage the image of those data nodes
-    public Job of(RestoreContainer.Source source, RedisReplicaSet like, String nodeImage) {
+    /// @param pvcs that set's PVCs, which may have grown beyond its spec
+    public Job of(
+            RestoreContainer.Source source, RedisReplicaSet like, String nodeImage, List<PersistentVolumeClaim> pvcs) {
         String name = name(source.shard().orElse(0));
         Map<String, String> labels = selector(owner);
         labels.put(BackupJobs.JOB_LABEL, name);
@@ -77,7 +82,7 @@ public record RestoreTestJob(HasMetadata owner, BackupPolicy policy, RestoreTest
                 .withSpec(TransferPod.base(like.getSpec())
                         .withRestartPolicy("Never")
                         .withContainers(node(like.getSpec(), source.shard(), nodeImage))
-                        .withVolumes(volume(like.getSpec().persistence()))
+                        .withVolumes(volume(like.getSpec().persistence(), pvcs))
                         .build())
                 .build();
         if (spec.resources() == null) {
@@ -135,10 +140,15 @@ public record RestoreTestJob(HasMetadata owner, BackupPolicy policy, RestoreTest
         return arguments;
     }
 
-    private Volume volume(PersistenceSpec persistence) {
+    private Volume volume(PersistenceSpec persistence, List<PersistentVolumeClaim> pvcs) {
+        Stream<Quantity> present = pvcs.stream()
+                .filter(pvc -> !pvc.getMetadata().getLabels().containsKey(Labels.REPLACED))
+                .flatMap(pvc -> Stream.ofNullable(
+                        pvc.getSpec().getResources().getRequests().get("storage")));
+        Optional<Quantity> largest = Stream.concat(Stream.ofNullable(persistence.size()), present)
+                .max(Comparator.comparingLong(PvcRequest::bytes));
         return Optional.ofNullable(spec.volume())
-                .or(() -> Optional.ofNullable(persistence.size())
-                        .filter(_ -> persistence.enabled())
+                .or(() -> largest.filter(_ -> persistence.enabled())
                         .map(size -> new ScratchVolume(size, persistence.storageClassName())))
                 .map(pvc -> new VolumeBuilder()
                         .withNewEphemeral()

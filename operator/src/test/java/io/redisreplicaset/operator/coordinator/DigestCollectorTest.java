@@ -36,10 +36,10 @@ final class DigestCollectorTest implements DigestCollector.Io {
         if (letter == 'O') {
             return new RespReply.Failure("ERR unknown subcommand 'VERIFY'. Try REPLICASET HELP.");
         }
-        if (letter == 'P' && step.equals("BEGIN")) {
+        if (letter == 'P' && (step.equals("BEGIN") || step.equals("RECORD"))) {
             return new RespReply.Failure("NOTMASTER This node takes no writes");
         }
-        if (!step.equals("RESULT")) {
+        if (!step.equals("RESULT") && !step.equals("RECORD")) {
             return state("waiting", "");
         }
         return switch (letter) {
@@ -74,18 +74,18 @@ final class DigestCollectorTest implements DigestCollector.Io {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            aaa         | 1 | EQUAL        | the same
-            aaO         | 1 | INCONCLUSIVE | cache-2 was not compared: its release cannot compute digests
-            OOO         | 1 | INCONCLUSIVE | the master cache-0 has no digest: its release cannot compute digests
-            aaR         | 1 | INCONCLUSIVE | it restarted during the verification
-            Xaa         | 1 | INCONCLUSIVE | the master cache-0 has no digest: it stopped answering
-            aaW         | 1 | INCONCLUSIVE | it did not reach the master's offset within 60 s
-            Saa aSa aaa | 3 | EQUAL        | the same
-            Paa aaa     | 2 | EQUAL        | the same
-            aaS         | 5 | INCONCLUSIVE | cache-2 was not compared: a save began
-            abS aSa     | 5 | MISMATCH     | cache-1 differs
-            abS abb     | 2 | MISMATCH     | cache-0 differs
-            """)
+        aaa         | 1 | EQUAL        | the same
+        aaO         | 1 | INCONCLUSIVE | cache-2 was not compared: its release cannot compute digests
+        OOO         | 1 | INCONCLUSIVE | the master cache-0 has no digest: its release cannot compute digests
+        aaR         | 1 | INCONCLUSIVE | it restarted during the verification
+        Xaa         | 1 | INCONCLUSIVE | the master cache-0 has no digest: it stopped answering
+        aaW         | 1 | INCONCLUSIVE | it did not reach the master's offset within 60 s
+        Saa aSa aaa | 3 | EQUAL        | the same
+        Paa aaa     | 2 | EQUAL        | the same
+        aaS         | 5 | INCONCLUSIVE | cache-2 was not compared: a save began
+        abS aSa     | 5 | MISMATCH     | cache-1 differs
+        abS abb     | 2 | MISMATCH     | cache-0 differs
+        """)
     void only_a_transient_failure_causes_another_attempt(
             String script, int attemptCount, VerificationResult result, String message) throws InterruptedException {
         attempts = List.of(script.split(" ", -1));
@@ -106,5 +106,14 @@ final class DigestCollectorTest implements DigestCollector.Io {
         assertThat(verify(SetFixture.running(1)).message()).contains("no replica");
         assertThat(verify(SetFixture.running(3).killed(0)).message()).contains("no master");
         assertThat(ids).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"X, UnderWay", "P, UnderWay", "W, UnderWay", "O, Impossible", "S, Impossible"})
+    void a_restore_test_waits_for_the_digest_of_a_master_unless_its_fault_lasts(String letter, String recording) {
+        attempts = List.of(letter);
+
+        assertThat(DigestRecording.advance(this, SetFixture.running(1).view(), "id"))
+                .hasToString(recording + "[]");
     }
 }

@@ -2,10 +2,13 @@ package io.redisreplicaset.operator.reconcile.backup;
 
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.BackupJobs;
+import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.RestoreTestJob;
 import io.redisreplicaset.operator.failure.Obstacle;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
@@ -18,17 +21,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Creates, reads and deletes the Jobs of one set's restore tests. It blocks, and uses no cache.
 record RestoreTestJobs(OperatorEnvironment env, HasMetadata owner) {
     private static final String RESIZE = "change spec.backup.restoreTest.resources";
 
+    /// Returns the PVCs of a replica set's members; empty if it has no persistence.
+    List<PersistentVolumeClaim> pvcsOf(RedisReplicaSet set) {
+        return set.getSpec().persistence().enabled()
+                ? env.list(
+                        owner,
+                        PersistentVolumeClaim.class,
+                        Labels.selector(set.getMetadata().getName()))
+                : List.of();
+    }
+
     /// Makes these the set's only Jobs, and returns their states.
     ///
-    /// @param wanted by shard
-    Observation sync(Map<Integer, Job> wanted) {
+    /// @param builder builds the Jobs by shard, and may call the API server
+    Observation sync(Supplier<Map<Integer, Job>> builder) {
         try {
+            Map<Integer, Job> wanted = builder.get();
             Map<String, Job> present = env.list(owner, Job.class, RestoreTestJob.selector(owner)).stream()
                     .filter(job -> job.hasOwnerReferenceFor(owner))
                     .collect(Collectors.toMap(RestoreTestJobs::name, Function.identity()));

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -105,7 +106,7 @@ public final class RestoreTestReconciler<S extends HasMetadata & BackupSubject> 
         if (run != null) {
             poll(run.updatedAt(), () -> observe(set, tested.get(), run, members));
         } else if (isPolling) {
-            poll(Instant.EPOCH, () -> new RestoreTestJobs(env, set).sync(Map.of()));
+            poll(Instant.EPOCH, () -> new RestoreTestJobs(env, set).sync(Map::of));
         }
         if (tested.isPresent()) {
             Instant now = env.wallClock().instant();
@@ -158,23 +159,26 @@ public final class RestoreTestReconciler<S extends HasMetadata & BackupSubject> 
         if (run.target().time() == null) {
             return record(run, members);
         }
-        RestoreTestJob jobs = new RestoreTestJob(set, tested.policy(), tested.spec(), run.id(), image);
-        Map<Integer, Job> wanted = new HashMap<>();
-        for (int shard : tested.runningShards(run)) {
-            // A backup may have a shard that the set no longer has.
-            Optional<RedisReplicaSet> like = Stream.concat(
-                            Stream.ofNullable(members.get(shard)), members.values().stream())
-                    .map(Member::resource)
-                    .filter(member -> member.getStatus().image() != null)
-                    .findFirst();
-            if (like.isEmpty()) {
-                return new Observation.Refused("the set's status names no image of its data nodes");
-            }
-            String nodeImage = Objects.requireNonNull(like.get().getStatus().image());
-            tested.source(run.target(), shard)
-                    .ifPresent(source -> wanted.put(shard, jobs.of(source, like.get(), nodeImage)));
+        Map<Integer, RedisReplicaSet> started = new TreeMap<>();
+        members.forEach((shard, member) -> started.put(shard, member.resource));
+        started.values().removeIf(member -> member.getStatus().image() == null);
+        if (started.isEmpty()) {
+            return new Observation.Refused("the set's status names no image of its data nodes");
         }
-        return new RestoreTestJobs(env, set).sync(wanted);
+        RestoreTestJob builder = new RestoreTestJob(set, tested.policy(), tested.spec(), run.id(), image);
+        RestoreTestJobs jobs = new RestoreTestJobs(env, set);
+        return jobs.sync(() -> {
+            Map<Integer, Job> wanted = new HashMap<>();
+            for (int shard : tested.runningShards(run)) {
+                // A backup may have a shard that the set no longer has.
+                RedisReplicaSet like =
+                        started.getOrDefault(shard, started.values().iterator().next());
+                String nodeImage = Objects.requireNonNull(like.getStatus().image());
+                tested.source(run.target(), shard)
+                        .ifPresent(source -> wanted.put(shard, builder.of(source, like, nodeImage, jobs.pvcsOf(like))));
+            }
+            return wanted;
+        });
     }
 
     private static Observation record(RestoreTestRun run, Map<Integer, Member> members) {
