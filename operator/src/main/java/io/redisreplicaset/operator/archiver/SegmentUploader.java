@@ -17,7 +17,7 @@ import java.util.concurrent.Semaphore;
 ///
 /// @param heapKibibytes shared by all shards, because the store holds an upload's current part in memory
 record SegmentUploader(ArchivedStream stream, Semaphore heapKibibytes) {
-    /// The budget for `heapKibibytes`: two parts, of which the SDK makes a copy each.
+    /// The budget for `heapKibibytes`: two parts.
     static final int HEAP_KIBIBYTES = 16 * 1024;
 
     private static final int MAX_PART_KIBIBYTES = HEAP_KIBIBYTES / 2;

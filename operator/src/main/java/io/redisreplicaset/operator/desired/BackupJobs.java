@@ -47,7 +47,7 @@ public final class BackupJobs {
         String node = Objects.requireNonNull(backup.getStatus().node());
         List<Volume> volumes = new ArrayList<>(List.of(addSource(container, set, node, "")));
         TransferPod.addTls(container, List.of(set)).ifPresent(volumes::add);
-        volumes.add(TransferPod.addScratch(container));
+        TransferPod.addScratch(container, store(backup), set.nodeSpec()).ifPresent(volumes::add);
         return job(backup, Optional.of(set), container, volumes);
     }
 
@@ -63,7 +63,7 @@ public final class BackupJobs {
             volumes.add(addSource(container, shards.get(i), nodes.get(i), "-" + i));
         }
         TransferPod.addTls(container, shards).ifPresent(volumes::add);
-        volumes.add(TransferPod.addScratch(container));
+        TransferPod.addScratch(container, store(backup), set.nodeSpec()).ifPresent(volumes::add);
         return job(backup, Optional.of(set), container, volumes);
     }
 

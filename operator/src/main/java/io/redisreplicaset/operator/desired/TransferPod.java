@@ -7,11 +7,15 @@ import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.redisreplicaset.operator.api.AzureSpec;
 import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.BackupStore;
+import io.redisreplicaset.operator.api.GcsSpec;
 import io.redisreplicaset.operator.api.MetadataSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.api.S3Spec;
+import io.redisreplicaset.operator.api.StoreKind;
 import io.redisreplicaset.operator.api.TlsMode;
 import io.redisreplicaset.operator.api.TlsStatus;
 import io.redisreplicaset.operator.api.TransferResources;
@@ -28,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 /// and mount no API server token.
 final class TransferPod {
     private static final String SCRATCH_VOLUME = "scratch";
+
+    /// Parts go to disk from 7.8 GiB on. The RDB of a data node with this limit stays far below that.
+    private static final Quantity MAX_MEMORY_WITHOUT_SCRATCH = new Quantity("4Gi");
     private static final Quantity MEMORY = new Quantity("256Mi");
 
     /// A change of these would make an upgrade of the operator replace every archiver.
@@ -57,16 +64,31 @@ final class TransferPod {
         return NodePods.secret(volume, NodeSecret.backupReference(set));
     }
 
-    /// Gives the container a directory for one large upload part, and returns its volume.
-    static Volume addScratch(ContainerBuilder container) {
+    /// Gives the container a directory for one large upload part, and returns its volume. An emptyDir stops a plain
+    /// `kubectl drain`, so only pods that may need it get one.
+    static Optional<Volume> addScratch(ContainerBuilder container, BackupStore store, RedisReplicaSetSpec spec) {
+        boolean hasLargeParts = switch (store.kind()) {
+            case S3Spec _, GcsSpec _ -> !isSmall(spec);
+            case AzureSpec _, StoreKind.Claim _ -> false;
+        };
+        if (!hasLargeParts) {
+            return Optional.empty();
+        }
         container
                 .addToArgs("--scratch=/" + SCRATCH_VOLUME)
                 .addToVolumeMounts(NodeContainer.mount(SCRATCH_VOLUME, "/" + SCRATCH_VOLUME, false));
-        return new VolumeBuilder()
+        return Optional.of(new VolumeBuilder()
                 .withName(SCRATCH_VOLUME)
                 .withNewEmptyDir()
                 .endEmptyDir()
-                .build();
+                .build());
+    }
+
+    private static boolean isSmall(RedisReplicaSetSpec spec) {
+        return Optional.ofNullable(spec.resources())
+                .map(resources -> resources.limits().get("memory"))
+                .filter(limit -> limit.compareTo(MAX_MEMORY_WITHOUT_SCRATCH) <= 0)
+                .isPresent();
     }
 
     /// Turns on TLS if all sets use it, and returns the volume with the certificate. Shards share a CA, so one

@@ -310,6 +310,22 @@ final class TransferPodsTest {
         assertThat(String.join(" ", arguments)).contains("termination-log " + options + " --path=");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {s3: {bucket: b, secretName: k}} | 4Gi  | false
+        {s3: {bucket: b, secretName: k}} | 5Gi  | true
+        {claimName: c}                   | 48Gi | false
+        """)
+    void only_a_job_that_may_upload_large_parts_has_an_empty_dir_that_would_stop_a_drain(
+            String store, String limit, boolean expected) {
+        Job job = jobs(backup(store), "{resources: {limits: {memory: " + limit + "}}}")
+                .getFirst();
+
+        assertThat(job.getSpec().getTemplate().getSpec().getVolumes().stream()
+                        .anyMatch(volume -> volume.getEmptyDir() != null))
+                .isEqualTo(expected);
+    }
+
     @Test
     void writers_can_buffer_a_large_part_on_a_writable_volume() {
         String spec = "{backup: {store: " + ROLE + ", archive: {}}}";
