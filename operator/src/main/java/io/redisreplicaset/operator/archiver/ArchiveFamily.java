@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,9 +19,6 @@ import org.slf4j.LoggerFactory;
 /// [Lineage] without listing their logs, records the archive's place in it, and deletes what the archive supersedes.
 record ArchiveFamily(ArchiveDirectory own) {
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveFamily.class);
-
-    /// Bounds a round of retention, for a store that keeps listing deleted files. 64 shards write 1/3 of this per hour.
-    private static final int MAX_DELETIONS = 100_000;
 
     /// The archive's name in the [Lineage].
     String name() {
@@ -185,9 +181,7 @@ record ArchiveFamily(ArchiveDirectory own) {
         if (isDue && hasRelatives() && hasExpiredItsBeginning()) {
             // The oldest goes first, because the later ones link it to this one.
             for (String name : lineage().supersededBy(name())) {
-                if (!delete(sibling(name))) {
-                    return;
-                }
+                delete(sibling(name));
             }
         }
     }
@@ -200,31 +194,18 @@ record ArchiveFamily(ArchiveDirectory own) {
                 .isPresent();
     }
 
-    /// Deletes up to [#MAX_DELETIONS] files, and returns whether that was all of them. The ancestry goes last, because
-    /// it links an earlier archive to the later ones.
-    private static boolean delete(ArchiveDirectory archive) throws IOException {
-        StreamDirectory root = archive.root();
-        AtomicLong files = new AtomicLong();
-        root.list("", (name, _) -> {
-            if (!name.startsWith(Ancestry.DIRECTORY)) {
-                root.remove(name);
-                files.incrementAndGet();
-            }
-            return files.get() < MAX_DELETIONS;
-        });
-        if (files.get() > 0) {
-            LOG.info("deleted {} files of the superseded archive {}", files, archive.path());
+    /// It fails at the first file that the store refuses to delete or keeps listing.
+    private static void delete(ArchiveDirectory archive) throws IOException {
+        long files = new ArchiveRemoval(archive).run();
+        if (files == 0) {
+            return;
         }
-        if (files.get() == MAX_DELETIONS) {
-            return false;
-        }
-        root.deleteWhile(Ancestry.DIRECTORY, Optional::of, _ -> true);
+        LOG.info("deleted the {} files of the superseded archive {}", files, archive.path());
         try {
-            archive.store().abortUploads(root.path(), _ -> true);
+            archive.store().abortUploads(archive.root().path(), _ -> true);
         } catch (Store.CleanupRefused _) {
             // The bucket's own rule must abort any upload that a kill has left.
         }
-        return true;
     }
 
     // ---- Listings

@@ -39,9 +39,7 @@ record ArchiveFile(Kind kind, long millis) {
 
     private static final Pattern NAME =
             Pattern.compile("(?:shard-\\d{1,2}/)?(.*?)(?:" + Pattern.quote(DirectoryStore.PARTIAL_SUFFIX) + ")?");
-    private static final Pattern BASE_FILE = Pattern.compile("(.+\\.rdb)(\\.sha256|\\.\\d+\\.size)?");
     private static final Pattern WRITER = Pattern.compile("writers/\\d+-[\\w-]*");
-    private static final String DAMAGED = "damaged/";
 
     /// @param path relative to the archive's directory
     /// @return empty for a foreign file
@@ -54,8 +52,8 @@ record ArchiveFile(Kind kind, long millis) {
         if (ArchiveIndex.isName(name)) {
             return Optional.of(new ArchiveFile(Kind.INDEX, 0));
         }
-        if (name.startsWith(DAMAGED)) {
-            return ofStream(name.substring(DAMAGED.length())).map(_ -> new ArchiveFile(Kind.DATA, 0));
+        if (name.startsWith(StreamDirectory.DAMAGED)) {
+            return ofStream(name.substring(StreamDirectory.DAMAGED.length())).map(_ -> new ArchiveFile(Kind.DATA, 0));
         }
         return ofStream(name)
                 .or(() -> Cut.parse(name).map(cut -> new ArchiveFile(Kind.CUT, cut.millis())))
@@ -65,7 +63,7 @@ record ArchiveFile(Kind kind, long millis) {
     }
 
     private static Optional<ArchiveFile> ofStream(String name) {
-        Matcher ofBase = BASE_FILE.matcher(name);
+        Matcher ofBase = BaseDirectory.BASE_FILE.matcher(name);
         if (ofBase.matches()) {
             Kind kind = BackupFiles.CHECKSUM_SUFFIX.equals(ofBase.group(2)) ? Kind.CHECKSUM : Kind.DATA;
             return Base.parse(ofBase.group(1), 0).map(base -> new ArchiveFile(kind, base.millis()));

@@ -20,6 +20,9 @@ record ArchiveUpkeep(
     /// The first round comes soon, so that an archiver which is often replaced still applies the retention.
     private static final Duration FIRST_RETENTION = Duration.ofMinutes(5);
 
+    /// Cuts expire before the streams, which keep what any remaining cut needs.
+    private static final Duration FIRST_RETENTION_OF_CUTS = Duration.ofMinutes(4);
+
     private static final Duration RETENTION_INTERVAL = Duration.ofHours(1);
     private static final Duration CUT_CHECK_INTERVAL = Duration.ofMinutes(2);
     private static final Duration INDEX_POLL = Duration.ofSeconds(15);
@@ -43,7 +46,8 @@ record ArchiveUpkeep(
         }
         stored.cuts().ifPresent(this::startCuts);
         startTasks(
-                "earlier archives: ", retention("earlier archives: ", whole(() -> family.expire(floorMillis.get()))));
+                "earlier archives: ",
+                retention("earlier archives: ", FIRST_RETENTION, whole(() -> family.expire(floorMillis.get()))));
         startTasks(
                 "index: ",
                 new Task(
@@ -52,7 +56,8 @@ record ArchiveUpkeep(
                         "cannot write it",
                         INDEX_POLL,
                         INDEX_POLL,
-                        whole(this::writeIndex)));
+                        whole(this::writeIndex)),
+                retention("index: ", FIRST_RETENTION, whole(this::expireIndexes)));
     }
 
     private void writeIndex() throws IOException {
@@ -61,9 +66,16 @@ record ArchiveUpkeep(
         }
     }
 
+    private void expireIndexes() throws IOException {
+        if (owner.isClaimed()) {
+            stored.expireIndexes();
+        }
+    }
+
     private void startStream(int shard, String subject, Worker.Step takeBase) {
         StreamAudit audit = stored.audit(shard);
-        Task retention = retention(subject, () -> audit.expire(floorMillis.get()));
+        Task retention =
+                retention(subject, FIRST_RETENTION, () -> audit.expire(stored.floorOfStreams(floorMillis.get())));
         new Worker(problems, Problems.Part.BASE, subject, BASE_BACKOFF).start(() -> {
             check(audit, subject);
             retention.runIfDue();
@@ -89,7 +101,7 @@ record ArchiveUpkeep(
         String subject = "cuts: ";
         startTasks(
                 subject,
-                retention(subject, () -> cuts.expire(floorMillis.get())),
+                retention(subject, FIRST_RETENTION_OF_CUTS, () -> cuts.expire(floorMillis.get())),
                 new Task(
                         Problems.Part.AUDIT,
                         subject,
@@ -99,14 +111,9 @@ record ArchiveUpkeep(
                         whole(stored::checkCuts)));
     }
 
-    private Task retention(String subject, Job step) {
+    private Task retention(String subject, Duration first, Job step) {
         return new Task(
-                Problems.Part.RETENTION,
-                subject,
-                "cannot apply the retention",
-                FIRST_RETENTION,
-                RETENTION_INTERVAL,
-                step);
+                Problems.Part.RETENTION, subject, "cannot apply the retention", first, RETENTION_INTERVAL, step);
     }
 
     private void startTasks(String subject, Task... tasks) {

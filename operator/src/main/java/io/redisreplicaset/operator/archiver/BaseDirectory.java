@@ -18,8 +18,7 @@ record BaseDirectory(StreamDirectory stream) {
     private static final String SIZE_SUFFIX = ".size";
 
     /// The name of an RDB, and the suffix of a file that belongs to it.
-    private static final Pattern BASE_FILE =
-            Pattern.compile("(.+\\.rdb)((?:\\.sha256|\\.\\d+\\.size)?(?:\\.partial)?)");
+    static final Pattern BASE_FILE = Pattern.compile("(.+\\.rdb)((?:\\.sha256|\\.\\d+\\.size)?(?:\\.partial)?)");
 
     /// The files of one base.
     ///

@@ -11,12 +11,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -28,16 +30,19 @@ final class IndexDirectory {
     /// The one before the newest stays, for a reader that has just listed it.
     private static final int KEPT = 2;
 
-    /// Bounds the deletions per write.
-    private static final int MAX_LISTED = 8;
+    /// Bounds a round of retention. An hour has about six.
+    private static final int MAX_EXPIRED = 100;
+
+    /// More than a lock of the longest retention keeps.
+    private static final int MAX_LISTED = 10_000;
 
     private static final int MAX_STORED_BYTES = 4 << 20;
     private static final int MAX_TEXT_BYTES = 16 << 20;
 
     private final ArchiveDirectory archive;
 
-    /// The files, the newest first, as far as the last request has shown them.
-    private Optional<List<String>> known = Optional.empty();
+    /// The number of the next file; empty until a listing has shown it.
+    private Optional<Long> nextNumber = Optional.empty();
 
     IndexDirectory(ArchiveDirectory archive) {
         this.archive = archive;
@@ -45,9 +50,9 @@ final class IndexDirectory {
 
     /// Reads the newest index that is intact; [ArchiveIndex#NONE] if there is none.
     ArchiveIndex read() throws IOException {
-        known = Optional.of(names());
-        List<String> names = known.get().stream().filter(ArchiveIndex::isName).toList();
-        for (String name : names.subList(0, Math.min(KEPT, names.size()))) {
+        List<String> newest = newest();
+        nextNumber = Optional.of(numberAfter(newest));
+        for (String name : newest) {
             Optional<ArchiveIndex> index = read(name);
             if (index.isPresent()) {
                 return index.get();
@@ -73,26 +78,44 @@ final class IndexDirectory {
         }
     }
 
-    /// Writes a new index, and deletes earlier ones.
+    /// Writes a new index.
     void write(ArchiveIndex index) throws IOException {
         ByteArrayOutputStream stored = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(stored)) {
             out.write(String.join("\n", index.lines()).getBytes(US_ASCII));
         }
         byte[] content = stored.toByteArray();
-        List<String> earlier = known.isPresent() ? known.get() : names();
-        known = Optional.empty();
-        long number = earlier.isEmpty() ? FIRST_NUMBER : number(earlier.getFirst()) - 1;
+        long number = nextNumber.isPresent() ? nextNumber.get() : numberAfter(newest());
+        // A write that fails may have stored its file.
+        nextNumber = Optional.of(number - 1);
         String name = String.format(Locale.ROOT, "%s%012d%s", ArchiveIndex.DIRECTORY, number, suffix(content));
         String _ = new StoredFile(archive.store(), archive.root().path() + name)
                 .write(new ByteArrayInputStream(content), content.length);
-        for (String old : earlier.subList(Math.min(KEPT - 1, earlier.size()), earlier.size())) {
-            archive.root().remove(StreamDirectory.intended(old));
+    }
+
+    /// Deletes earlier indexes from the oldest on, up to the first that the store refuses. A bucket may lock a file for
+    /// days, and an old index does no harm.
+    void expire() throws IOException {
+        Deque<String> oldest = new ArrayDeque<>();
+        AtomicLong seen = new AtomicLong();
+        archive.root().list(ArchiveIndex.DIRECTORY, (name, _) -> {
+            if (ArchiveIndex.isName(StreamDirectory.intended(name)) && seen.incrementAndGet() > KEPT) {
+                oldest.addFirst(StreamDirectory.intended(name));
+            }
+            if (oldest.size() > MAX_EXPIRED) {
+                oldest.removeLast();
+            }
+            return seen.get() < MAX_LISTED;
+        });
+        for (String name : oldest) {
+            if (!archive.root().tryToRemove(name)) {
+                return;
+            }
         }
-        if (earlier.size() < MAX_LISTED) {
-            known = Optional.of(
-                    Stream.concat(Stream.of(name), earlier.stream()).limit(KEPT).toList());
-        }
+    }
+
+    private static long numberAfter(List<String> newest) {
+        return newest.isEmpty() ? FIRST_NUMBER : number(newest.getFirst()) - 1;
     }
 
     private static long number(String name) {
@@ -104,14 +127,13 @@ final class IndexDirectory {
         return "-" + HexFormat.of().formatHex(sha256, 0, Segment.CHECKSUM_CHARS / 2) + ".gz";
     }
 
-    /// The newest files, including those of interrupted writes.
-    private List<String> names() throws IOException {
+    private List<String> newest() throws IOException {
         List<String> names = new ArrayList<>();
         archive.root().list(ArchiveIndex.DIRECTORY, (name, _) -> {
-            if (ArchiveIndex.isName(StreamDirectory.intended(name))) {
+            if (ArchiveIndex.isName(name)) {
                 names.add(name);
             }
-            return names.size() < MAX_LISTED;
+            return names.size() < KEPT;
         });
         return names;
     }

@@ -154,6 +154,18 @@ final class StoredArchive {
         cuts.orElseThrow().checkNext(clocks.get().steadyMillis());
     }
 
+    /// Lowers a floor to the oldest cut that retention has kept, which may stand for times after the floor.
+    Optional<Long> floorOfStreams(Optional<Long> floorMillis) {
+        return floorMillis.map(floor -> cuts.stream()
+                .flatMap(all -> all.timeline().stretches().stream())
+                .mapToLong(CutTimeline.Stretch::fromMillis)
+                .reduce(floor, Math::min));
+    }
+
+    void expireIndexes() throws IOException {
+        indexFiles.expire();
+    }
+
     /// Writes an index each hour, and soon after its shape has changed. The archive must be complete.
     void writeIndexIfDue() throws IOException {
         // Cuts come first, so that the streams have the positions of all of them.

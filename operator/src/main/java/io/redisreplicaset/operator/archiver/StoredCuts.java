@@ -126,16 +126,18 @@ final class StoredCuts {
         }
     }
 
-    /// Deletes the cuts before the floor, if there is one.
+    /// Deletes the cuts that no time since the floor needs, if there is a floor.
     ///
     /// @return false if it has reached its bound, so that more may have expired
     boolean expire(Optional<Long> floor) throws IOException {
         if (floor.isEmpty()) {
             return true;
         }
-        long floorMillis = floor.get();
         CutDirectory cuts = CutDirectory.open(archive);
-        long oldestMillis = cuts.firstAfter(floorMillis - 1).map(Cut::millis).orElse(floorMillis);
+        Optional<Cut> next = cuts.firstAfter(floor.get() - 1);
+        // An idle cut refers to the one before it, however long ago that was.
+        long oldestMillis = next.map(Cut::sinceMillis).orElse(floor.get());
+        long floorMillis = Math.min(floor.get(), oldestMillis);
         synchronized (this) {
             timeline = timeline.since(oldestMillis);
         }

@@ -31,7 +31,7 @@ record StreamDirectory(Store store, String path, AgeKeys keys) {
     private static final int MAX_DELETIONS = 10_000;
 
     /// Has an empty file for each damaged one, which a write-once bucket would not let the archiver delete.
-    private static final String DAMAGED = "damaged/";
+    static final String DAMAGED = "damaged/";
 
     StreamDirectory(Store store, String path) {
         this(store, path, AgeKeys.NONE);
@@ -56,12 +56,6 @@ record StreamDirectory(Store store, String path, AgeKeys keys) {
     /// Lists all bases and segments.
     ///
     /// @param damaged the full paths of further files to leave out
-    Timeline timeline(Set<String> damaged) throws IOException {
-        return timeline(damaged, Long.MAX_VALUE, (_, _) -> {});
-    }
-
-    /// Like [#timeline(Set)].
-    ///
     /// @param lastNumber later segments are ignored
     /// @param visitor also receives the damaged segments
     Timeline timeline(Set<String> damaged, long lastNumber, SegmentVisitor visitor) throws IOException {
@@ -83,15 +77,6 @@ record StreamDirectory(Store store, String path, AgeKeys keys) {
             return true;
         });
         return names;
-    }
-
-    void forEachSegment(Consumer<Segment> action) throws IOException {
-        Set<String> unusable = markedNames();
-        forEachSegment(Segment.DIRECTORY, (segment, _) -> {
-            if (!unusable.contains(segment.path())) {
-                action.accept(segment);
-            }
-        });
     }
 
     /// Visits the segments with a prefix, including damaged ones.
@@ -155,8 +140,9 @@ record StreamDirectory(Store store, String path, AgeKeys keys) {
         return store.read(path + name).orElseThrow(() -> new DamagedFileException("the store has no " + path + name));
     }
 
-    void unmark(String name) throws IOException {
-        remove(DAMAGED + name);
+    /// A mark that the store keeps does no harm once its file is gone.
+    void unmark(String name) {
+        boolean _ = tryToRemove(DAMAGED + name);
     }
 
     /// Deletes the files with a prefix up to the first that has not expired, and at most [#MAX_DELETIONS]. Files of no
@@ -179,6 +165,16 @@ record StreamDirectory(Store store, String path, AgeKeys keys) {
         return name.endsWith(DirectoryStore.PARTIAL_SUFFIX)
                 ? name.substring(0, name.length() - DirectoryStore.PARTIAL_SUFFIX.length())
                 : name;
+    }
+
+    /// Deletes a file that may be younger than the retention, and so still locked. Returns whether it could.
+    boolean tryToRemove(String name) {
+        try {
+            remove(name);
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     void remove(String name) throws IOException {

@@ -174,7 +174,14 @@ final class StreamRetention {
     void delete(Round round) throws IOException {
         stream.deleteWhile(Flush.DIRECTORY, Flush::parse, flush -> flush.millis() < round.floorMillis);
         for (BaseDirectory.Files files : round.expiredBases) {
-            bases.remove(files);
+            try {
+                bases.remove(files);
+            } catch (IOException refused) {
+                // An abandoned upload may still be locked. It is listed again once it has expired.
+                if (files.isComplete() || files.base().millis() < round.floorMillis) {
+                    throw refused;
+                }
+            }
         }
         sweptMillis = round.keptBases.stream().mapToLong(Base::millis).min().orElse(sweptMillis);
         for (String name : round.segmentFiles) {

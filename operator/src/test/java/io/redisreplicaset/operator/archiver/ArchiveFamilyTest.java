@@ -126,6 +126,17 @@ final class ArchiveFamilyTest {
     }
 
     @Test
+    void a_file_that_no_archiver_has_written_outlasts_a_superseded_archive() throws IOException {
+        restoreAndArchive("archive-a", SET + "/" + FIRST);
+        Path notes = Files.writeString(directory(FIRST).resolve("notes.txt"), "");
+
+        expireFully("archive-a");
+
+        assertThat(archives()).containsExactly("archive-a");
+        assertThat(notes).exists();
+    }
+
+    @Test
     void the_parent_of_a_fork_does_not_expire() throws IOException {
         restoreAndArchive("archive-a", SET + "/" + FIRST);
         restoreAndArchive("archive-b", SET + "/" + FIRST);

@@ -270,10 +270,12 @@ final class ArchiveVerifyTest {
         StreamDirectory stream = archive.watchedBy((_, _) -> {}).root();
 
         verify(1);
-        assertThat(BasePolicy.isDue(stream.timeline(Set.of()))).isFalse();
+        assertThat(BasePolicy.isDue(stream.timeline(Set.of(), Long.MAX_VALUE, (_, _) -> {})))
+                .isFalse();
 
         assertThat(verify(1, "--mark-damaged")).contains("now marked as damaged: 1");
-        assertThat(BasePolicy.isDue(stream.timeline(Set.of()))).isTrue();
+        assertThat(BasePolicy.isDue(stream.timeline(Set.of(), Long.MAX_VALUE, (_, _) -> {})))
+                .isTrue();
         assertThat(verify(1)).contains("is marked as damaged. No time after " + time(24));
     }
 

@@ -269,11 +269,36 @@ final class LargeArchiveTest {
     }
 
     @Test
-    void only_two_indexes_stay() throws IOException, InterruptedException {
+    void a_bucket_that_locks_young_files_gets_its_indexes_and_is_rid_of_them_later()
+            throws IOException, InterruptedException {
         store = new SyntheticArchive(shards, Duration.ofMinutes(10));
-        run(start(Duration.ofDays(2)), 3 * 60 + 5, false);
+        store.refusesDeletions = true;
+        Archiver archiver = start(Duration.ofDays(2));
 
+        run(archiver, 12 * 60, false);
+        assertThat(store.written(ArchiveIndex.DIRECTORY)).hasSize(12);
+
+        store.refusesDeletions = false;
+        run(archiver, 60, false);
         assertThat(store.written(ArchiveIndex.DIRECTORY)).hasSize(2);
+    }
+
+    @Test
+    void retention_keeps_the_cut_and_the_base_that_an_idle_cut_refers_to_across_the_floor()
+            throws IOException, InterruptedException {
+        long last = 9 * HOUR + 1;
+        long resumed = 13 * HOUR;
+        for (long number = last + 1; number <= resumed; number++) {
+            store.remove(store.directory().root().path() + store.cut(number).path());
+        }
+        store.addIdleCut(resumed, last);
+        Archiver archiver = start(Duration.ofHours(12));
+
+        expire(archiver);
+
+        assertThat(plan(at(12 * HOUR), 1).replay().orElseThrow().base()).isEqualTo(base(9 * HOUR));
+        assertThat(archiver.report().windows()).containsExactly(new Window(millis(12 * HOUR), millis(DAY)));
+        assertThat(store.has(1, base(9 * HOUR - 6).path())).isFalse();
     }
 
     private static Point at(long number) {
@@ -310,16 +335,20 @@ final class LargeArchiveTest {
                 archiver.stored().checkCuts();
             }
             archiver.stored().writeIndexIfDue();
+            if (minute % 60 == 0) {
+                archiver.stored().expireIndexes();
+            }
         }
     }
 
     private void expire(Archiver archiver) throws IOException {
-        Optional<Long> floor = archiver.floorMillis();
+        assertThat(archiver.stored().cuts().orElseThrow().expire(archiver.floorMillis()))
+                .isTrue();
+        Optional<Long> floor = archiver.stored().floorOfStreams(archiver.floorMillis());
         for (int shard = 0; shard < shards; shard++) {
             for (int round = 1; !archiver.audit(shard).expire(floor); round++) {
                 assertThat(round).as("rounds of retention").isLessThan(5);
             }
         }
-        assertThat(archiver.stored().cuts().orElseThrow().expire(floor)).isTrue();
     }
 }

@@ -133,7 +133,11 @@ public final class SimulatedArchiver {
         archiver.probe().runIfDue();
         boolean _ = archiver.audit(shard).checkIfDue();
         if (stream.now().steadyMillis() >= retentionDueMillis) {
-            boolean isDone = archiver.audit(shard).expire(archiver.floorMillis());
+            archiver.stored().expireIndexes();
+            if (archiver.stored().cuts().isPresent()) {
+                boolean _ = archiver.stored().cuts().get().expire(archiver.floorMillis());
+            }
+            boolean isDone = archiver.audit(shard).expire(archiver.stored().floorOfStreams(archiver.floorMillis()));
             retentionDueMillis = stream.now().steadyMillis() + (isDone ? RETENTION_INTERVAL.toMillis() : 0);
         }
         if (stream.now().steadyMillis() >= indexDueMillis) {

@@ -22,14 +22,17 @@ final class StreamDirectoryTest {
         Path running = Files.writeString(files.resolve("bases/1798671061000-" + "a".repeat(40) + "-1.rdb.partial"), "");
         Path foreign = Files.writeString(files.resolve("log/00000000/.keep"), "");
         StreamDirectory stream = new StreamDirectory(new DirectoryStore(recorded.store()), archive);
-        Windows before = stream.timeline(Set.of()).windows();
+        Windows before = stream.timeline(Set.of(), Long.MAX_VALUE, (_, _) -> {}).windows();
 
         expire(stream, recorded.point(RecordedArchives.SET, "flushed").millis());
-        assertThat(stream.timeline(Set.of()).windows()).isEqualTo(before);
+        assertThat(stream.timeline(Set.of(), Long.MAX_VALUE, (_, _) -> {}).windows())
+                .isEqualTo(before);
         assertThat(abandoned).doesNotExist();
 
         expire(stream, recorded.point(RecordedArchives.SET, "restarted").millis());
-        assertThat(stream.timeline(Set.of()).windows().list())
+        assertThat(stream.timeline(Set.of(), Long.MAX_VALUE, (_, _) -> {})
+                        .windows()
+                        .list())
                 .containsExactly(before.list().getLast());
         assertThat(files.resolve("bases").toFile().list())
                 .hasSize(3)
@@ -40,6 +43,7 @@ final class StreamDirectoryTest {
 
     private static void expire(StreamDirectory stream, long floorMillis) throws IOException {
         StreamRetention retention = new StreamRetention(stream);
-        retention.delete(retention.plan(new StreamListing(stream.timeline(Set.of()), Set.of()), floorMillis));
+        retention.delete(retention.plan(
+                new StreamListing(stream.timeline(Set.of(), Long.MAX_VALUE, (_, _) -> {}), Set.of()), floorMillis));
     }
 }

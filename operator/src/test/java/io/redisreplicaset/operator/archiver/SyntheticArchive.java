@@ -60,6 +60,7 @@ final class SyntheticArchive implements Store {
 
     volatile boolean keepsDeletedFiles;
     volatile boolean isFull;
+    volatile boolean refusesDeletions;
 
     private final int shards;
     private final AtomicInteger listings = new AtomicInteger();
@@ -145,6 +146,12 @@ final class SyntheticArchive implements Store {
             written.put(directory().shard(shard).path() + flush.path(), new byte[0]);
         }
         return flush.id();
+    }
+
+    /// Adds a cut that has found no write since an earlier one.
+    void addIdleCut(long number, long sinceNumber) {
+        Cut cut = Cut.of(millis(number), positions(sinceNumber), INTERVAL).idleSince(millis(sinceNumber));
+        written.put(directory().root().path() + cut.path(), Cut.content(positions(sinceNumber)));
     }
 
     void lose(int shard, String name) {
@@ -262,6 +269,7 @@ final class SyntheticArchive implements Store {
     @Override
     public Optional<InputStream> read(String path) {
         byte[] content = Cut.parse(path.substring(PATH.length() + 1))
+                .filter(cut -> !cut.isIdle())
                 .map(cut -> Cut.content(positions((cut.millis() - START_MILLIS) / INTERVAL.toMillis())))
                 .orElseGet(() -> written.getOrDefault(path, new byte[0]));
         return Optional.<InputStream>of(new ByteArrayInputStream(content))
@@ -277,7 +285,10 @@ final class SyntheticArchive implements Store {
     }
 
     @Override
-    public void remove(String path) {
+    public void remove(String path) throws IOException {
+        if (refusesDeletions) {
+            throw new IOException(path + ": 403 AccessDenied");
+        }
         deletions.incrementAndGet();
         if (!keepsDeletedFiles && written.remove(path) == null) {
             deleted.add(path);

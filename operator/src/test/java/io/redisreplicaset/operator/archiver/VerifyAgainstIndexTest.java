@@ -30,7 +30,8 @@ final class VerifyAgainstIndexTest {
             archive.addBase().addSegments(10);
         }
         ArchiveDirectory files = archive.watchedBy((_, _) -> {});
-        var entry = new ArchiveIndex.Entry(files.root().timeline(Set.of()).outline(), Set.of(), List.of());
+        var entry = new ArchiveIndex.Entry(
+                files.root().timeline(Set.of(), Long.MAX_VALUE, (_, _) -> {}).outline(), Set.of(), List.of());
         new IndexDirectory(files).write(new ArchiveIndex(Map.of(0, entry), List.of()));
     }
 
