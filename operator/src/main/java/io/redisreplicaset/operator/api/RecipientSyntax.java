@@ -35,10 +35,15 @@ public final class RecipientSyntax {
         }
     }
 
+    /// Whether no message may repeat a text.
+    public static boolean mayHavePrivateKey(String text) {
+        String upper = text.toUpperCase(Locale.ROOT);
+        return upper.contains("AGE-SECRET-KEY-1") || upper.contains("PRIVATE KEY-----");
+    }
+
     /// Describes an invalid key without repeating what may be a private one.
     public static String describe(String text) {
-        String upper = text.toUpperCase(Locale.ROOT);
-        if (upper.contains("SECRET-KEY") || upper.contains("PRIVATE KEY")) {
+        if (mayHavePrivateKey(text)) {
             return "a private key. age-keygen -y prints its public key";
         }
         if (LINE.matcher(text).matches()) {

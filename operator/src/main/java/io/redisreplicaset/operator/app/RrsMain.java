@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.app;
 
+import io.redisreplicaset.operator.api.RecipientSyntax;
 import io.redisreplicaset.operator.archiver.ArchiveCommand;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.local.LocalCommand;
@@ -92,8 +93,10 @@ public final class RrsMain implements Callable<Integer> {
         CommandLine line = wrong.getCommandLine();
         PrintWriter err = line.getErr();
         String name = line.getCommandSpec().qualifiedName();
-        err.println(name + ": "
-                + String.valueOf(wrong.getMessage()).lines().findFirst().orElse("") + ". See " + name + " --help");
+        String message = String.valueOf(wrong.getMessage()).lines().findFirst().orElse("");
+        err.println(
+                name + ": " + (RecipientSyntax.mayHavePrivateKey(message) ? "an argument is a private key" : message)
+                        + ". See " + name + " --help");
         return WRONG_USAGE;
     }
 

@@ -36,6 +36,9 @@ final class ArchiveContents {
     /// Without an index, the other shards are listed too if that takes no more than about this many pages of segments.
     private static final int MAX_OTHER_PAGES = 8;
 
+    /// Bounds the memory for a store that has lost the content of all its files.
+    private static final int MAX_EMPTY_SEGMENTS = 10_000;
+
     private final ArchiveDirectory directory;
     private final Set<String> damaged;
     private final ArchiveIndex index;
@@ -49,6 +52,7 @@ final class ArchiveContents {
     private final Map<Integer, StreamListing> listed = new TreeMap<>();
     private final Set<Integer> listedInFull = new HashSet<>();
     private final Map<Integer, Timeline> indexed = new TreeMap<>();
+    private final Set<String> emptySegments = new HashSet<>();
     private Optional<CutTimeline> cuts = Optional.empty();
     private LastCut lastCut = LastCut.NONE;
 
@@ -129,6 +133,13 @@ final class ArchiveContents {
         cuts = Optional.of(recent.isPresent() ? recent.get() : cutDirectory().timelineFrom(0));
     }
 
+    /// Replaces what the index says of the cuts with a listing of all of them, if it has this time.
+    void doubtCutsAt(long millis) throws IOException {
+        if (cuts.filter(known -> known.cover(millis)).isPresent()) {
+            cuts = Optional.of(cutDirectory().timelineFrom(0));
+        }
+    }
+
     private void listEveryShard() throws IOException {
         for (int shard : shards) {
             list(shard);
@@ -142,8 +153,9 @@ final class ArchiveContents {
         StreamDirectory stream = stream(shard);
         Optional<ArchiveIndex.Entry> entry =
                 index.stream(shard).filter(_ -> damaged.stream().noneMatch(path -> path.startsWith(stream.path())));
-        Optional<StreamListing> recent =
-                entry.isPresent() ? StreamListing.since(stream, entry.get(), (_, _) -> {}) : Optional.empty();
+        Optional<StreamListing> recent = entry.isPresent()
+                ? StreamListing.since(stream, entry.get(), notingEmptySegments(stream))
+                : Optional.empty();
         if (recent.isPresent()) {
             listed.put(shard, recent.get());
         } else {
@@ -158,8 +170,23 @@ final class ArchiveContents {
         if (!listedInFull.add(shard)) {
             return false;
         }
-        listed.put(shard, StreamListing.ofAll(stream(shard), damaged, Long.MAX_VALUE, (_, _) -> {}));
+        listed.put(
+                shard, StreamListing.ofAll(stream(shard), damaged, Long.MAX_VALUE, notingEmptySegments(stream(shard))));
         return true;
+    }
+
+    private StreamDirectory.SegmentVisitor notingEmptySegments(StreamDirectory stream) {
+        return (segment, bytes) -> {
+            if (bytes < StreamAudit.MIN_SEGMENT_BYTES && emptySegments.size() < MAX_EMPTY_SEGMENTS) {
+                emptySegments.add(stream.path() + segment.path());
+            }
+        };
+    }
+
+    /// This archive without the listed segments that are too small to be whole. A restore keeps them instead, so that
+    /// it refuses the latest point rather than choose an earlier one.
+    ArchiveContents withoutEmptySegments() throws IOException {
+        return emptySegments.isEmpty() ? this : list(directory, emptySegments);
     }
 
     /// Finds the files of a replay in a shard.

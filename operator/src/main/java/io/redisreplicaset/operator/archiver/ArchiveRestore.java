@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.archive.StreamPosition;
 import io.redisreplicaset.operator.backup.RestoreRecord;
 import io.redisreplicaset.operator.transfer.DamagedFileException;
 import io.redisreplicaset.operator.transfer.DirectoryStore;
+import io.redisreplicaset.operator.transfer.MissingKeyException;
 import io.redisreplicaset.operator.transfer.RdbHeader;
 import io.redisreplicaset.operator.transfer.RestoreToDisk;
 import java.io.ByteArrayInputStream;
@@ -89,10 +90,16 @@ final class ArchiveRestore {
         RestoreToDisk.vacate(directory, request);
         // `latest` must not move to before a damaged file.
         long millis = plan.millis();
+        String firstDamage = "";
         for (int plans = 1; ; plans++) {
             try {
                 return restore(plan, warnings);
+            } catch (MissingKeyException missing) {
+                throw plans == 1
+                        ? missing
+                        : new IOException(firstDamage + ". Without it, " + missing.getMessage(), missing);
             } catch (DamagedFileException damage) {
+                firstDamage = plans == 1 ? String.valueOf(damage.getMessage()) : firstDamage;
                 if (plans == MAX_PLANS) {
                     throw new IOException(
                             damage.getMessage() + ". The restore stops after " + MAX_PLANS + " damaged files. Run"

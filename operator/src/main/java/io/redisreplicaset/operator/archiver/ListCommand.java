@@ -17,7 +17,8 @@ final class ListCommand extends ArchiveSubcommand {
     protected String run() throws IOException {
         ArchiveDirectory path = openArchive(AgeKeys.NONE);
         List<String> blocks = new ArrayList<>();
-        for (ArchiveContents archive : ArchiveContents.listAll(path, Set.of())) {
+        for (ArchiveContents listed : ArchiveContents.listAll(path, Set.of())) {
+            ArchiveContents archive = listed.withoutEmptySegments();
             List<String> lines = ArchiveText.lines(
                     archive.windows().list().stream().map(Window::status).toList(),
                     archive.flushes().stream()

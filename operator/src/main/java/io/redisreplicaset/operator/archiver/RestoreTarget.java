@@ -209,12 +209,16 @@ record RestoreTarget(Point point, Optional<Integer> shard) {
     /// after the last cut, for which a later shard might find a newer one.
     private static Cut cutAt(ArchiveContents archive, long millis) throws IOException {
         Optional<Cut> next = archive.cutDirectory().firstAfter(millis);
-        return archive.cutDirectory().lastUntil(millis, 1).stream()
+        Optional<Cut> found = archive.cutDirectory().lastUntil(millis, 1).stream()
                 .filter(cut -> cut.millis() == millis
                         || next.filter(later -> CutTimeline.isContinued(cut, later))
                                 .isPresent())
-                .findFirst()
-                .orElseThrow(() -> outside(archive, millis, false));
+                .findFirst();
+        if (found.isEmpty()) {
+            archive.doubtCutsAt(millis);
+            throw outside(archive, millis, false);
+        }
+        return found.get();
     }
 
     /// The offsets decide, because the clocks of the shards and the archiver may differ.

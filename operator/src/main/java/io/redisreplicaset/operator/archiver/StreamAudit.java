@@ -53,7 +53,7 @@ final class StreamAudit {
     private static final Duration REPORTED_FOR = Duration.ofMinutes(5);
 
     /// The size of a gzip file without content.
-    private static final long MIN_SEGMENT_BYTES = 20;
+    static final long MIN_SEGMENT_BYTES = 20;
 
     private final StoredStream stream;
     private final Permits permits;

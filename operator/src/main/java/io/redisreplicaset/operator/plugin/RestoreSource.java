@@ -6,11 +6,11 @@ import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.utils.URLUtils;
 import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.EncryptionSpec;
+import io.redisreplicaset.operator.api.RecipientSyntax;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.TimeSyntax;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -65,7 +65,7 @@ final class RestoreSource {
         if (backup != null && backup.isBlank()) {
             throw new PluginException("--backup: expected the name of a backup, got none");
         }
-        if (secret != null && secret.toUpperCase(Locale.ROOT).contains("AGE-SECRET-KEY-1")) {
+        if (secret != null && RecipientSyntax.mayHavePrivateKey(secret)) {
             throw new PluginException("--decryption-secret: expected the name of a Secret, got a private key");
         }
         if (time != null) {

@@ -1,6 +1,8 @@
 package io.redisreplicaset.operator.transfer;
 
+import io.redisreplicaset.operator.api.RecipientSyntax;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +19,12 @@ public final class IdentityOptions {
     public AgeKeys keys() throws IOException {
         List<AgeIdentity> identities = new ArrayList<>();
         for (Path path : paths) {
+            if (!Files.exists(path)) {
+                throw new IOException("--identity: expected a file or directory, got "
+                        + (RecipientSyntax.mayHavePrivateKey(path.toString())
+                                ? "a private key. Arguments are not secret, so save it in a file"
+                                : path + ", which does not exist"));
+            }
             identities.addAll(IdentityFiles.read(path));
         }
         return new AgeKeys(List.of(), identities);

@@ -117,6 +117,18 @@ final class ArchiveRestoreTest {
     }
 
     @Test
+    void the_list_treats_an_empty_segment_like_a_missing_one() throws IOException {
+        String whole = archive.run("list").output();
+        Path segment = recorded.file(SET, "/000000000014-");
+
+        Files.write(segment, new byte[0]);
+        String emptied = archive.run("list").output();
+        Files.delete(segment);
+
+        assertThat(emptied).isNotEqualTo(whole).isEqualTo(archive.run("list").output());
+    }
+
+    @Test
     void a_shard_is_refused_if_another_one_lacks_a_segment() throws IOException {
         Files.delete(recorded.file(SHARDED_SET, "shard-1/bases/"));
 

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +43,30 @@ final class RecordedEncryptedIT {
         assertThat(value("2027-01-04T17:51:58Z", 0, "bar")).isEqualTo("1");
         assertThat(value("2027-01-04T17:52:59Z", 0, "bar")).isEqualTo("2");
         assertThat(value("2027-01-04T17:52:59Z", 1, "foo")).isEqualTo("2");
+    }
+
+    @Test
+    void a_mistaken_key_option_is_named_but_no_key_is_repeated() throws IOException {
+        String key = Files.readAllLines(FIXTURE.resolve("key.txt")).getLast();
+
+        assertThat(archive.refusal("--shard=0", IDENTITY, "--identity=typo.txt"))
+                .contains("--identity", "typo.txt");
+        assertThat(archive.refusal("--shard=0", "--identity=" + key))
+                .contains("got a private key")
+                .doesNotContain(key);
+        assertThat(archive.run("verify", key).output())
+                .contains("is a private key")
+                .doesNotContain(key);
+    }
+
+    @Test
+    void deleted_cuts_that_the_index_still_has_are_a_gap_with_the_times_beside_it() throws IOException {
+        for (String cut : List.of("/1799085125827-", "/1799085130823-", "/1799085135811-", "/1799085140811-")) {
+            Files.delete(recorded.file(RecordedArchives.SET, "/cuts/179908" + cut));
+        }
+
+        assertThat(archive.refusal("--shard=0", IDENTITY, "--time=2027-01-04T17:52:12Z"))
+                .contains("is in a gap", "2027-01-04T17:52:00.819Z and 2027-01-04T17:52:25.807Z");
     }
 
     @Test

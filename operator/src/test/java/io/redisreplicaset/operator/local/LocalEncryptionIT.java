@@ -17,6 +17,7 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -140,6 +141,12 @@ final class LocalEncryptionIT {
                     .isNotEmpty()
                     .allSatisfy(file ->
                             assertThat(Files.readString(file, ISO_8859_1)).startsWith("age-encryption.org/v1"));
+
+            Path newest =
+                    files(store, ".rdb").stream().max(Comparator.naturalOrder()).orElseThrow();
+            Files.write(newest, new byte[(int) Files.size(newest)]);
+            assertThat(archive.refusal(forNext, withNext))
+                    .containsSubsequence(newest.getFileName() + " is damaged", "encrypted for " + old.publicKey());
         }
     }
 
@@ -156,7 +163,9 @@ final class LocalEncryptionIT {
     }
 
     private static List<Path> dataFiles(Path store) {
-        return files(store, ".rdb", ".gz");
+        return files(store, ".rdb", ".gz").stream()
+                .filter(file -> !file.toString().contains("/index/"))
+                .toList();
     }
 
     private static List<Path> files(Path store, String... suffixes) {
