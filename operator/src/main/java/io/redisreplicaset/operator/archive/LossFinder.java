@@ -11,7 +11,7 @@ import java.util.SequencedMap;
 /// Not thread-safe.
 ///
 /// Offsets survive a failover and a restart. So a set has lost archived writes if a new replication id begins before
-/// the end of the previous one:
+/// the end of the previous one, unless its first segment says that the bytes in between have no write:
 ///
 /// ```
 ///   ├── id A ──────────┬─────┤                 a rollback: B continues A at an earlier offset
@@ -31,6 +31,7 @@ public final class LossFinder {
         final Optional<Branch> previous;
         final boolean continuesPrevious;
         final long startOffset;
+        final long previousIdleOffset;
         long lastOffset;
         long lastMillis;
 
@@ -38,13 +39,20 @@ public final class LossFinder {
             this.previous = previous;
             this.continuesPrevious = !first.parentId().equals(first.id());
             this.startOffset = first.firstOffset() - 1;
+            this.previousIdleOffset = first.parentIdleOffset();
         }
 
         /// A master that had the previous id's last offset would have continued it, so a gap needs no margin.
         Optional<Loss> loss() {
-            return previous.map(before ->
+            return previous.filter(before -> !droppedNoWriteOf(before))
+                    .map(before ->
                             new Loss(before.lastMillis, resets(before), before.lastOffset - startOffset, List.of()))
                     .filter(loss -> continuesPrevious ? loss.bytes() > PING_BYTES : loss.bytes() >= 0);
+        }
+
+        /// A second archiver may have stored more of the previous id than the one that named the first segment.
+        private boolean droppedNoWriteOf(Branch before) {
+            return continuesPrevious && before.lastOffset <= previousIdleOffset;
         }
 
         /// A restart from an older snapshot may leave a gap too, but usually keeps most of the offset.

@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
 /// @param endsAtMark false if writes of an unknown time follow its last mark
 /// @param lastOffset one below `firstOffset` if nothing was replicated
 /// @param parentId the replication id under which the bytes before it are archived
+/// @param parentIdleOffset the parent's bytes from `firstOffset` to this offset, which the set dropped, have no write;
+///     0 if that is not known
 /// @param checksum the first 16 hex digits of the file's SHA-256
 public record Segment(
         long number,
@@ -22,6 +24,7 @@ public record Segment(
         long firstOffset,
         long lastOffset,
         String parentId,
+        long parentIdleOffset,
         String checksum) {
     public static final String DIRECTORY = "log/";
     public static final int CHECKSUM_CHARS = 16;
@@ -33,10 +36,25 @@ public record Segment(
     public static final int PER_PAGE = 1_000;
 
     private static final String OPEN_END = "_open";
+    private static final String IDLE_PARENT = "_idle-";
 
     private static final Pattern NAME = Pattern.compile(DIRECTORY
             + "\\d+/(\\d{1,18})-(\\d{1,15})-(\\d{1,15})(" + OPEN_END + ")?-(" + StreamPosition.ID_REGEX
-            + ")-(\\d{1,18})-(\\d{1,18})(?:-(" + StreamPosition.ID_REGEX + "))?-([0-9a-f]{16})\\.gz");
+            + ")-(\\d{1,18})-(\\d{1,18})(?:-(" + StreamPosition.ID_REGEX + ")(?:" + IDLE_PARENT
+            + "([1-9]\\d{0,17}))?)?-([0-9a-f]{16})\\.gz");
+
+    /// A segment that tells nothing about dropped bytes.
+    public Segment(
+            long number,
+            Optional<Window> times,
+            boolean endsAtMark,
+            String id,
+            long firstOffset,
+            long lastOffset,
+            String parentId,
+            String checksum) {
+        this(number, times, endsAtMark, id, firstOffset, lastOffset, parentId, 0, checksum);
+    }
 
     /// Parses [#path]; empty for any other file.
     public static Optional<Segment> parse(String path) {
@@ -53,7 +71,8 @@ public record Segment(
                 Long.parseLong(name.group(6)),
                 Long.parseLong(name.group(7)),
                 Objects.requireNonNullElse(name.group(8), name.group(5)),
-                name.group(9)));
+                Long.parseLong(Objects.requireNonNullElse(name.group(9), "0")),
+                name.group(10)));
     }
 
     /// The path in the stream's directory.
@@ -61,7 +80,7 @@ public record Segment(
         Window shown = times.orElse(new Window(0, 0));
         return String.format(
                 Locale.ROOT,
-                "%s%012d-%d-%d%s-%s-%d-%d%s-%s.gz",
+                "%s%012d-%d-%d%s-%s-%d-%d%s%s-%s.gz",
                 directory(number),
                 number,
                 shown.fromMillis(),
@@ -71,6 +90,7 @@ public record Segment(
                 firstOffset,
                 lastOffset,
                 parentId.equals(id) ? "" : "-" + parentId,
+                parentIdleOffset == 0 ? "" : IDLE_PARENT + parentIdleOffset,
                 checksum);
     }
 
@@ -90,7 +110,19 @@ public record Segment(
 
     public Segment withChecksum(String sha256) {
         return new Segment(
-                number, times, endsAtMark, id, firstOffset, lastOffset, parentId, sha256.substring(0, CHECKSUM_CHARS));
+                number,
+                times,
+                endsAtMark,
+                id,
+                firstOffset,
+                lastOffset,
+                parentId,
+                parentIdleOffset,
+                sha256.substring(0, CHECKSUM_CHARS));
+    }
+
+    public Segment withParentIdleThrough(long offset) {
+        return new Segment(number, times, endsAtMark, id, firstOffset, lastOffset, parentId, offset, checksum);
     }
 
     public StreamPosition end() {

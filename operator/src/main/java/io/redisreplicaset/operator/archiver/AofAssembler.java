@@ -88,7 +88,7 @@ final class AofAssembler implements AutoCloseable {
 
     private long append(CommandScanner.Kind kind, CommandScanner scanner) throws IOException {
         return switch (kind) {
-            case WRITE, FLUSHALL, FLUSHDB, MULTI, EXEC, STATE -> {
+            case WRITE, FLUSHALL, FLUSHDB, MULTI, EXEC, STATE, CONTEXT -> {
                 long length = scanner.copyTo(out);
                 bytes += length;
                 yield length;

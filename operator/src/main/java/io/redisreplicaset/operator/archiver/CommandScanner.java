@@ -28,8 +28,10 @@ final class CommandScanner {
         FLUSHDB,
         MULTI,
         EXEC,
-        /// SELECT or a state record: it must be replayed, but changes no key.
+        /// A state record: it must be replayed, but changes no key.
         STATE,
+        /// SELECT, or the record of a digest or a verification: it is replayed, but changes neither keys nor state.
+        CONTEXT,
         /// PING, a message or a request for an acknowledgement.
         TRANSIENT,
         EPOCH_MARKER,
@@ -104,7 +106,7 @@ final class CommandScanner {
             case "FLUSHDB" -> Kind.FLUSHDB;
             case "MULTI" -> Kind.MULTI;
             case "EXEC" -> Kind.EXEC;
-            case "SELECT" -> Kind.STATE;
+            case "SELECT" -> Kind.CONTEXT;
             case "PING", "SPUBLISH" -> Kind.TRANSIENT;
             case "PUBLISH" -> word().equals("__replicaset__:epoch") ? Kind.EPOCH_MARKER : Kind.TRANSIENT;
             case "REPLCONF" -> replconf(words);
@@ -128,11 +130,14 @@ final class CommandScanner {
             return Kind.TRANSIENT;
         }
         String _ = word();
-        if (!word().equals(TIME)) {
-            return Kind.STATE;
-        }
-        value = word();
-        return Kind.TIME_RECORD;
+        return switch (word()) {
+            case TIME -> {
+                value = word();
+                yield Kind.TIME_RECORD;
+            }
+            case "replicaset-digest", "replicaset-verify" -> Kind.CONTEXT;
+            default -> Kind.STATE;
+        };
     }
 
     /// Reads the next word. A long one is left for [#copyTo], and gives the empty string.

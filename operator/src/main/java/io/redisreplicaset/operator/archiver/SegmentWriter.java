@@ -71,9 +71,16 @@ final class SegmentWriter {
     private long lastMillis;
     private long number;
 
+    /// An offset after which the finished segments have no write. An earlier archiver's may have one anywhere.
+    private long archivedWriteOffset;
+
     private String id = "";
     private String parentId = "";
     private long offset;
+
+    /// Like [#archivedWriteOffset], for the stream of the present connection.
+    private long writeOffset;
+
     private long slotEndMillis = NO_TIME;
     private boolean isInTransaction;
     private long transactionOffset;
@@ -101,6 +108,7 @@ final class SegmentWriter {
                 .map(Window::toMillis)
                 .orElse(NO_TIME);
         this.number = last.map(segment -> segment.number() + 1).orElse(1L);
+        this.archivedWriteOffset = last.map(Segment::lastOffset).orElse(0L);
     }
 
     /// The position after which the next connection should begin; empty for a new archive.
@@ -138,6 +146,7 @@ final class SegmentWriter {
         id = start.id();
         parentId = isGap ? id : archived.map(StreamPosition::id).orElse(id);
         offset = start.offset();
+        writeOffset = isGap ? offset : Math.min(archivedWriteOffset, offset);
         slotEndMillis = NO_TIME;
         isInTransaction = false;
         hasUnmarkedWrites = false;
@@ -153,6 +162,7 @@ final class SegmentWriter {
             id = archived.orElseThrow().id();
             parentId = id;
             offset = archived.orElseThrow().offset();
+            writeOffset = archivedWriteOffset;
             open();
             writeMark(cutMillis);
             finish(true);
@@ -191,7 +201,7 @@ final class SegmentWriter {
             case WRITE -> hasUnmarkedWrites = true;
             case MULTI -> isInTransaction = true;
             case EXEC -> isInTransaction = false;
-            case STATE, TRANSIENT -> {}
+            case STATE, CONTEXT, TRANSIENT -> {}
         }
         if (!hasChanges && isReplayed(kind)) {
             hasChanges = true;
@@ -200,6 +210,9 @@ final class SegmentWriter {
         long length = scanner.copyTo(Objects.requireNonNull(out));
         offset += length;
         bytes += length;
+        if (isWrite(kind)) {
+            writeOffset = offset;
+        }
         if (bytes > MAX_UNMARKED_BYTES && !isInTransaction) {
             finishUnmarked();
         }
@@ -207,8 +220,16 @@ final class SegmentWriter {
 
     private static boolean isReplayed(CommandScanner.Kind kind) {
         return switch (kind) {
-            case WRITE, FLUSHALL, FLUSHDB, MULTI, EXEC, STATE -> true;
+            case WRITE, FLUSHALL, FLUSHDB, MULTI, EXEC, STATE, CONTEXT -> true;
             case TRANSIENT, EPOCH_MARKER, TIME_RECORD, TIME_NOTICE, MARK, END -> false;
+        };
+    }
+
+    /// Whether a set that drops the command has lost something.
+    private static boolean isWrite(CommandScanner.Kind kind) {
+        return switch (kind) {
+            case WRITE, FLUSHALL, FLUSHDB, STATE -> true;
+            case MULTI, EXEC, CONTEXT, TRANSIENT, EPOCH_MARKER, TIME_RECORD, TIME_NOTICE, MARK, END -> false;
         };
     }
 
@@ -337,6 +358,11 @@ final class SegmentWriter {
         lastMillis = toMillis;
         Optional<Window> times = Optional.of(new Window(fromMillis, toMillis)).filter(_ -> fromMillis != NO_TIME);
         Segment segment = new Segment(number++, times, endsAtMark, id, firstOffset, markedOffset, parentId, "");
+        long archivedOffset = archived.map(StreamPosition::offset).orElse(0L);
+        if (!parentId.equals(id) && archivedWriteOffset < firstOffset && archivedOffset >= firstOffset) {
+            segment = segment.withParentIdleThrough(archivedOffset);
+        }
+        archivedWriteOffset = writeOffset;
         parentId = id;
         archived = Optional.of(segment.end());
         List<Flush> included = flushes.stream()

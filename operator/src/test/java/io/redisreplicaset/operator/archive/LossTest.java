@@ -39,6 +39,16 @@ final class LossTest {
     }
 
     @Test
+    void dropped_bytes_are_no_loss_only_as_far_as_they_are_known_to_be_idle() {
+        add("a", "a", 0, 1_056);
+        finder.add(new Segment(2, Optional.empty(), true, "b", 1_001, 2_000, "a", "").withParentIdleThrough(1_056));
+        assertThat(finder.all()).isEmpty();
+
+        long before = add("a", "a", 1_056, 1_076);
+        assertThat(finder.all()).containsExactly(new Loss(before, false, 76, List.of()));
+    }
+
+    @Test
     void a_restart_from_an_older_snapshot_is_a_rollback_although_it_leaves_a_gap() {
         long before = add("a", "a", 0, 17_933);
         add("b", "b", 17_611, 18_000);

@@ -36,6 +36,8 @@ final class FaultyStore implements Store {
     int listedPages;
     int writes;
     int reads;
+    int removals;
+    int listedDirectories;
 
     private final NavigableMap<String, byte[]> files;
     private final Random random;
@@ -108,6 +110,7 @@ final class FaultyStore implements Store {
 
     @Override
     public List<String> subdirectories(String directory) throws IOException {
+        listedDirectories++;
         requireUp();
         return below(directory).keySet().stream()
                 .map(path -> path.substring(directory.length()))
@@ -123,6 +126,7 @@ final class FaultyStore implements Store {
 
     @Override
     public void remove(String path) throws IOException {
+        removals++;
         requireUp();
         files.remove(path);
         reply();

@@ -27,6 +27,9 @@ final class IdleArchiveTest {
     /// PUTs and GETs. The audit's listings have a budget of their own.
     private static final int MAX_REQUESTS_PER_HOUR = 85;
 
+    /// With the listings and deletions of the audit, retention and the index.
+    private static final int MAX_ALL_REQUESTS_PER_HOUR = 158;
+
     /// Ends in the middle of a period of the longest kind.
     private static final Duration LONG_IDLE = ofMinutes(105);
 
@@ -49,12 +52,17 @@ final class IdleArchiveTest {
         return store.writes + store.reads;
     }
 
+    private static int allRequests(FaultyStore store) {
+        return requests(store) + store.listedPages + store.listedDirectories + store.removals;
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 2})
     void an_idle_set_keeps_few_objects_costs_few_requests_and_raises_no_alarm(int shards) throws Exception {
         ModelCluster cluster = idle(shards, ofHours(2));
         int writes = cluster.store.writes;
         int requests = requests(cluster.store);
+        int allRequests = allRequests(cluster.store);
         int streams = Math.max(1, shards);
 
         for (int hour = 0; hour < ofDays(1).toHours(); hour++) {
@@ -64,6 +72,8 @@ final class IdleArchiveTest {
 
         assertThat((cluster.store.writes - writes) * KEPT_DAYS / streams).isLessThan(1_500);
         assertThat((requests(cluster.store) - requests) / 24 / streams).isLessThanOrEqualTo(MAX_REQUESTS_PER_HOUR);
+        assertThat((allRequests(cluster.store) - allRequests) / 24.0 / streams)
+                .isLessThanOrEqualTo(MAX_ALL_REQUESTS_PER_HOUR);
         assertThat(cluster.events).containsExactly(Reason.ARCHIVE_CURRENT);
         assertThat(cluster.windows()).hasSize(1);
     }

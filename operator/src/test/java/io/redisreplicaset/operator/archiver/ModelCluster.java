@@ -188,6 +188,11 @@ final class ModelCluster {
         return ArchiveContents.list(forReader(), Set.of()).windows().list();
     }
 
+    /// The losses that `rrs archive list` finds in the store alone.
+    List<ArchiveStatus.LossStatus> listedLosses() throws IOException {
+        return ArchiveContents.list(forReader(), Set.of()).losses();
+    }
+
     /// Restores each shard by the production plan; empty if the time is refused.
     Optional<List<Long>> restore(long millis) {
         return restore(new RestoreTarget.Point.At(Instant.ofEpochMilli(millis)));

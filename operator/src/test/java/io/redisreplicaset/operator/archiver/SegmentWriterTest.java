@@ -182,6 +182,29 @@ final class SegmentWriterTest {
     }
 
     @Test
+    void the_first_segment_of_a_new_master_names_the_end_of_dropped_bytes_without_writes() throws IOException {
+        read(notice(1_000), WRITE, command("PING").repeat(4), notice(1_100));
+        writer.begin(new StreamPosition(B, WRITE.length()), false);
+        read(notice(1_500));
+
+        Segment segment = finished.getLast().segment().withChecksum("0123456789abcdef");
+        String name = "log/00000000/000000000002-1500-1500-" + B + "-28-27-" + A + "_idle-83-0123456789abcdef.gz";
+        assertThat(segment.path()).isEqualTo(name);
+        assertThat(Segment.parse(name)).contains(segment);
+    }
+
+    @Test
+    void a_connection_without_a_segment_does_not_hide_a_dropped_write() throws IOException {
+        read(notice(1_000), WRITE, notice(1_100));
+        writer.begin(new StreamPosition(B, 0), false);
+        read();
+        writer.begin(new StreamPosition(B, 0), false);
+        read(notice(1_500));
+
+        assertThat(finished.getLast().segment().parentIdleOffset()).isZero();
+    }
+
+    @Test
     void values_of_any_size_and_content_are_copied_unchanged() throws IOException {
         String writes = command("SET", "FLUSHALL", "#1\r\n".repeat(100_000))
                 + command("PUBLISH", "x".repeat(70_000), notice(1))

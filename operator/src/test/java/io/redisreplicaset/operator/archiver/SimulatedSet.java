@@ -71,6 +71,12 @@ final class SimulatedSet {
         dataByTrueTime.put(trueMillis, data());
     }
 
+    /// Restarts from a snapshot, and continues the stream there under a new replication id.
+    void restartAt(StreamPosition snapshot, long trueMillis) {
+        backlog.removeIf(write -> write.lastOffset > snapshot.offset());
+        failOver(trueMillis, false);
+    }
+
     void restartEmpty(long trueMillis) {
         backlog.clear();
         forks.clear();
